@@ -10,6 +10,8 @@ import dev.waggle.testing.SeedShare;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +44,16 @@ class DataSimTest {
                 .forEach((what, count) -> seen.merge(what, count, Integer::sum)));
     if (Seeds.areMany()) {
       assertThat(seen).containsOnlyKeys(DataChecks.Seen.values());
+    }
+  }
+
+  @Test
+  void no_task_mounts_a_volume_while_it_moves() {
+    Set<String> outcomes = new TreeSet<>();
+    Seeds.tryShare(
+        RUNS, seed -> outcomes.addAll(new DataWorkload(new Simulation(seed)).runWithMoves()));
+    if (Seeds.areMany()) {
+      assertThat(outcomes).containsExactly("moved", "taken back");
     }
   }
 

@@ -21,6 +21,8 @@ import dev.waggle.sim.world.Simulation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** An operator who replaces the tasks of databases in every way, while their hosts fail. */
@@ -67,6 +69,28 @@ final class DataWorkload {
   }
 
   Map<DataChecks.Seen, Integer> run() {
+    return run(Runnable::run);
+  }
+
+  /** Moves volumes between and during the steps. Returns how the moves have ended. */
+  Set<String> runWithMoves() {
+    SimMoves moves = new SimMoves(world);
+    run(
+        step -> {
+          if (dice.chance(0.3)) {
+            step.run();
+          }
+          moves.move(
+              dice.oneOf(List.of(DB, DB, "shard-1", "shard-2")),
+              () -> {
+                step.run();
+                linger();
+              });
+        });
+    return moves.outcomes();
+  }
+
+  private Map<DataChecks.Seen, Integer> run(Consumer<Runnable> aroundStep) {
     DataChecks checks = new DataChecks(world);
     world.invariants().add(checks);
     work.begin(1, 0);
@@ -76,7 +100,7 @@ final class DataWorkload {
     createBeside(List.of(DB, "shard-2"), specs);
     for (int i = 0; i < STEPS; i++) {
       linger();
-      step(dice.oneOf(specs));
+      aroundStep.accept(() -> step(dice.oneOf(specs)));
     }
     settle();
     return checks.seen();

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.gate.access.Trust;
 import dev.waggle.manager.adapter.gate.agents.AssignmentStreams;
+import dev.waggle.manager.adapter.gate.agents.MoveHandler;
 import dev.waggle.manager.adapter.gate.agents.NodeCalls;
 import dev.waggle.manager.adapter.gate.events.ViewStreams;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
@@ -70,6 +71,7 @@ public final class Gate implements AutoCloseable {
   private final KnownNetworks networks = new KnownNetworks();
   private final ViewStreams views = new ViewStreams();
   private final ImageHandlers images = new ImageHandlers();
+  private final MoveHandler moves = new MoveHandler();
   private final AssignmentStreams assignments;
   private volatile Optional<SharedSocket> socketForContainers = Optional.empty();
   private Optional<SocketListener> localListener = Optional.empty();
@@ -133,6 +135,7 @@ public final class Gate implements AutoCloseable {
                 calls,
                 networks,
                 images,
+                moves,
                 () -> socketForContainers));
     serverProbe = new ServerProbe(config.server(), secret);
   }
@@ -217,6 +220,10 @@ public final class Gate implements AutoCloseable {
   /** Sets the source of the console's live views, and how often they are recomputed. */
   public void setViewSource(ViewSource source, Duration period) {
     views.setSource(source, period);
+  }
+
+  public void setMover(MoveHandler.Mover mover) {
+    moves.setMover(mover);
   }
 
   public void setImageSource(Images source) {

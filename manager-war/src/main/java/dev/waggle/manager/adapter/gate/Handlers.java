@@ -10,6 +10,7 @@ import dev.waggle.manager.adapter.gate.agents.HeartbeatHandler;
 import dev.waggle.manager.adapter.gate.agents.HeartbeatReceiver;
 import dev.waggle.manager.adapter.gate.agents.HeartbeatStreams;
 import dev.waggle.manager.adapter.gate.agents.LogRequest;
+import dev.waggle.manager.adapter.gate.agents.MoveHandler;
 import dev.waggle.manager.adapter.gate.agents.NodeCalls;
 import dev.waggle.manager.adapter.gate.engine.BuildPrune;
 import dev.waggle.manager.adapter.gate.engine.ClusterVolumes;
@@ -76,6 +77,7 @@ final class Handlers {
       NodeCalls calls,
       KnownNetworks networks,
       ImageHandlers images,
+      MoveHandler moves,
       Supplier<Optional<SharedSocket>> socket) {
     Handler containerSearch = new ContainerSearch(calls, limits.headTimeout());
     Handler creation = new ContainerCreation(socket);
@@ -91,6 +93,8 @@ final class Handlers {
             swarm("GET " + Paths.CALL, new CallOffer(calls)),
             swarm("GET /services/*/logs", new LogRequest(calls)),
             swarm("GET /tasks/*/logs", new LogRequest(calls)),
+            swarm("GET " + Paths.VOLUME_MOVE, moves),
+            swarm("POST " + Paths.VOLUME_MOVE, moves),
 
             // Stored images
             swarm("POST " + Paths.IMAGES, images::add),

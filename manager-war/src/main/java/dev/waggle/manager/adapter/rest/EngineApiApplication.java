@@ -21,6 +21,7 @@ import dev.waggle.manager.adapter.rest.monitor.MetricsResource;
 import dev.waggle.manager.adapter.rest.network.IngressResource;
 import dev.waggle.manager.adapter.rest.network.NetworksResource;
 import dev.waggle.manager.adapter.rest.peer.AdmissionResource;
+import dev.waggle.manager.adapter.rest.peer.MoveChangesResource;
 import dev.waggle.manager.adapter.rest.peer.ProbeResource;
 import dev.waggle.manager.adapter.rest.peer.ShownResource;
 import dev.waggle.manager.adapter.rest.stack.RunsResource;
@@ -85,6 +86,7 @@ public class EngineApiApplication extends Application {
         ConfigsResource.class,
         HistoryResource.class,
         ImagesResource.class,
+        MoveChangesResource.class,
         PastResource.class,
         SettingsResource.class,
         RebalanceResource.class,

@@ -1,10 +1,10 @@
 package dev.waggle.manager.app.images;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.gate.handler.Progress;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.http.Refusal;
-import dev.waggle.manager.adapter.gate.images.Images;
 import dev.waggle.manager.adapter.images.BlobStore;
 import dev.waggle.manager.adapter.images.ImageArchives;
 import dev.waggle.manager.core.state.ClusterState;
@@ -48,8 +48,7 @@ final class EngineSource {
   }
 
   /** Asks for an archive only if the store lacks a file of the image. */
-  ImageContent read(String source, ClusterState state, Images.Progress progress)
-      throws IOException {
+  ImageContent read(String source, ClusterState state, Progress progress) throws IOException {
     store.requireSpace(0); // first, for the check before a build
     Object image = inspect(source);
     String id = JsonTree.text(image, "Id");

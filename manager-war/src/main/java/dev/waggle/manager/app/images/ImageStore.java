@@ -1,5 +1,6 @@
 package dev.waggle.manager.app.images;
 
+import dev.waggle.manager.adapter.gate.handler.Progress;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.images.Images;
 import dev.waggle.manager.adapter.images.BlobStore;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.images;
 
+import dev.waggle.manager.adapter.gate.handler.Progress;
 import dev.waggle.manager.adapter.gate.http.Refusal;
-import dev.waggle.manager.adapter.gate.images.Images;
 import dev.waggle.manager.adapter.gate.images.Images.CopyStatus;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.state.ClusterState;
@@ -21,7 +21,7 @@ final class MajorityWait {
   private static final long POLL_MILLIS = 500;
 
   private final BiFunction<Node, StoredImage, CompletableFuture<CopyStatus>> ask;
-  private final Images.Progress progress;
+  private final Progress progress;
   private final Map<NodeId, CompletableFuture<CopyStatus>> polls = new HashMap<>();
   private final Map<NodeId, CopyStatus> statuses = new HashMap<>();
   private long polledAt;
@@ -29,7 +29,7 @@ final class MajorityWait {
 
   MajorityWait(
       BiFunction<Node, StoredImage, CompletableFuture<CopyStatus>> ask,
-      Images.Progress progress,
+      Progress progress,
       long nowMillis) {
     this.ask = ask;
     this.progress = progress;

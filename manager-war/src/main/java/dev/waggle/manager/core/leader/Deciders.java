@@ -7,6 +7,7 @@ import dev.waggle.manager.core.deciders.data.DataHints;
 import dev.waggle.manager.core.deciders.image.ImageKeeper;
 import dev.waggle.manager.core.deciders.orchestrator.ConstraintEnforcer;
 import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
+import dev.waggle.manager.core.deciders.orchestrator.MoveFence;
 import dev.waggle.manager.core.deciders.orchestrator.OutdatedJobTasks;
 import dev.waggle.manager.core.deciders.orchestrator.ReplicatedJobOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.ReplicatedOrchestrator;
@@ -98,6 +99,7 @@ public final class Deciders {
         new CrashLoop(),
         new Rebalancer(takesTasks),
         allocator,
+        new MoveFence(),
         new StartGate(takesTasks),
         new DataHints(),
         new Scheduler(takesTasks, isSettled),

@@ -38,6 +38,7 @@ public final class Draft {
   private final List<AnsweredRequest> answered;
   private final DirtyMarks marks;
   private final Set<ServiceId> writtenServices = new HashSet<>();
+  private final Set<String> renewedMoves = new HashSet<>();
   private final Map<ServiceId, DataHint> dataHints = new HashMap<>();
 
   /** The events since the last round. All forks share this list. */
@@ -200,6 +201,15 @@ public final class Draft {
     return Collections.unmodifiableSet(writtenServices);
   }
 
+  /** Renews the lease of a move of data, which is soft state. */
+  public void renewMove(String id) {
+    renewedMoves.add(id);
+  }
+
+  public boolean isMoveRenewed(String id) {
+    return renewedMoves.contains(id);
+  }
+
   /** Records where a deploy found the service's data, for this round's new tasks. */
   public void setDataHint(ServiceId service, DataHint hint) {
     dataHints.put(service, hint);
@@ -341,6 +351,7 @@ public final class Draft {
     copy.fullCheck = fullCheck;
     copy.backlogged = backlogged;
     copy.writtenServices.addAll(writtenServices);
+    copy.renewedMoves.addAll(renewedMoves);
     copy.dataHints.putAll(dataHints);
     return copy;
   }

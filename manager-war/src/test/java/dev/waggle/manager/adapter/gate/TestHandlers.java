@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.Routes;
 import dev.waggle.manager.adapter.gate.agents.AssignmentStreams;
+import dev.waggle.manager.adapter.gate.agents.MoveHandler;
 import dev.waggle.manager.adapter.gate.agents.NodeCalls;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.gate.events.EventSources;
@@ -42,6 +43,7 @@ public final class TestHandlers {
             new NodeCalls(1),
             new KnownNetworks(),
             new ImageHandlers(),
+            new MoveHandler(),
             Optional::empty);
     return route(table, upstreams, method, target, body);
   }

@@ -4,6 +4,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.node.DataMove;
 import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.object.node.ManagerStatus;
 import dev.waggle.model.object.node.NodeDescription;
@@ -89,6 +90,7 @@ public record Node(
    *     then an old manager keeps its log until it leaves
    * @param removedImages empty until the node's clean-up has removed an image
    * @param pins details of the data pinned to the node, by the suffix of each pin's label
+   * @param move present while pinned data moves away from the node
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -109,7 +111,8 @@ public record Node(
       Optional<Impairment> impairment,
       OptionalLong demotedEpoch,
       Optional<RemovedImages> removedImages,
-      Optional<Map<String, PinNote>> pins)
+      Optional<Map<String, PinNote>> pins,
+      Optional<DataMove> move)
       implements NodeBookkeepingBuilder.With {
     public static final String PENDING = "pending";
     public static final String ACCEPTED = "accepted";
@@ -133,6 +136,7 @@ public record Node(
             OptionalLong.empty(),
             Optional.empty(),
             OptionalLong.empty(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty());
 
@@ -173,6 +177,14 @@ public record Node(
     public ProbeTarget answering() {
       return withAnswers(true);
     }
+  }
+
+  public Optional<DataMove> move() {
+    return bookkeeping.move();
+  }
+
+  public Node withMove(Optional<DataMove> move) {
+    return withBookkeeping(bookkeeping.withMove(move));
   }
 
   public Node withManagerStatus(ManagerStatus managerStatus) {

@@ -65,6 +65,11 @@ public record LocalData(
     return new LocalData(PATH + nameOf(path), path, Optional.of(path), "", true);
   }
 
+  /** The volume of this name, or the bind of this absolute path. */
+  public static LocalData named(String source) {
+    return source.startsWith("/") ? path(normalized(source)) : volume(source);
+  }
+
   public static boolean isKeyOfPath(String key) {
     return PATH_KEY.matcher(key).matches();
   }

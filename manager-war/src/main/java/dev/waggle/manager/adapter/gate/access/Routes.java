@@ -165,6 +165,8 @@ public final class Routes {
           new Row("GET", Paths.ROOT, Allow.ANYONE, Served.HERE),
           new Row("POST", Paths.JOIN, Allow.ANYONE, Served.AT_LEADER_ONCE),
           new Row("*", Paths.RENEW, Allow.RENEWABLE_NODES, Served.AT_LEADER_ONCE),
+          new Row("*", Paths.VOLUME_MOVE, Allow.OPERATORS, Served.HERE),
+          new Row("*", Paths.VOLUME_MOVE_CHANGES, Allow.PEERS, Served.AT_LEADER_ONCE),
           new Row("POST", Paths.IMAGES, Allow.OPERATORS, Served.HERE),
           new Row("*", Paths.IMAGE_CHANGES, Allow.PEERS, Served.AT_LEADER_ONCE),
           new Row("*", Paths.IMAGE_COPY, Allow.PEERS, Served.HERE),

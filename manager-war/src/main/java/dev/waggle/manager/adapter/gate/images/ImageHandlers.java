@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate.images;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.handler.ProgressAnswer;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.model.id.NodeId;
@@ -44,7 +45,20 @@ public final class ImageHandlers implements AutoCloseable {
   }
 
   public CompletableFuture<NextHop> add(ApiRequest request) {
-    return NextHop.takenOver(client -> new AddAnswer(client, request, images(), adders));
+    return NextHop.takenOver(
+        client ->
+            new ProgressAnswer(
+                client,
+                request,
+                adders,
+                "store the image",
+                progress ->
+                    images()
+                        .add(
+                            request.value("source"),
+                            request.value("repository"),
+                            request.caller().actor().orElse(""),
+                            progress)));
   }
 
   public CompletableFuture<NextHop> read(ApiRequest request) {

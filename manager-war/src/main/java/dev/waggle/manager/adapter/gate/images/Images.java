@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.gate.images;
 
+import dev.waggle.manager.adapter.gate.handler.Progress;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.Blob;
 import dev.waggle.model.image.ImageAdded;
@@ -9,10 +10,6 @@ import java.util.Optional;
 
 /** This manager's stored images, as the gate needs them. Thread-safe. */
 public interface Images {
-  /** Receives the progress of an add. {@code total} is 0 if unknown. */
-  interface Progress {
-    void report(String id, String status, long current, long total);
-  }
 
   /**
    * How far a manager is with its copy of an image.

@@ -49,6 +49,7 @@ final class WaggleOperations {
     clients(api);
     backups(api);
     images(api);
+    moves(api);
     api.section(
         "Internal", "Requests from nodes to managers, with a node certificate. Not for clients.");
     membership(api);
@@ -183,6 +184,27 @@ final class WaggleOperations {
         .answersNothing(204);
   }
 
+  private static void moves(OpenApi api) {
+    for (Operation move :
+        List.of(
+            api.get(
+                Paths.VOLUME_MOVE,
+                "planVolumeMove",
+                "Plans a move of pinned data. It changes nothing."),
+            api.post(
+                Paths.VOLUME_MOVE,
+                "moveVolume",
+                "Moves pinned data to another node. Closing the connection takes the move back."))) {
+      move.text("name", "The volume's name, or the directory's absolute path.")
+          .text("node", "The target's hostname or id.")
+          .mayAnswer(409, "The data cannot move there.")
+          .sends(
+              JSON,
+              OBJECT,
+              "Lines of progress, as in a push. The last has `aux` with the plan, or else the request has failed.");
+    }
+  }
+
   private static void images(OpenApi api) {
     api.get(Paths.IMAGES, "listStoredImages", "Lists the images that the managers store.")
         .lists(ImageSummary.class);
@@ -221,6 +243,10 @@ final class WaggleOperations {
             "showImageCopy",
             "Shows how much of a stored image this manager has fetched.")
         .text("name", "The full stored name.")
+        .answers(200, OBJECT);
+    api.post(
+            Paths.VOLUME_MOVE_CHANGES, "changeVolumeMove", "Begins, renews or ends a move of data.")
+        .takes(JSON, OBJECT)
         .answers(200, OBJECT);
     api.post(Paths.IMAGE_CHANGES, "changeStoredImage", "Records a new image, or a manager's copy.")
         .takes(JSON, OBJECT)

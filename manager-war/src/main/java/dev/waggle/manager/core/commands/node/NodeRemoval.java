@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
@@ -73,11 +74,12 @@ final class NodeRemoval {
         .map(
             volumes ->
                 Rejection.failedPrecondition(
-                    "node %s has the pinned %s %s: without it tasks start elsewhere, with empty volumes. Scale their services to 0 and move each label %sNAME to the node with the data, or give the data up with --force"
+                    "node %s has the pinned %s %s: without it tasks start elsewhere, with empty volumes. While the node runs, move each with \"%s\". If another node has the data, scale its services to 0 and move the label %sNAME there. Or give the data up with --force"
                         .formatted(
                             node.displayName(),
                             Words.plural(volumes.size(), "volume"),
                             Words.names(volumes),
+                            NodePins.moveCommand(NodePins.data(node, volumes.get(0))),
                             Label.PIN.key())));
   }
 

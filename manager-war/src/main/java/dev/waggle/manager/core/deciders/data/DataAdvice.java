@@ -169,6 +169,9 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
   }
 
   private Optional<String> trouble(Task task) {
+    if (MovingData.holds(task)) {
+      return task.status().err().map(why -> "it " + why);
+    }
     Node taskNode = VolumePins.boundTo(state, task).orElse(null);
     if (taskNode != null) {
       return task.status()

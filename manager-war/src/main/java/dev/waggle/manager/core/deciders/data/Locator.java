@@ -154,15 +154,15 @@ public final class Locator {
             where
                 + ", but "
                 + other
-                + ", and they are mounted together. Copy them to one node, and name it",
-            sightings,
+                + ", and they are mounted together. Bring them together with \"waggle volume move\", after you have pinned each where it is",
+            List.of(seen),
             false);
       }
       // If no node meets the constraints, the node with the data may yet get the required label.
       if (!isWithinPlacement(seen) && !allowed.isEmpty()) {
         return undecided(
             where
-                + ", which the placement constraints exclude. Change them, or copy the data and name its new node",
+                + ", which the placement constraints exclude. Change them, or use \"waggle volume move\", after you have pinned the data where it is",
             List.of(seen),
             false);
       }

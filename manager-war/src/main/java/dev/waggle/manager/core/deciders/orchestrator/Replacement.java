@@ -60,6 +60,33 @@ final class Replacement {
       Task old,
       List<Task> slot,
       List<Task> history) {
+    replace(
+        draft,
+        context,
+        service,
+        old,
+        slot,
+        rule.mayRestart(draft.state(), old, history, context.clusterMillis()),
+        false);
+  }
+
+  /** Replaces a task that has not failed. The restart policy does not apply or count it. */
+  void handOver(Draft draft, DecisionContext context, Service service, Task old) {
+    List<Task> slot = Place.of(service, old).tasks(draft.state(), service.id());
+    // The task that a rebalance or drain would have replaced keeps the slot.
+    boolean isSpare =
+        old.openMove().isPresent() && slot.stream().filter(DesiredState::isWanted).count() > 1;
+    replace(draft, context, service, old, slot, !isSpare, true);
+  }
+
+  private void replace(
+      Draft draft,
+      DecisionContext context,
+      Service service,
+      Task old,
+      List<Task> slot,
+      boolean restarts,
+      boolean isHandover) {
     if (draft.state().tasks().get(old.id()).filter(DesiredState::isWanted).isEmpty()) {
       return; // a retry that was stopped for the other task of its slot
     }
@@ -67,8 +94,7 @@ final class Replacement {
     Task stopped = TaskStamps.desired(old, TaskState.SHUTDOWN, context);
     draft.put(stopped);
     Place place = Place.of(service, old);
-    if (!JobProgress.mayGetTask(service, place)
-        || !rule.mayRestart(draft.state(), old, history, now)) {
+    if (!JobProgress.mayGetTask(service, place) || !restarts) {
       return;
     }
     ServingRelease serving = new ServingRelease(draft.state(), service);
@@ -80,7 +106,10 @@ final class Replacement {
       return;
     }
     Service release = serving.after(old);
-    StartCondition condition = rule.successorOf(draft.state(), stopped, slotAfterStop, now);
+    StartCondition condition =
+        isHandover
+            ? rule.newTaskIn(draft.state(), slotAfterStop, now)
+            : rule.successorOf(draft.state(), stopped, slotAfterStop, now);
 
     Task created =
         factory.orderAfter(
@@ -99,14 +128,15 @@ final class Replacement {
             .withTrial(inheritedTrial(old))
             .withFailures(failures)
             .withHandover(
-                Optional.of(true).filter(any -> RestartRule.costsNoAttempt(draft.state(), old)));
+                Optional.of(true)
+                    .filter(any -> isHandover || RestartRule.costsNoAttempt(draft.state(), old)));
     draft.put(condition.applyTo(created.withBookkeeping(inheritedState)));
   }
 
   /** Replaces a task that could not start. The restart policy does not apply or count it. */
   void replaceUnstarted(Draft draft, DecisionContext context, Service service, Task old) {
     draft.put(TaskStamps.desired(old, TaskState.REMOVE, context));
-    List<Task> slot = draft.state().tasksIn(service.id(), old.slot());
+    List<Task> slot = Place.of(service, old).tasks(draft.state(), service.id());
     if (!hasNewerTask(old, slot)) {
       Service release = new ServingRelease(draft.state(), service).after(old);
       Task next = newTask(draft, context, release, Place.of(service, old), slot);

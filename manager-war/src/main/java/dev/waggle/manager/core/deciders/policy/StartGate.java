@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.deciders.allocate.Allocator;
+import dev.waggle.manager.core.deciders.data.MovingData;
 import dev.waggle.manager.core.deciders.orchestrator.Migrations;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
@@ -16,7 +17,6 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.task.TaskStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,20 +70,22 @@ public final class StartGate implements Decider {
         forEarlierRun(draft.state(), service, context.clusterMillis())
             .or(() -> forDependency(service, dependencies));
     for (Task task : draft.state().unassignedTasksOf(service.id())) {
-      if (!DesiredState.isWanted(task) || Allocator.awaitsAllocation(task)) {
+      if (!DesiredState.isWanted(task)
+          || Allocator.awaitsAllocation(task)
+          || MovingData.holds(task)) {
         continue;
       }
       long deadline = wait.map(found -> found.deadline().applyAsLong(task)).orElse(0L);
       if (wait.isPresent() && context.clusterMillis() < deadline) {
         nextMillis = Math.min(nextMillis, deadline);
         waiting.add(service.id());
-        setStatus(
+        TaskStamps.setStatus(
             draft,
             context,
             task,
             task.status().withMessage(Scheduler.HELD).withErr(wait.get().why()));
       } else if (Scheduler.isHeld(task)) {
-        setStatus(
+        TaskStamps.setStatus(
             draft, context, task, task.status().withMessage(Allocator.ALLOCATED).withoutErr());
       }
     }
@@ -138,12 +140,5 @@ public final class StartGate implements Decider {
     return bookkeeping.trial().isPresent() || bookkeeping.move().isPresent()
         ? 0
         : bookkeeping.createdAtMillis() + NEW_TASK_WAIT_MILLIS;
-  }
-
-  private static void setStatus(
-      Draft draft, DecisionContext context, Task task, TaskStatus status) {
-    if (!status.equals(task.status())) {
-      draft.put(TaskStamps.observed(task, status.withTimestamp(context.wallClock()), context));
-    }
   }
 }

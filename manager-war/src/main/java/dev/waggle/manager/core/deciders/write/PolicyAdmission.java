@@ -175,7 +175,7 @@ public final class PolicyAdmission {
         .map(
             why ->
                 Rejection.invalidArgument(
-                    "invalid label %sNAME: %s. Scale the services of a volume to 0, then remove its label there with \"docker node update --label-rm\""
+                    "invalid label %sNAME: %s. Use \"waggle volume move\". To move only the pin, scale the services of the volume to 0, then remove its label there with \"docker node update --label-rm\""
                         .formatted(Label.PIN.key(), why)))
         .or(() -> Features.require(draft, context, Feature.POLICIES));
   }

@@ -94,6 +94,7 @@ final class NewObjects {
             Optional.empty(),
             OptionalLong.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
   }
 }

@@ -91,6 +91,11 @@ public final class RoleCommands {
                       draft.put(asVoter(node, clusterAddr, seat, context));
                       // The other managers may have ended console sessions in the meantime.
                       draft.state().consoleSessions().stream().toList().forEach(draft::remove);
+                      // They may also have taken a move back, so that its copy is outdated.
+                      draft
+                          .state()
+                          .nodes()
+                          .forEach(any -> draft.put(any.withMove(Optional.empty())));
                       return Verdict.accepted(self);
                     }));
   }

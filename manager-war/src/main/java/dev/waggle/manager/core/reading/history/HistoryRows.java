@@ -306,10 +306,12 @@ public final class HistoryRows {
 
   private static Optional<HistoryFacts> node(Node node, Optional<Node> before) {
     String changed = before.map(b -> SpecWords.node(b.spec(), node.spec())).orElse("");
-    Optional<String> cleanup = before.flatMap(b -> PolicyActs.imageCleanup(b, node));
+    Optional<String> action =
+        before.flatMap(
+            b -> PolicyActs.dataMove(b, node).or(() -> PolicyActs.imageCleanup(b, node)));
     boolean isVisible =
         before.isEmpty()
-            || cleanup.isPresent()
+            || action.isPresent()
             || !changed.isEmpty()
             || !before.get().status().equals(node.status())
             || before.get().role() != node.role();
@@ -317,7 +319,7 @@ public final class HistoryRows {
             HistoryFacts.named(node.hostname())
                 .withState(node.status().state().apiName())
                 .withChanged(changed)
-                .withMessage(cleanup.or(node.status()::message).orElse("")))
+                .withMessage(action.or(node.status()::message).orElse("")))
         .filter(f -> isVisible);
   }
 

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.reading.history;
 
+import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -47,6 +48,26 @@ final class PolicyActs {
       messages.add("its dependencies are ready");
     }
     return messages;
+  }
+
+  static Optional<String> dataMove(Node before, Node after) {
+    if (before.move().equals(after.move())) {
+      return Optional.empty();
+    }
+    return after
+        .move()
+        .map(move -> PolicyRow.MOVE + move.shown() + " began")
+        .or(
+            () ->
+                before
+                    .move()
+                    .map(
+                        move ->
+                            PolicyRow.MOVE
+                                + move.shown()
+                                + (NodePins.has(after, move.data().get(0).key())
+                                    ? " was taken back"
+                                    : " ended")));
   }
 
   static Optional<String> imageCleanup(Node before, Node after) {

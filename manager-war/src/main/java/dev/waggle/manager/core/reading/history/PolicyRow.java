@@ -11,6 +11,9 @@ public record PolicyRow(HistoryRow row) {
   /** Status prefix of a service or task that waits for a dependency, whose name follows. */
   public static final String WAITS = "waits for ";
 
+  /** Prefix of a node's message about a move of its data. */
+  public static final String MOVE = "the move of ";
+
   private static final Pattern OF_CRON = Pattern.compile("the run of |(no )?next run|runs only ");
   private static final Pattern BEGAN = Pattern.compile("the run of \\S+ \\S+ \\S+ began$");
   private static final Pattern FAILED = Pattern.compile("the run of \\S+ \\S+ \\S+ failed: (.*)");

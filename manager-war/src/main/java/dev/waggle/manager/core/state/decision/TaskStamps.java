@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.state.decision;
 
+import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
@@ -39,5 +40,12 @@ public final class TaskStamps {
     return task.withStatus(status)
         .withBookkeeping(book.withStatusAppliedAtMillis(context.clusterMillis()))
         .withUpdatedAt(context.wallClock());
+  }
+
+  /** Stores the task with this status, unless it has it already. */
+  public static void setStatus(Draft draft, DecisionContext context, Task task, TaskStatus status) {
+    if (!status.equals(task.status())) {
+      draft.put(observed(task, status.withTimestamp(context.wallClock()), context));
+    }
   }
 }

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.node.PinNote;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Label;
@@ -55,7 +56,7 @@ public final class NodePins {
     return with(node, data.key(), new PinNote(data.path(), true, note(node, data.key()).manual()));
   }
 
-  private static Node with(Node node, String key, PinNote note) {
+  public static Node with(Node node, String key, PinNote note) {
     if (has(node, key) && note(node, key).equals(note)) {
       return node;
     }
@@ -105,8 +106,16 @@ public final class NodePins {
 
   /** Returns instructions for moving a service and its data off the node. */
   public static String howToMove(Node node, LocalData data) {
-    return "To run it elsewhere, scale it to 0, copy the data, and move the pin: \"docker node update --label-rm %s %s\", then \"%s\""
-        .formatted(Label.PIN.key() + data.key(), node.id(), command(List.of(data)));
+    return node.status().state() == NodeState.DOWN
+        ? "To run it elsewhere, scale it to 0, restore the data there, and move the pin: \"docker node update --label-rm %s %s\", then \"%s\""
+            .formatted(Label.PIN.key() + data.key(), node.id(), command(List.of(data)))
+        : "To run it elsewhere: \"" + moveCommand(data) + "\"";
+  }
+
+  public static String moveCommand(LocalData data) {
+    return "waggle volume move "
+        + (data.source().matches("[\\w./-]+") ? data.source() : data.key())
+        + " NODE";
   }
 
   /** Returns the command with which an operator pins the data to a node. */

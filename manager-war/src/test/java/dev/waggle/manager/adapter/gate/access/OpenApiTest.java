@@ -47,6 +47,8 @@ class OpenApiTest {
           "GET /system/df",
           "GET /openapi",
           "GET " + Paths.CALL,
+          "GET " + Paths.VOLUME_MOVE,
+          "POST " + Paths.VOLUME_MOVE,
           "POST " + Paths.IMAGES,
           "GET " + Paths.IMAGE_COPY,
           "GET " + Paths.AGENT_IMAGES + "/x/x",

@@ -99,6 +99,8 @@ class RoutesTest {
       POST   /waggle/v1/renew                     none          -
       POST   /waggle/v1/images                    none          -
       POST   /waggle/v1/images/changes            none          -
+      POST   /waggle/v1/volume-move               none          -
+      POST   /waggle/v1/volume-move/changes       none          -
       GET    /waggle/v1/images/copy               none          -
       GET    /waggle/v1/agent/images/x/y          none          -
       POST   /waggle/v1/agent/session             none          -
@@ -170,6 +172,8 @@ class RoutesTest {
     "GET,    /waggle/v1/images,         L, L, -, -",
     "DELETE, /waggle/v1/images,         L, L, -, -",
     "POST,   /waggle/v1/images/changes, L, L, -, -",
+    "POST,   /waggle/v1/volume-move,    H, -, -, -",
+    "POST,   /waggle/v1/volume-move/changes, L, L, -, -",
     "GET,    /waggle/v1/images/copy,    H, H, -, -",
     "GET,    /waggle/v1/agent/images/x/y, H, H, H, -",
     "GET,    /waggle/v1/agentx,         L, L, -, -",

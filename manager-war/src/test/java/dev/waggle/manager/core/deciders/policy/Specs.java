@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Builds service specs. Label names are given without the prefix {@code dev.waggle.}. */
-final class Specs {
+public final class Specs {
   private Specs() {}
 
-  static ServiceSpec spec(ServiceFixture service, String... labels) {
+  public static ServiceSpec spec(ServiceFixture service, String... labels) {
     return labelled(service.build().spec(), labels);
   }
 

@@ -36,6 +36,9 @@ final class PolicySentences {
   }
 
   static Optional<String> node(PolicyRow policy, String name) {
+    if (policy.message().startsWith(PolicyRow.MOVE)) {
+      return Optional.of(name + ": " + policy.message());
+    }
     if (!policy.isBy(Label.VOLUMES)) {
       return Optional.of(name + " " + policy.message()).filter(any -> policy.isBy(Label.CLEANUP));
     }

@@ -1,13 +1,9 @@
-package dev.waggle.manager.adapter.gate.images;
+package dev.waggle.manager.adapter.gate.handler;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.adapter.gate.handler.ApiRequest;
-import dev.waggle.manager.adapter.gate.handler.ClientConnection;
-import dev.waggle.manager.adapter.gate.handler.Responder;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.http.Refusal;
-import dev.waggle.model.image.ImageAdded;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -23,22 +19,30 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 
-/** Runs an add, and streams its progress as Docker's JSON lines. A disconnect interrupts it. */
-final class AddAnswer implements Responder {
-  private static final Logger LOG = System.getLogger(AddAnswer.class.getName());
+/** Runs long work, and streams its progress as Docker's JSON lines. A disconnect interrupts it. */
+public final class ProgressAnswer implements Responder {
+  private static final Logger LOG = System.getLogger(ProgressAnswer.class.getName());
+
+  /** Returns the result, or throws a {@link Refusal}. */
+  public interface Work {
+    Object run(Progress progress) throws InterruptedException;
+  }
 
   private final ClientConnection client;
   private final ApiRequest request;
-  private final Images images;
   private final Executor threads;
-  private final FutureTask<Boolean> work = new FutureTask<>(this::add, true);
+  private final FutureTask<Boolean> work;
   private boolean stopped;
 
-  AddAnswer(ClientConnection client, ApiRequest request, Images images, Executor threads) {
+  /**
+   * @param what completes "cannot"
+   */
+  public ProgressAnswer(
+      ClientConnection client, ApiRequest request, Executor threads, String what, Work work) {
     this.client = client;
     this.request = request;
-    this.images = images;
     this.threads = threads;
+    this.work = new FutureTask<>(() -> run(what, work), true);
   }
 
   @Override
@@ -46,22 +50,17 @@ final class AddAnswer implements Responder {
     threads.execute(work);
   }
 
-  private void add() {
+  private void run(String what, Work steps) {
     try {
-      ImageAdded added =
-          images.add(
-              request.value("source"),
-              request.value("repository"),
-              request.caller().actor().orElse(""),
-              this::report);
-      onLoop(() -> end(Map.of("aux", added)));
+      Object result = steps.run(this::report);
+      onLoop(() -> end(Map.of("aux", result)));
     } catch (Refusal e) {
       onLoop(() -> fail(e.answer()));
     } catch (InterruptedException e) {
       onLoop(client::close);
     } catch (RuntimeException | Error e) {
-      LOG.log(Level.ERROR, "cannot store an image", e);
-      onLoop(() -> fail(DockerAnswer.error(500, "cannot store the image: see the manager's log")));
+      LOG.log(Level.ERROR, "cannot " + what, e);
+      onLoop(() -> fail(DockerAnswer.error(500, "cannot " + what + ": see the manager's log")));
     }
   }
 

@@ -1,0 +1,139 @@
+package dev.waggle.manager.core.commands.move;
+
+import dev.waggle.manager.core.deciders.data.DataCopies;
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.image.ImageCopies;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.validation.ImageReference;
+import dev.waggle.protocol.data.DataQuery;
+import dev.waggle.protocol.data.DataReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the services of a move would miss on its target: unpinned data, and local images. */
+public record LeftBehind(MovePlan plan) {
+  /**
+   * Asks both nodes, and returns the plan's notes.
+   *
+   * @throws RejectedException if a service would lose data or its image
+   */
+  public List<String> check(NodeDisks disks) {
+    List<Service> services = plan.group().services();
+    DataQuery data = DataSearch.queryFor(services.stream().flatMap(this::unpinned).toList());
+    Inventory nodes =
+        disks.ask(
+            List.of(plan.from(), plan.to()),
+            new DataQuery(
+                data.volumes(),
+                data.paths(),
+                services.stream().map(service -> service.spec().imageOrEmpty()).distinct().toList(),
+                List.of()));
+    DataReport source = report(nodes, plan.from());
+    DataReport target = report(nodes, plan.to());
+    List<String> notes = new ArrayList<>();
+    for (Service service : services) {
+      unpinned(service)
+          .forEach(one -> checkData(service, one, source, target).ifPresent(notes::add));
+      String image = service.spec().imageOrEmpty();
+      boolean isLocal =
+          plan.state().images().contains(image)
+              ? ImageCopies.isLost(plan.state(), image)
+              : !ImageReference.hasDigest(image)
+                  && !source.imagesFromRegistry().getOrDefault(image, true);
+      if (isLocal && !target.imageVolumes().containsKey(image)) {
+        throw refusal(
+            "%s lacks the image %s of %s, and may be unable to pull it: pull or load it there, or deploy with --build"
+                .formatted(plan.to().displayName(), image, service.name()));
+      }
+      if (service.spec().isReplicated()
+          && service.spec().replicas() > 0
+          && plan.state().tasksOf(service.id()).stream().noneMatch(DesiredState::isWanted)) {
+        notes.add(
+            "%1$s has ended, and its restart policy keeps it so. To start it: docker service update --force %1$s"
+                .formatted(service.name()));
+      }
+    }
+    plan.tasks().forEach(task -> noteOn(task).ifPresent(notes::add));
+    if (plan.from().spec().availabilityOrDefault() == Availability.PAUSE) {
+      notes.add(
+          plan.from().displayName()
+              + " is paused: if the move fails, no task starts there again until it is active");
+    }
+    return notes.stream().distinct().toList();
+  }
+
+  private Stream<LocalData> unpinned(Service service) {
+    List<String> moved =
+        plan.outermost().stream().map(data -> data.path().orElse(data.source()) + "/").toList();
+    return plan.group().followers().stream()
+        .filter(slot -> slot.service().id().equals(service.id()))
+        .flatMap(
+            slot ->
+                DataClaims.mounted(service.spec(), slot.number()).stream()
+                    .filter(data -> !slot.tied().contains(data)))
+        .filter(
+            data -> moved.stream().noneMatch((data.path().orElse(data.source()) + "/")::startsWith))
+        .distinct();
+  }
+
+  private Optional<String> checkData(
+      Service service, LocalData data, DataReport source, DataReport target) {
+    DataReport.HostPath old = DataCopies.lookUp(source, data);
+    DataReport.Content next = DataCopies.lookUp(target, data).content();
+    String text = service.name() + " also mounts " + data.shown() + ", which is not pinned";
+    boolean hasFiles = old.content() == DataReport.Content.FILLED;
+    if (hasFiles
+        ? next != DataReport.Content.FILLED
+        : data.isBind() && old.content() != next && next == DataReport.Content.MISSING) {
+      throw refusal(
+          "%s, and %s lacks it. Provide it there, or pin it to %s, so that it moves along: \"%s\""
+              .formatted(
+                  text,
+                  plan.to().displayName(),
+                  plan.from().displayName(),
+                  NodePins.command(List.of(data))));
+    }
+    return Optional.of(text + ": it gets the copy that " + plan.to().displayName() + " has")
+        .filter(any -> hasFiles && !old.network());
+  }
+
+  private Optional<String> noteOn(Task task) {
+    TaskData data = new TaskData(plan.state(), task);
+    Optional<String> name = data.service().map(Service::name);
+    if (!plan.group().isFollowedBy(task)) {
+      return name.map(
+          own ->
+              "%s follows no pin: on %s it keeps the old copy, and on %s it gets the moved data"
+                  .formatted(own, plan.from().displayName(), plan.to().displayName()));
+    }
+    return name.filter(
+            any ->
+                task.jobIteration().isEmpty() && !plan.items().containsAll(task.anonymousVolumes()))
+        .map(
+            own ->
+                own + " has anonymous volumes that are not pinned: its new task gets empty ones");
+  }
+
+  private static DataReport report(Inventory nodes, Node node) {
+    return Optional.ofNullable(nodes.reports().get(node.id()))
+        .orElseThrow(() -> refusal(nodes.whySilent(node) + ": a move needs both nodes"));
+  }
+
+  private static RejectedException refusal(String why) {
+    return new RejectedException(Rejection.conflict(why));
+  }
+}

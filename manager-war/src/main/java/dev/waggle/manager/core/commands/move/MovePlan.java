@@ -1,0 +1,219 @@
+package dev.waggle.manager.core.commands.move;
+
+import dev.waggle.manager.core.deciders.data.MovingData;
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.schedule.NodeChecks;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.DataMove;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** What a move would do in one state, and why it cannot. Both nodes may be the same. */
+public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) {
+  /**
+   * @param name a volume, an absolute path, or the suffix of a pin's label
+   */
+  public static Verdict<MovePlan> of(ClusterState state, String name, String node) {
+    LocalData data = LocalData.named(name);
+    Node from =
+        state.nodes().stream()
+            .filter(one -> NodePins.has(one, data.key()))
+            .findFirst()
+            .orElse(null);
+    if (from == null) {
+      return Verdict.refused(
+          Rejection.conflict(
+              "%s is not pinned to a node. Check the name with \"waggle volume ls\", or first pin it where it is: \"%s\""
+                  .formatted(data.shown(), NodePins.command(List.of(data)))));
+    }
+    return References.node(state, node)
+        .then(
+            to ->
+                new MovePlan(state, from, to, MoveGroup.of(state, from, List.of(data.key())))
+                    .checked());
+  }
+
+  /** Plans a move under way again: a deploy or a change of a node may have made it wrong. */
+  static Verdict<MovePlan> of(ClusterState state, MovingData moving) {
+    DataMove move = moving.move();
+    Node to = state.nodes().get(move.to()).orElse(null);
+    if (to == null) {
+      return Verdict.refused(Rejection.conflict("node " + move.toName() + " was removed"));
+    }
+    MovePlan plan =
+        new MovePlan(
+            state,
+            moving.from(),
+            to,
+            MoveGroup.of(state, moving.from(), move.data().stream().map(LocalData::key).toList()));
+    return plan.items().equals(move.items()) ? plan.checked() : Verdict.refused(MoveChange.CHANGED);
+  }
+
+  public boolean isDone() {
+    return from.id().equals(to.id());
+  }
+
+  public List<String> items() {
+    return group.data().stream().map(LocalData::source).toList();
+  }
+
+  /** The data to copy: a directory brings along what lies within it. */
+  public List<LocalData> outermost() {
+    List<LocalData> outer = new ArrayList<>();
+    for (LocalData data :
+        group.data().stream().sorted(Comparator.comparing(MovePlan::location)).toList()) {
+      if (outer.stream().noneMatch(other -> LocalData.overlap(location(other), location(data)))) {
+        outer.add(data);
+      }
+    }
+    return outer;
+  }
+
+  private static String location(LocalData data) {
+    return data.path().orElse(data.source());
+  }
+
+  MovingData moving(String id) {
+    return new MovingData(
+        from,
+        new DataMove(
+            id,
+            to.id(),
+            to.displayName(),
+            items(),
+            group.data().stream().flatMap(data -> data.path().stream()).toList()));
+  }
+
+  public List<Task> runningJobs() {
+    return moving("").runningJobs(state);
+  }
+
+  /** The tasks that stop for the move, or already wait for the data. */
+  List<Task> tasks() {
+    return Stream.concat(
+            moving("").users(state).stream(),
+            state.unassignedTasks().stream().filter(group::isFollowedBy))
+        .filter(DesiredState::isWanted)
+        .toList();
+  }
+
+  /** The services that have to run again afterwards. */
+  public List<String> services() {
+    return namesOf(state, tasks().stream().filter(task -> task.jobIteration().isEmpty()).toList());
+  }
+
+  public static List<String> namesOf(ClusterState state, List<Task> tasks) {
+    return tasks.stream()
+        .flatMap(task -> state.specOf(task).stream())
+        .map(RetainedSpec::serviceName)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private Verdict<MovePlan> checked() {
+    return Verdict.of(
+        this,
+        otherMove().or(() -> isDone() ? Optional.empty() : obstacle()).map(Rejection::conflict));
+  }
+
+  private Optional<String> obstacle() {
+    return unable(from).or(() -> unable(to)).or(this::pinConflict).or(this::cannotRun);
+  }
+
+  /** A node takes part in one move at a time. The same move may be taken over. */
+  private Optional<String> otherMove() {
+    return MovingData.all(state).stream()
+        .filter(
+            other ->
+                other.move().items().contains(items().get(0))
+                    ? !other.move().to().equals(to.id())
+                    : !isDone()
+                        && !Collections.disjoint(other.nodes(), List.of(from.id(), to.id())))
+        .findFirst()
+        .map(
+            other ->
+                "%s is moving %s: try again when that has ended"
+                    .formatted(other.from().displayName(), other.move().shown()));
+  }
+
+  private Optional<String> unable(Node node) {
+    if (NodeStanding.isLost(state, node.id())) {
+      return Optional.of(node.displayName() + " is Down: a move needs both nodes");
+    }
+    return Optional.of(node.displayName() + " cannot move data: upgrade Waggle there")
+        .filter(any -> !node.supports(Feature.VOLUME_MOVES));
+  }
+
+  private Optional<String> pinConflict() {
+    List<String> keys = Labels.pins(to.spec());
+    if (keys.size() + items().size() > VolumePins.MAX_ON_A_NODE) {
+      return Optional.of(to.displayName() + " would exceed the limit of 1,000 pinned volumes");
+    }
+    return keys.stream()
+        .map(key -> NodePins.data(to, key))
+        .filter(moving("").move()::touches)
+        .findFirst()
+        .map(
+            data ->
+                VolumePins.describe(to, data)
+                    + ", which is pinned and overlaps the data: choose another node");
+  }
+
+  /** Puts the tasks on the target one by one, so that their reservations and ports add up. */
+  private Optional<String> cannotRun() {
+    Draft trial = new Draft(state);
+    List<Task> tasks = tasks().stream().filter(group::isFollowedBy).toList();
+    tasks.forEach(trial::remove);
+    for (Service service : group.services()) {
+      RetainedSpec spec = TaskFactory.retainedSpec(TaskFactory.effective(service));
+      // Jobs can take turns, and a slot in an update needs room only once.
+      Map<Long, Task> bySlot = new TreeMap<>();
+      tasks.stream()
+          .filter(
+              task ->
+                  task.serviceId().equals(Optional.of(service.id()))
+                      && task.jobIteration().isEmpty())
+          .forEach(task -> bySlot.put(task.slot(), task));
+      Iterator<Task> replicas = bySlot.values().iterator();
+      do {
+        Optional<NodeChecks.Refused> refused =
+            new NodeChecks(trial.state(), any -> true).of(spec).apply(to);
+        if (refused.isPresent()) {
+          return Optional.of(
+              "%s cannot run on %s (%s): change that, or choose another node"
+                  .formatted(service.name(), to.displayName(), refused.get().detail().get()));
+        }
+        if (replicas.hasNext()) {
+          Task task = replicas.next();
+          trial.put(
+              task.withNodeId(to.id()).withStatus(task.status().withState(TaskState.ASSIGNED)));
+        }
+      } while (replicas.hasNext());
+    }
+    return Optional.empty();
+  }
+}

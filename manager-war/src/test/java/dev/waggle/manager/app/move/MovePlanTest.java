@@ -1,0 +1,149 @@
+package dev.waggle.manager.app.move;
+
+import static dev.waggle.manager.app.move.MoveWorld.using;
+import static dev.waggle.manager.core.Clusters.service;
+import static dev.waggle.manager.core.deciders.policy.Specs.spec;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.waggle.manager.core.ServiceFixture;
+import dev.waggle.manager.core.deciders.data.Disks;
+import dev.waggle.manager.core.deciders.policy.PolicyWorld;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.Availability;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+/** What moves together, and what is refused before any task stops. */
+class MovePlanTest {
+  private final MoveWorld swarm = new MoveWorld();
+  private final PolicyWorld world = swarm.world;
+
+  private void pinned(ServiceFixture service, String... sources) {
+    swarm.run(spec(using(service, sources), "volumes=pinned"));
+  }
+
+  private void assertRefused(String name, String why) {
+    ClusterState before = world.state();
+    assertThatThrownBy(() -> swarm.move(name, "n2")).hasMessageContaining(why);
+    assertThat(world.state()).isSameAs(before);
+  }
+
+  @Test
+  void a_drained_node_is_emptied() {
+    pinned(service("db"), "data", "log");
+    pinned(service("app"), "log", "files");
+    pinned(service("other").restart("none"), "more");
+    world.set("n1", Availability.DRAIN);
+    swarm.run();
+    assertThat(world.warnings()).anyMatch(text -> text.contains("waggle volume move data NODE"));
+    assertThat(swarm.move("data", "n2").services()).containsExactly("app", "db");
+    assertThat(swarm.pinsOf("n2")).containsExactlyInAnyOrder("data", "log", "files");
+    assertThat(world.nodesOf("app")).containsExactly("n2");
+    assertThat(swarm.move("more", "n3").notes())
+        .singleElement()
+        .asString()
+        .endsWith("update --force other");
+    assertThat(swarm.pinsOf("n1")).isEmpty();
+  }
+
+  @Test
+  void a_plan_changes_nothing() {
+    pinned(service("db"), "data");
+    ClusterState before = world.state();
+    assertThat(swarm.plan("data", "n2").items()).containsExactly("data");
+    assertThat(world.state()).isSameAs(before);
+  }
+
+  @Test
+  void a_slot_moves_alone_even_if_scaled_away() {
+    pinned(service("db").replicas(3), "data-{{.Task.Slot}}", "log-{{.Task.Slot}}");
+    world.scale("db", 2);
+    swarm.at("Commit", () -> assertThat(world.running("db")).hasSize(1));
+    swarm.move("data-2", "n2");
+    assertThat(world.nodesOf("db")).containsExactly("n1", "n2");
+    assertThat(swarm.plan("log-3", "n2").items()).containsExactly("log-3", "data-3");
+  }
+
+  @Test
+  void a_kept_anonymous_volume_moves() {
+    String kept = AnonymousVolumes.name("db", 1, "/data");
+    swarm.run(spec(service("db"), "volumes.anonymous=keep"));
+    swarm.disks.fill(kept, "n1");
+    Disks.report(world, "db", task -> kept);
+    swarm.move(kept, "n2");
+    assertThat(world.nodesOf("db")).containsExactly("n2");
+  }
+
+  @Test
+  void nested_directories_are_copied_once() {
+    pinned(service("db"), "/srv/shop/db");
+    pinned(service("app"), "/srv/shop");
+    pinned(service("other"), "/srv/shop2");
+    assertThat(swarm.move("/srv/shop/db/", "n2").items())
+        .containsExactly("/srv/shop/db", "/srv/shop");
+    assertThat(swarm.copied).containsExactly("/srv/shop");
+    assertThat(world.nodesOf("db")).containsExactly("n2");
+  }
+
+  @Test
+  void only_data_that_was_never_written_may_be_missing() {
+    world.label("n1", Map.of("dev.waggle.volume.later", "here"));
+    swarm.move("later", "n2");
+    assertThat(swarm.pinsOf("n2")).containsExactly("later");
+    pinned(service("db"), "data");
+    swarm.disks.of("n1").clear();
+    assertRefused("data", "volume data is gone from n1");
+    assertRefused("typo", "volume typo is not pinned");
+  }
+
+  @Test
+  void no_service_leaves_unpinned_data_behind() {
+    pinned(service("db"), "data");
+    swarm.run(spec(using(service("app"), "data", "/srv/files")));
+    assertRefused("data", "app also mounts path /srv/files, which is not pinned, and n2 lacks it");
+    world.label(
+        "n1",
+        Map.of(
+            "dev.waggle.volume.data",
+            "here",
+            Label.PIN.key() + LocalData.path("/srv/files").key(),
+            "here"));
+    assertThat(swarm.move("data", "n2").items()).containsExactly("data", "/srv/files");
+  }
+
+  @Test
+  void even_a_service_without_tasks_must_suit_the_target() {
+    pinned(service("db").constraints("node.hostname!=n2"), "data");
+    world.scale("db", 0);
+    assertRefused("data", "db cannot run on n2");
+  }
+
+  @Test
+  void reservations_add_up() {
+    long share = world.node("n2").description().resources().nanoCpus().orElseThrow() * 2 / 5;
+    pinned(service("db").replicas(2).reserve(share, 0), "data");
+    swarm.plan("data", "n2");
+    swarm.run(spec(service("other").reserve(share, 0).constraints("node.hostname==n2")));
+    assertRefused("data", "db cannot run on n2");
+  }
+
+  @Test
+  void the_target_needs_a_local_image_and_this_version() {
+    pinned(service("db"), "data");
+    String image = world.stored("db").spec().imageOrEmpty();
+    swarm.disks.missingImages.add(image);
+    swarm.disks.imagesFromRegistry.put(image, false);
+    assertRefused("data", "n2 lacks the image");
+    Node old = world.node("n2");
+    world.change(
+        draft ->
+            draft.put(old.withBookkeeping(old.bookkeeping().withReadsFormat(OptionalLong.of(5)))));
+    assertRefused("data", "n2 cannot move data: upgrade");
+  }
+}

@@ -1,0 +1,179 @@
+package dev.waggle.manager.app.move;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.ServiceFixture;
+import dev.waggle.manager.core.commands.move.MoveChange;
+import dev.waggle.manager.core.deciders.data.DataTransport;
+import dev.waggle.manager.core.deciders.data.Disks;
+import dev.waggle.manager.core.deciders.policy.PolicyWorld;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.model.api.VolumeMovePlan;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountBuilder;
+import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The real driver, commands and deciders, with disks that copy at once. Data begins on n1. */
+final class MoveWorld implements MoveDriver.Swarm, DataTransport {
+  final PolicyWorld world = new PolicyWorld();
+  final Disks disks = new Disks();
+  final List<String> steps = new ArrayList<>();
+  final List<String> copied = new ArrayList<>();
+  int staged;
+  boolean hasLeader = true;
+  private final Map<String, Runnable> hooks = new HashMap<>();
+
+  MoveWorld() {
+    Disks.upgrade(world);
+  }
+
+  static ServiceFixture using(ServiceFixture service, String... sources) {
+    List<Mount> mounts =
+        Stream.of(sources)
+            .map(
+                source ->
+                    MountBuilder.builder()
+                        .type(Optional.of(source.startsWith("/") ? "bind" : "volume"))
+                        .source(Optional.of(source))
+                        .target(Optional.of("/mnt/" + source))
+                        .extra(Extra.NONE)
+                        .build())
+            .toList();
+    return service.task(
+        task -> task.withContainerSpec(task.containerOrEmpty().withMounts(Optional.of(mounts))));
+  }
+
+  void run(ServiceSpec... specs) {
+    Stream.of(specs)
+        .flatMap(spec -> DataClaims.mounted(spec).stream())
+        .forEach(data -> disks.fill(data.source(), "n1"));
+    world.deploy(specs);
+    disks.settle(world);
+  }
+
+  /** Runs the action once, at a change, its answer, or a line of progress. */
+  void at(String step, Runnable action) {
+    hooks.put(step, action);
+  }
+
+  private void reach(String step) {
+    steps.add(step);
+    Optional.ofNullable(hooks.remove(step)).ifPresent(Runnable::run);
+  }
+
+  VolumeMovePlan plan(String name, String node) {
+    return drive(name, node, true);
+  }
+
+  VolumeMovePlan move(String name, String node) {
+    VolumeMovePlan result = drive(name, node, false);
+    run();
+    return result;
+  }
+
+  private VolumeMovePlan drive(String name, String node, boolean planOnly) {
+    try {
+      return new MoveDriver(this, disks, this, (id, status, current, total) -> reach(status))
+          .run(name, node, planOnly);
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  List<String> pinsOf(String node) {
+    return Labels.pins(world.node(node).spec());
+  }
+
+  @Override
+  public MoveChange.Committed submit(MoveChange change) {
+    String kind = change.getClass().getSimpleName();
+    reach(kind);
+    if (!hasLeader) {
+      throw new RejectedException(LeaderErrors.NO_LEADER);
+    }
+    byte[] sent = EngineJson.api().toJsonBytes(new MoveChange.RequestBody(change, ""));
+    MoveChange received = EngineJson.api().fromJson(sent, MoveChange.RequestBody.class).change();
+    List<String> ids = new ArrayList<>();
+    world.change(draft -> ids.add(received.decide(draft, world.now()).orThrow()));
+    reach(kind + " answered");
+    return new MoveChange.Committed(ids.get(0), state().appliedIndex());
+  }
+
+  @Override
+  public ClusterState state() {
+    return world.state();
+  }
+
+  @Override
+  public long nowMillis() {
+    return world.now().clusterMillis();
+  }
+
+  @Override
+  public void pause() {
+    assertThat(nowMillis()).as("an endless wait").isLessThan(3_600_000);
+    world.pass(1);
+  }
+
+  @Override
+  public Estimate measure(
+      Node from, Node to, List<LocalData> items, DataTransport.Progress progress) {
+    progress.report(Phase.MEASURE, 0);
+    return new Estimate(
+        1,
+        List.of(),
+        items.stream()
+            .map(LocalData::source)
+            .filter(source -> !disks.of(from.hostname()).containsKey(source))
+            .toList());
+  }
+
+  /** Takes longer than a lease, and than a task waits for its dependencies. */
+  @Override
+  public StagedCopy copy(
+      Node from, Node to, List<LocalData> items, DataTransport.Progress progress) {
+    assertThat(state().tasksOn(from.id()))
+        .noneMatch(
+            task ->
+                task.state() == TaskState.RUNNING
+                    && items.stream().anyMatch(new TaskData(state(), task)::mounts));
+    for (int second = 0; second < 70; second++) {
+      progress.report(Phase.COPY, 1);
+      pause();
+    }
+    progress.report(Phase.COMPARE, 1);
+    staged++;
+    return new StagedCopy() {
+      @Override
+      public List<String> install(DataTransport.Progress installing) {
+        installing.report(Phase.INSTALL, 1);
+        for (LocalData data : items) {
+          disks.fill(data.source(), to.hostname());
+          copied.add(data.source());
+        }
+        return List.of();
+      }
+
+      @Override
+      public void close() {
+        staged--;
+      }
+    };
+  }
+}
