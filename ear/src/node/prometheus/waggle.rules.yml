@@ -11,7 +11,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not answer Prometheus"
-          description: "Run waggle doctor on that machine."
+          description: "Start that machine, or run waggle doctor on it. If it is gone for good, remove its node."
       - alert: WaggleNoManagerScraped
         expr: |
           count by (job) (up{job=~"waggle.*"}) unless on (job) (waggle_manager == 1)
@@ -19,7 +19,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No manager of {{ $labels.job }} answers Prometheus"
-          description: "All managers are down or lack --metrics. The other alerts are blind."
+          description: "Start the managers, or run waggle doctor on them. Until their metrics are read, the other alerts are blind."
       - alert: WaggleNodeNotReady
         expr: |
           min by (job, instance) ({__name__=~"waggle_(agent|manager)_ready"}) == 0
@@ -216,13 +216,15 @@ groups:
           description: "See docker service ps --no-trunc {{ $labels.service }}."
       # Such a service runs between its failures, so the first rule may miss it. No slot counts
       # failures beside a manager of 0.2, or those of replicas that last over ten minutes each.
+      # A job whose run has failed has its own alert.
       - alert: WaggleServiceKeepsFailing
         expr: |
           max by (job, service) (
             waggle_service_repeated_failures > 0
             and on (job, instance) (waggle_manager_has_leader == 1)
+            or changes(waggle_service_last_failure_timestamp_seconds[15m]) >= 3
           )
-          or max by (job, service) (changes(waggle_service_last_failure_timestamp_seconds[15m])) >= 3
+          unless on (job, service) (max_over_time(waggle_job_unsuccessful_runs[15m]) > 0)
         for: 2m
         labels: {severity: warning}
         annotations:

@@ -139,6 +139,21 @@ tests:
           - {labels: '{alertname="WaggleJobUnsuccessful",service="hung"}', value: 1}
           - {labels: '{alertname="WaggleJobTakesLong",service="hung"}', value: 1}
 
+  - name: a job that has failed all its attempts is one alert
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
+        values: 1x20
+      - series: 'waggle_job_unsuccessful_runs{job="waggle",instance="a",service="backup"}'
+        values: 0 0 0 1x17
+      - series: 'waggle_service_last_failure_timestamp_seconds{job="waggle",instance="a",service="backup"}'
+        values: 0 60 120 180x17
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="WaggleJobUnsuccessful"}', value: 1}
+
   - name: a rolling update is no trouble
     interval: 1m
     input_series:

@@ -167,7 +167,7 @@ public final class Hosts {
   }
 
   /** Kills every process of the machine and disconnects it from the network. */
-  void powerOff(int host) {
+  public void powerOff(int host) {
     tool("poweroff", name(host));
   }
 

@@ -55,8 +55,10 @@ class MonitoringIT {
   @Test
   void promtool_accepts_the_rules_and_they_fire_as_their_cases_say() throws Exception {
     succeeds(new ProcessBuilder("promtool", "check", "rules", RULES.toString()));
-    Path cases = ROOT.resolve("ear/src/test/prometheus/waggle.rules.test.yml");
-    succeeds(new ProcessBuilder("promtool", "test", "rules", cases.toString()));
+    succeeds(
+        new ProcessBuilder(
+                "promtool", "test", "rules", "waggle.rules.test.yml", "stack.rules.test.yml")
+            .directory(ROOT.resolve("ear/src/test/prometheus").toFile()));
   }
 
   @Test

@@ -1,0 +1,1 @@
+../../../../src/node/prometheus/waggle.rules.yml

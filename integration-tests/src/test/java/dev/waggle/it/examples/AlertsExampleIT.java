@@ -1,0 +1,126 @@
+package dev.waggle.it.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.it.chaos.FaultSwarm;
+import dev.waggle.it.data.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The example alerts, with the rules' real delays. So its faults run side by side. */
+class AlertsExampleIT {
+  private static final String SETUP = ExampleSwarm.EXAMPLES + "/alerts/setup ";
+  private static final String NETWORK = "10.55.74";
+  private static final String WEBHOOK = "http://" + NETWORK + ".254/cgi-bin/hook";
+  private static final String QUERY = "curl -sG 127.0.0.1:19090/api/v1/query --data-urlencode ";
+  private static final String SERVER =
+      """
+      mkdir cgi-bin
+      printf '%s\\n' '#!/bin/sh' 'cat >>../$QUERY_STRING' 'printf "Content-Type: text/plain\\r\\n\\r\\nok"' >cgi-bin/hook
+      chmod +x cgi-bin/hook
+      exec busybox httpd -f""";
+  private static final String FAULTS =
+      """
+      create='docker service create -d --no-resolve-image'
+      job() { $create --mode replicated-job -l 'dev.waggle.cron=* * * * *' --name "$@"; }
+      $create --name crashing busybox false
+      job failing busybox false
+      job unstartable busybox /missing
+      job unplaceable --constraint node.hostname==gone busybox true
+      $create --name https_certs --network metrics busybox sh -c "
+        echo 'https_name_failing{name=\\"shop.test\\",reason=\\"no address\\"} 1' >metrics
+        printf 'HTTP/1.0 200 OK\\r\\nContent-Type: text/plain\\r\\n\\r\\n' >head
+        exec nc -ll -p 9100 -e sh -c 'sed /^.$/q >/dev/null; cat head metrics'"
+      """;
+
+  @TempDir static Path received;
+  @AutoClose static ExampleSwarm example;
+  private static Process webhook;
+
+  @BeforeAll
+  static void start() throws IOException {
+    example = ExampleSwarm.of("alrt", NETWORK, 2, 1);
+    example.load(
+        example.swarm().machines(),
+        "prom/prometheus:v3.5.3",
+        "prom/alertmanager:v0.33.1",
+        "haproxy:3.2.26-alpine");
+    ProcessBuilder server =
+        new ProcessBuilder(
+            example.hosts().outside(List.of("sh", "-ec", "cd " + received + "\n" + SERVER)));
+    server.environment().putAll(example.hosts().environment());
+    webhook = server.start();
+  }
+
+  @AfterAll
+  static void stop() {
+    if (webhook != null) {
+      webhook.destroy();
+    }
+  }
+
+  @Test
+  void faults_reach_the_webhook_though_the_leader_and_then_the_quorum_are_lost() throws Exception {
+    example.node(3).run("docker swarm leave");
+    example.node(1).run("docker node rm --force alrt3");
+    setUpKeepsWhatWorks(example.node(1));
+    example.node(3).run(example.node(1).run("docker swarm join-token manager | grep -e --token"));
+    example.node(1).await(QUERY + "'query=up == 1'", "alrt1", "alrt2", "alrt3");
+    // None is even pending, but a busy machine has slow commits.
+    String alerts = "'query=ALERTS{severity!=\"none\",alertname!=\"WaggleSlowCommits\"}'";
+    example.node(1).await(QUERY + alerts, "\"result\":[]");
+
+    example.node(1).run(FAULTS);
+    int leader = example.swarm().leader();
+    example.hosts().powerOff(leader);
+    String lost = "alrt" + leader + " does not answer Prometheus. Start that machine";
+    awaitMessages(
+        lost,
+        "loses its quorum if one more manager fails",
+        "Tasks of crashing fail again and again. See waggle explain crashing",
+        "waggle explain failing says why",
+        "waggle explain unstartable says why",
+        "waggle explain unplaceable says why",
+        "HTTPS for shop.test has a problem. Reason: no address");
+    assertThat(messages()).containsOnlyOnce(lost).doesNotContain("not Ready", "alerts_");
+
+    int second = example.swarm().allBut(leader).get(0);
+    example.hosts().powerOff(second);
+    String noLeader = "has no leader. Tasks keep running";
+    awaitMessages(noLeader, "alrt" + second + " does not answer");
+    assertThat(messages())
+        .containsOnlyOnce(noLeader)
+        .doesNotContain("Resolved: waggle loses", "Resolved: The last run", "Alerts work");
+  }
+
+  private static void setUpKeepsWhatWorks(Terminal node) throws IOException {
+    node.run("FORMAT=slack HEARTBEAT=%1$s?heartbeat %2$s %1$s?people".formatted(WEBHOOK, SETUP));
+    assertThat(messages()).containsOnlyOnce("Alerts will arrive here");
+    assertThat(received.resolve("heartbeat")).isNotEmptyFile();
+
+    assertThat(node.run(1, SETUP + WEBHOOK + "-wrong"))
+        .contains("status code 404", "earlier settings are back")
+        .doesNotContain(WEBHOOK);
+    assertThat(node.run(SETUP)).contains("was delivered").doesNotContain("~ secret");
+    assertThat(node.run("waggle stack export alerts; docker service logs alerts_alertmanager"))
+        .doesNotContain(WEBHOOK);
+  }
+
+  private static void awaitMessages(String... texts) {
+    FaultSwarm.eventually("the alerts")
+        .atMost(Duration.ofMinutes(15))
+        .untilAsserted(() -> assertThat(messages()).contains(texts));
+  }
+
+  private static String messages() throws IOException {
+    return Files.readString(received.resolve("people"));
+  }
+}
