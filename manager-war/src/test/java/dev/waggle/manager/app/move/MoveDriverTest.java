@@ -205,6 +205,15 @@ class MoveDriverTest {
   }
 
   @Test
+  void the_stop_costs_no_attempt() {
+    swarm.run(spec(using(service("app").maxAttempts(1), "data")));
+    swarm.move("data", "n2");
+    world.end(world.running("app"), TaskState.FAILED);
+    swarm.run();
+    assertThat(world.nodesOf("app")).containsExactly("n2");
+  }
+
+  @Test
   void the_stop_fails_no_update() {
     world.force("db");
     world.pass(2);

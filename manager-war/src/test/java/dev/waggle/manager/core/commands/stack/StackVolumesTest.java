@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
+import dev.waggle.manager.core.commands.move.MoveChange;
 import dev.waggle.manager.core.commands.node.NodeCommands;
+import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.deciders.data.Disks;
+import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
@@ -63,6 +67,25 @@ class StackVolumesTest extends MovedProject {
         .hasMessageContainingAll("compose.yaml:2", "--label-add dev.waggle.volume.shop_data=here");
     assertThat(data(deploy(on("n3"))))
         .containsExactly("shop_data: found on n3; db stays there; another copy is on n2");
+  }
+
+  @Test
+  void the_old_copy_of_a_move_confuses_no_deploy() {
+    disks.fill("shop_data", "n3");
+    deploy(DB);
+    NodeId to = world.node("n2").id();
+    world.submit(
+        (Command<String>)
+            new MoveChange.Begin(List.of("shop_data"), world.node("n3").id(), to)::decide);
+    disks.fill("shop_data", "n2");
+    assertThat(deploy(DB).changes()).isEmpty();
+    String id = world.node("n3").move().orElseThrow().id();
+    world.submit((Command<String>) new MoveChange.Commit(id, "shop_data", to)::decide);
+    assertThat(deploy(DB).changes()).isEmpty();
+    world.submit(ServiceCommands.remove("shop_db"));
+    disks.settle(world);
+    deploy(DB);
+    assertThat(nodesOf("db")).containsExactly("n2");
   }
 
   private static String on(String node) {

@@ -200,7 +200,7 @@ class PinGuardTest {
         .anyMatch(
             text ->
                 text.contains(
-                    "waits for volume data on n1 until that node is active again. To run it elsewhere"));
+                    "waits for volume data on n1 until that node is active again. To run it elsewhere: \"waggle volume move data NODE\""));
     assertThat(
             world
                 .forecast()

@@ -140,7 +140,11 @@ class VolumePinnerTest {
     world.set("n1", NodeState.DOWN);
 
     assertThatThrownBy(() -> world.submit(NodeCommands.remove("n1", false)))
-        .hasMessageContainingAll("n1 has the pinned volume data", "dev.waggle.volume.", "--force");
+        .hasMessageContainingAll(
+            "n1 has the pinned volume data",
+            "waggle volume move data NODE",
+            "dev.waggle.volume.",
+            "--force");
 
     world.submit(NodeCommands.remove("n1", true));
     world.pass(10);
