@@ -152,7 +152,7 @@ class DataIT {
 
   private void drain() {
     manager.run("docker node update --availability drain " + boxName);
-    awaitWaiting("and is drained");
+    awaitWaiting("and is drained", "waggle volume move");
     box.await("echo \"[$(docker ps -qf name=shop_)]\"", "[]");
     manager.run("docker node update --availability active " + boxName);
     check("a drain");
@@ -162,7 +162,7 @@ class DataIT {
   private void cutPower() {
     swarm.nodes().powerOff(BOX);
     try {
-      awaitWaiting("and is Down");
+      awaitWaiting("and is Down", "--label-rm");
       manager.checkOut("wiki.yaml", "/srv/wiki");
       assertThat(manager.run(4, "cd /srv/wiki; " + DEPLOY + " --timeout 10s"))
           .contains("wiki_pages", boxName, NAME_THE_NODE);
@@ -174,9 +174,9 @@ class DataIT {
     manager.await("docker stack services wiki", "1/1");
   }
 
-  private void awaitWaiting(String why) {
+  private void awaitWaiting(String why, String remedy) {
     for (String service : List.of("db", "uploads", "notes")) {
-      manager.await("waggle explain shop_" + service, boxName, why, "--label-rm");
+      manager.await("waggle explain shop_" + service, boxName, why, remedy);
     }
   }
 
