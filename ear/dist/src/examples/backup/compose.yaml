@@ -1,0 +1,26 @@
+# Cron jobs that back up a project's data with restic. Copy this directory into the project, and extend them there.
+# backup.md in the manual has the lines, and says how to restore.
+services:
+  # The database of the service `db`.
+  postgres:
+    build: .
+    environment:
+      BACKUP_KIND: postgres
+      BACKUP_SERVICE: "{{.Service.Name}}"
+      BACKUP_KEEP: --keep-within 2d --keep-daily 14 --keep-weekly 8 --keep-monthly 12
+    secrets: [backup]
+    deploy:
+      mode: replicated-job
+      labels:
+        dev.waggle.cron: "10 */6 * * *"
+        dev.waggle.timeout: 2h
+
+  # The volume at /data.
+  files:
+    extends: {service: postgres}
+    environment:
+      BACKUP_KIND: files
+    deploy:
+      labels:
+        # Another minute, because two jobs must not create the repository at once.
+        dev.waggle.cron: "40 */6 * * *"

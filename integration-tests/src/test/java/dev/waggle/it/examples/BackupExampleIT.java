@@ -1,0 +1,157 @@
+package dev.waggle.it.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.it.data.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Follows {@code docs/backup.md} with real PostgreSQL and restic. The worker has the data. */
+@Timeout(1800)
+class BackupExampleIT {
+  private static final int WORKER = 2;
+  private static final String SHOP = "cd /srv/shop; ";
+  private static final String DEPLOY = SHOP + "waggle stack deploy --resolve-image never";
+  private static final String BACKUP = SHOP + "waggle stack run --rm backup ";
+  private static final String FILES = SHOP + "waggle stack run --rm backup-uploads ";
+  private static final String APP = SHOP + "waggle stack exec -T app ";
+  private static final String PSQL = SHOP + "waggle stack exec -T db psql -U postgres -qAt ";
+  private static final String ORDERS = "select count(*) from orders";
+
+  @AutoClose private static ExampleSwarm example;
+  private final Terminal manager = example.node(1);
+  private final Path project = example.hosts().srv(1).resolve("shop");
+  private final String server = example.hosts().address(1, 8000);
+  private final String repository = "rest:http://" + server + "/shop";
+
+  @BeforeAll
+  static void form() throws IOException {
+    example = ExampleSwarm.of("bkup", "10.55.62", 1, 1);
+    example.load(List.of(1, WORKER), "postgres:18.6-alpine");
+    example.load(List.of(1), "restic/restic:0.19.1", "rest-server:local");
+  }
+
+  @Test
+  void rows_and_files_outlast_their_machine() throws IOException {
+    deploy();
+    sql("create role clerk; alter database postgres set work_mem = '7MB'");
+    sql("create table orders as select generate_series(1, 999); grant all on orders to clerk");
+    manager.run(APP + "sh -c 'echo cat >/uploads/photo; chown -R 33 /uploads'");
+    manager.run(SHOP + documented("waggle stack run --rm backup now"));
+    sql("insert into orders values (1000)");
+    manager.run("docker service update --quiet --force shop_backup");
+    String snapshots = manager.run(BACKUP + "list");
+    assertThat(snapshots).containsOnlyOnce("/postgres.dump");
+
+    cutADump();
+    List<String> recovery = documented("docker node rm --force").lines().toList();
+    loseTheWorker(recovery.get(0));
+    refuseTheNewData();
+    assertThat(manager.run(BACKUP + "list")).isEqualTo(snapshots);
+
+    assertThat(manager.run(1, SHOP + recovery.get(1))).contains("clerk", "has changed nothing");
+    assertThat(sql(ORDERS)).isEqualTo("1");
+    sql("create role clerk");
+    holdTheTable();
+    recovery.stream().skip(1).forEach(line -> manager.run(SHOP + line));
+    assertRestored();
+
+    manager.run("docker service update --quiet --force shop_backup");
+    manager.run(FILES + "now");
+    assertThat(manager.run(BACKUP + "list")).as("two of each machine").contains("4 snapshots");
+    refuseWrongSettings();
+  }
+
+  private void deploy() throws IOException {
+    example
+        .engine(1)
+        .run("docker run -d --network host rest-server:local --no-auth --listen " + server);
+    manager.checkOut("backed-up.yaml", "/srv/shop");
+    manager.run(SHOP + "echo word >db_password; " + documented("cp -r"));
+    // A scheduled run would change the snapshots that the test compares.
+    String neverDue = "$0\n    deploy: {labels: {dev.waggle.cron: '0 0 29 2 *'}}";
+    Files.writeString(
+        project.resolve("compose.override.yaml"),
+        documented("services:").replaceAll("extends: .*", neverDue));
+    writeSecret(repository, "a $ecret");
+    String availability = "docker node update " + example.hosts().name(1) + " --availability ";
+    manager.run(availability + "drain; " + DEPLOY + "; " + availability + "active");
+  }
+
+  private void cutADump() {
+    holdTheTable();
+    manager.run(SHOP + "(" + BACKUP + "now || echo status $?) >dump.log 2>&1 &");
+    String end = "select pg_terminate_backend(pid)::text from pg_stat_activity where ";
+    manager.await(PSQL + "-c \"" + end + "wait_event = 'relation'\"", "true");
+    manager.await(SHOP + "cat dump.log", "pg_dump: error", "status 1");
+  }
+
+  private void holdTheTable() {
+    manager.run(PSQL + "-c 'begin; lock orders; select pg_sleep(1000)' >/dev/null 2>&1 &");
+    manager.await(PSQL + "-c 'select wait_event from pg_stat_activity'", "PgSleep");
+  }
+
+  private void loseTheWorker(String removal) {
+    example.swarm().nodes().powerOff(WORKER);
+    manager.await("docker node ls", "Down");
+    manager.run(removal);
+    manager.await(PSQL + "-c \"create table orders as select 0; select 'migrated'\"", "migrated");
+    manager.await(APP + "sh -c 'echo dog | tee /uploads/photo'", "dog");
+  }
+
+  private void refuseTheNewData() {
+    manager.run(1, "docker service update --quiet --force shop_backup");
+    manager.await(SHOP + "waggle stack logs backup", "not the database of the last one");
+    assertThat(manager.run(1, FILES + "now")).contains("not the volume of the last one");
+    assertThat(manager.run(1, BACKUP + "restore")).contains("Add --replace");
+    assertThat(manager.run(1, FILES + "restore")).contains("Add --replace");
+  }
+
+  private void assertRestored() {
+    assertThat(sql(ORDERS + "; show work_mem").lines()).containsExactly("1000", "7MB");
+    String aside = sql("select datname from pg_database where datname like '%restor%'");
+    assertThat(manager.run(PSQL + "-c '" + ORDERS + "' " + aside)).isEqualTo("1");
+    String files = "sh -c 'cd /uploads; cat photo .backup/before*/photo; stat -c %u . photo'";
+    assertThat(manager.run(APP + files).lines()).containsExactly("cat", "dog", "33", "33");
+  }
+
+  private void refuseWrongSettings() throws IOException {
+    assertThat(manager.run(1, SHOP + "waggle stack run --rm -e PG_MAJOR=19 backup now"))
+        .contains("postgres:18-alpine");
+    writeSecret(repository, "wrong");
+    assertThat(manager.run(1, DEPLOY + "; " + BACKUP + "now"))
+        .contains("wrong password", "Cannot open the repository");
+    writeSecret("/backups", "word");
+    assertThat(manager.run(1, DEPLOY + "; " + BACKUP + "now")).contains("A path would be lost");
+  }
+
+  /** Keeps one snapshot, so that a single wrong backup would delete the real data. */
+  private void writeSecret(String address, String password) throws IOException {
+    Files.write(
+        project.resolve("backup.env"),
+        List.of(
+            "RESTIC_REPOSITORY=" + address,
+            "RESTIC_PASSWORD=" + password,
+            "BACKUP_KEEP=--keep-last 1"));
+  }
+
+  private String sql(String statements) {
+    return manager.run(PSQL + "-c \"" + statements + "\"");
+  }
+
+  /** Returns the manual's code block that begins with these words. */
+  private static String documented(String first) throws IOException {
+    String page = Files.readString(Path.of("../docs/backup.md"));
+    int start = page.indexOf("    " + first);
+    return page.substring(start, page.indexOf("\n\n", start))
+        .stripIndent()
+        .replace("/usr/share/waggle/examples", ExampleSwarm.EXAMPLES.toString())
+        .replace("host2", example.hosts().name(WORKER));
+  }
+}
