@@ -6,6 +6,7 @@ import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskContainers;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.docker.DockerEngine;
+import dev.waggle.agent.adapter.engine.docker.move.Stagings;
 import dev.waggle.agent.adapter.engine.process.ProcessDisks;
 import dev.waggle.agent.adapter.engine.process.ProcessEngine;
 import dev.waggle.agent.adapter.gate.GateSocket;
@@ -22,6 +23,7 @@ import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.adapter.store.NetworkFile;
 import dev.waggle.agent.app.exec.ContainerCalls;
+import dev.waggle.agent.app.exec.MoveCalls;
 import dev.waggle.agent.app.logs.LogSender;
 import dev.waggle.agent.app.network.GateRequests;
 import dev.waggle.agent.app.network.LeaseKeeper;
@@ -42,8 +44,10 @@ import dev.waggle.node.Hosting;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.node.ServerStart;
 import dev.waggle.node.SharedSocket;
+import dev.waggle.node.Threads;
 import dev.waggle.node.host.BootId;
 import dev.waggle.protocol.data.DataFrame;
+import dev.waggle.protocol.data.MoveStep;
 import dev.waggle.protocol.exec.ExecFrame;
 import dev.waggle.protocol.logs.LogQuestion;
 import dev.waggle.protocol.network.NetworkForm;
@@ -161,6 +165,8 @@ public class AgentWiring {
     DataCalls data =
         new DataCalls(
             runtime instanceof DockerEngine docker ? docker::report : new ProcessDisks()::report);
+    Stagings stagings = new Stagings(config.dataDir());
+    Threads.daemon("waggle-agent-move-sweep", stagings::sweep).start();
     IdleConnections standby =
         new IdleConnections(
             Map.of(
@@ -169,7 +175,9 @@ public class AgentWiring {
                 ExecFrame.CALL_TYPE,
                 containers,
                 DataFrame.CALL_TYPE,
-                data));
+                data,
+                MoveStep.CALL_TYPE,
+                new MoveCalls(dockerEngine.map(DockerEngine::volumes), stagings)));
     managers.setCallHandler(standby);
     dockerEngine.ifPresent(
         docker ->

@@ -110,13 +110,9 @@ public final class Programs {
 
   public static ExitResult run(List<String> command, String input) {
     String program = command.get(0);
-    List<String> found = new ArrayList<>(command);
-    found.set(0, path(program));
-    ProcessBuilder builder = new ProcessBuilder(found).directory(new File("/"));
-    // Clear the environment: it may hold a join token, or a locale that translates the output.
-    builder.environment().keySet().retainAll(Set.of("PATH"));
+
     try {
-      return awaitExit(program, builder.start(), input);
+      return awaitExit(program, builder(command).start(), input);
     } catch (IOException | ExecutionException e) {
       throw new NetworkFailure("cannot run " + program + ": " + e.getMessage(), e);
     } catch (TimeoutException e) {
@@ -125,6 +121,16 @@ public final class Programs {
       Thread.currentThread().interrupt();
       throw new NetworkFailure(program + " was interrupted", e);
     }
+  }
+
+  /** Prepares a command for a caller that serves its streams itself. */
+  public static ProcessBuilder builder(List<String> command) {
+    List<String> found = new ArrayList<>(command);
+    found.set(0, path(command.get(0)));
+    ProcessBuilder builder = new ProcessBuilder(found).directory(new File("/"));
+    // Clear the environment: it may hold a join token, or a locale that translates the output.
+    builder.environment().keySet().retainAll(Set.of("PATH"));
+    return builder;
   }
 
   private static ExitResult awaitExit(String program, Process process, String input)

@@ -27,6 +27,7 @@ import dev.waggle.cli.stack.RollbackCommand;
 import dev.waggle.cli.stack.RunCommand;
 import dev.waggle.cli.top.TopCommand;
 import dev.waggle.cli.up.UpCommand;
+import dev.waggle.cli.volume.MoveCommand;
 import dev.waggle.cli.volume.VolumeCommand;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.backup.BadBackup;
@@ -62,6 +63,7 @@ public final class Waggle {
           DockerStackCommand.Rm.class,
           TopCommand.class,
           VolumeCommand.class,
+          MoveCommand.class,
           ImageCommands.Add.class,
           ImageCommands.Ls.class,
           ImageCommands.Rm.class,

@@ -3,12 +3,10 @@ package dev.waggle.it.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.it.chaos.FaultSwarm;
-import dev.waggle.it.compat.Command;
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,7 +35,7 @@ class DataIT {
     Hosts.assumeInstalled("docker-compose", "pg_ctlcluster", "flock");
     Files.deleteIfExists(Terminal.TRANSCRIPT);
     swarm = FaultSwarm.of(Swarms.ofWaggle(Swarms.hosts("rows", "10.55.7")), 1, 2);
-    importImages(swarm.hosts());
+    Rows.importImages(swarm);
   }
 
   @Test
@@ -88,22 +86,6 @@ class DataIT {
     assertThat(manager.run("docker exec " + task + " cat /data/releases").lines())
         .containsExactly("1", "2", "3");
     manager.run("docker stack rm diary");
-  }
-
-  /** Imports the images on every machine, so that a misplaced task would run. */
-  private static void importImages(Hosts hosts) {
-    Path tree = hosts.directory(1).resolve("postgres.tar");
-    Command.of("tools/postgres-tree", tree.toString()).run().required();
-    for (int host : swarm.machines()) {
-      Terminal.ofEngine(hosts, host)
-          .run(
-              """
-          docker import -c 'USER postgres' -c 'ENV PGHOST=/tmp' -c 'CMD ["database"]' %s postgres:local
-          docker create --name base busybox
-          docker commit -c 'VOLUME /data' base notes:local
-          docker rm base"""
-                  .formatted(tree));
-    }
   }
 
   private void runUnderCompose() {

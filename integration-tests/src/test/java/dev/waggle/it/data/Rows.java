@@ -2,6 +2,10 @@ package dev.waggle.it.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.it.chaos.FaultSwarm;
+import dev.waggle.it.compat.Command;
+import dev.waggle.it.compat.Hosts;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -10,12 +14,16 @@ import java.util.stream.IntStream;
 final class Rows {
   private static final List<String> WITH_FILES = List.of("uploads", "notes");
 
-  private final Terminal engine;
+  private Terminal engine;
   private final List<String> acknowledged = new ArrayList<>();
 
   /** Uses the containers on this engine, whether Compose or the swarm started them. */
   Rows(Terminal engine) {
     this.engine = engine;
+  }
+
+  void moveTo(Terminal other) {
+    engine = other;
   }
 
   List<String> acknowledged() {
@@ -65,5 +73,22 @@ final class Rows {
 
   private static String in(String service, String command) {
     return "docker exec \"$(docker ps -qf name=shop.%s)\" %s".formatted(service, command);
+  }
+
+  /** Imports the images on every machine, so that a misplaced task would run. */
+  static void importImages(FaultSwarm swarm) {
+    Hosts hosts = swarm.hosts();
+    Path tree = hosts.directory(1).resolve("postgres.tar");
+    Command.of("tools/postgres-tree", tree.toString()).run().required();
+    for (int host : swarm.machines()) {
+      Terminal.ofEngine(hosts, host)
+          .run(
+              """
+          docker import -c 'USER postgres' -c 'ENV PGHOST=/tmp' -c 'CMD ["database"]' %s postgres:local
+          docker create --name base busybox
+          docker commit -c 'VOLUME /data' base notes:local
+          docker rm base"""
+                  .formatted(tree));
+    }
   }
 }

@@ -39,15 +39,10 @@ public final class ContainerCalls implements IdleConnections.Callee {
     try {
       serve(self, manager);
     } catch (RefusedCall e) {
-      refuse(manager, e.refusal());
+      manager.refuse(e.refusal());
     } catch (EngineFailure e) {
-      refuse(manager, new ExecFrame.Refusal(502, "cannot reach its engine: " + e.text()));
+      manager.refuse(new ExecFrame.Refusal(502, "cannot reach its engine: " + e.text()));
     }
-  }
-
-  private static void refuse(Frames manager, ExecFrame.Refusal refusal) throws IOException {
-    manager.write(ExecFrame.REFUSAL, refusal);
-    manager.awaitHangUp();
   }
 
   private void serve(NodeId self, Frames manager) throws IOException, RefusedCall {

@@ -58,6 +58,11 @@ final class Frames {
     in.transferTo(OutputStream.nullOutputStream());
   }
 
+  void refuse(ExecFrame.Refusal refusal) throws IOException {
+    write(ExecFrame.REFUSAL, refusal);
+    awaitHangUp();
+  }
+
   void write(ExecFrame kind, Object message) throws IOException {
     write(kind.encode(EngineJson.log().toJsonBytes(message)));
   }

@@ -5,13 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.DockerClient;
 import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.ProgressLines;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.image.ImageAdded;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.Words;
 import dev.waggle.node.LocalHttpExchange;
 import dev.waggle.protocol.Paths;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -24,29 +24,8 @@ record ImageApi(Connection connection, Consumer<String> progress) {
   private static final Duration ADD_TIMEOUT = Duration.ofHours(1);
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
-  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(2);
 
-  private record Detail(long current, long total) {}
-
-  private record Message(
-      String status,
-      String id,
-      Optional<Detail> progressDetail,
-      Optional<ImageAdded> aux,
-      String error) {
-    String text() {
-      return (id.isEmpty() ? "" : id + ": ")
-          + status
-          + progressDetail
-              .filter(bytes -> bytes.current() > 0)
-              .map(
-                  bytes ->
-                      " "
-                          + Words.bytes(bytes.current())
-                          + (bytes.total() > 0 ? " of " + Words.bytes(bytes.total()) : ""))
-              .orElse("");
-    }
-  }
+  private record Line(Optional<ImageAdded> aux) {}
 
   /** Fails if the manager would refuse the image for any other reason than that it is missing. */
   void checkBeforeBuild(String source) {
@@ -76,29 +55,12 @@ record ImageApi(Connection connection, Consumer<String> progress) {
     if (exchange.status() != 200) {
       throw refusal(DockerClient.error(exchange.answer()));
     }
-    Optional<ImageAdded> added = Optional.empty();
-    long shownAt = System.nanoTime();
-    ByteArrayOutputStream line = new ByteArrayOutputStream();
-    for (byte[] part = exchange.read(); part.length > 0; part = exchange.read()) {
-      for (byte next : part) {
-        line.write(next);
-        if (next != '\n' || line.toString(UTF_8).isBlank()) {
-          continue;
-        }
-        Message message = EngineJson.api().fromJson(line.toByteArray(), Message.class);
-        line.reset();
-        if (!message.error().isEmpty()) {
-          throw new Failure("the image was not stored: " + message.error());
-        } else if (message.aux().isPresent()) {
-          added = message.aux();
-        } else if (System.nanoTime() - shownAt > PROGRESS_INTERVAL.toNanos()) {
-          shownAt = System.nanoTime();
-          progress.accept("  " + message.text());
-        }
-      }
-    }
     ImageAdded image =
-        added
+        ProgressLines.follow(
+                exchange,
+                json -> EngineJson.api().fromJson(json, Line.class).aux(),
+                "the image was not stored: ",
+                progress)
             .filter(one -> StoredImageName.parse(one.name()).isPresent())
             .orElseThrow(
                 () -> new Failure("the manager stopped before it stored the image: try again"));

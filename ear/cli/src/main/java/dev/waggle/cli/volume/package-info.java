@@ -1,3 +1,3 @@
-/** {@code waggle volume ls}: the local volumes of all nodes. */
+/** {@code waggle volume}: lists and moves the local volumes of all nodes. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.cli.volume;

@@ -21,6 +21,7 @@ import dev.waggle.manager.adapter.gate.upstream.ConnectionPool;
 import dev.waggle.manager.adapter.gate.upstream.Dialer;
 import dev.waggle.manager.adapter.gate.upstream.EnginePing;
 import dev.waggle.manager.adapter.gate.upstream.LeaderChanges;
+import dev.waggle.manager.core.deciders.data.DataTransport;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.reading.console.ViewSource;
 import dev.waggle.manager.core.reading.monitor.Metric;
@@ -215,6 +216,10 @@ public final class Gate implements AutoCloseable {
   /** Returns a client that asks nodes which volumes and host paths they have. */
   public NodeDisks disks() {
     return calls.disks();
+  }
+
+  public DataTransport transport() {
+    return calls.transport();
   }
 
   /** Sets the source of the console's live views, and how often they are recomputed. */

@@ -97,7 +97,7 @@ public final class Labels {
         .toList();
   }
 
-  static boolean isVolumeName(String name) {
+  public static boolean isVolumeName(String name) {
     return VOLUME.matcher(name).matches();
   }
 

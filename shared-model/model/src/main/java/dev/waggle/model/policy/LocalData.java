@@ -53,7 +53,7 @@ public record LocalData(
     }
     return Optional.of(normalized(source))
         .filter(path -> mount.kind().equals(Optional.of(MountType.BIND)) && path.startsWith("/"))
-        .filter(path -> !path.contains("{{") && !SYSTEM_PATHS.matcher(path).matches())
+        .filter(path -> !path.contains("{{") && !isSystemPath(path))
         .map(path -> new LocalData(PATH + nameOf(path), path, Optional.of(path), target, writable));
   }
 
@@ -68,6 +68,10 @@ public record LocalData(
   /** The volume of this name, or the bind of this absolute path. */
   public static LocalData named(String source) {
     return source.startsWith("/") ? path(normalized(source)) : volume(source);
+  }
+
+  public static boolean isSystemPath(String path) {
+    return SYSTEM_PATHS.matcher(path).matches();
   }
 
   public static boolean isKeyOfPath(String key) {

@@ -14,6 +14,7 @@ import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskContainers;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.move.VolumeEngine;
 import dev.waggle.agent.adapter.engine.docker.pull.SharedPulls;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
@@ -190,6 +191,10 @@ public final class DockerEngine
   /** Reports local volumes and paths. Throws an {@link EngineFailure} rather than omit any. */
   public DataReport report(DataQuery query) {
     return disks.report(query);
+  }
+
+  public VolumeEngine volumes() {
+    return disks;
   }
 
   public StandaloneAddresses standaloneAddresses() {

@@ -3,9 +3,11 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.move.VolumeEngine;
 import dev.waggle.agent.adapter.engine.docker.pull.ImageNames;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.adapter.engine.host.DiskReads;
+import dev.waggle.agent.adapter.engine.host.OwnUser;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
@@ -16,6 +18,7 @@ import dev.waggle.protocol.data.DataReport;
 import dev.waggle.protocol.data.DataReport.DataUser;
 import dev.waggle.protocol.data.DataReport.UsedMount;
 import dev.waggle.protocol.data.DataReport.VolumeCopy;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -29,7 +32,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** The volumes and paths of an engine, and the containers that use them. Thread-safe. */
-final class EngineDisks {
+final class EngineDisks implements VolumeEngine {
   private static final Predicate<String> IS_ANONYMOUS =
       Pattern.compile("[0-9a-f]{64}").asMatchPredicate();
   private static final Pattern IMAGE = Pattern.compile("(?!.*(/\\.|//))[\\w\\[][\\w.:/@\\[\\]-]*");
@@ -53,6 +56,53 @@ final class EngineDisks {
 
   EnginePaths paths() {
     return new EnginePaths(requests, reads, cachedInfo.get().orElseGet(queries::info));
+  }
+
+  @Override
+  public Path dataRoot() {
+    return EngineAnswers.dataRoot(cachedInfo.get().orElseGet(queries::info))
+        .filter(any -> OwnUser.isRoot() && paths().areOfThisProcess())
+        .orElseThrow(
+            () ->
+                EngineFailure.fatal(
+                    "a move needs a node that runs as root on its engine's machine, outside a container: copy the data, and move the pin by its label"));
+  }
+
+  @Override
+  public boolean lacks(Path path) {
+    return paths().probe(path.toString()) == DataReport.Content.MISSING;
+  }
+
+  @Override
+  public Optional<VolumeEngine.LocalVolume> volume(String name) {
+    return queries
+        .volume(name)
+        .map(
+            volume -> {
+              Map<String, String> labels = new TreeMap<>();
+              volume.path("Labels").forEachEntry((key, value) -> labels.put(key, value.asText("")));
+              return new VolumeEngine.LocalVolume(
+                  directoryOf(volume)
+                      .filter(any -> volume.path("Driver").asText("").equals("local")),
+                  volume.path("Options").has("device"),
+                  labels,
+                  !volume.path("Options").isEmpty());
+            });
+  }
+
+  @Override
+  public void createVolume(String name, Map<String, String> labels, Map<String, String> options) {
+    try {
+      requests.submit(
+          "/volumes/create", Map.of("Name", name, "Labels", labels, "DriverOpts", options));
+    } catch (RuntimeException e) {
+      throw EngineAnswers.failure("", e);
+    }
+  }
+
+  @Override
+  public List<DataUser> runningContainers() {
+    return queries.runningContainers().stream().map(EngineDisks::user).toList();
   }
 
   DataReport report(DataQuery query) {

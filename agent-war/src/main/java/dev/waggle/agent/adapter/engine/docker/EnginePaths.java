@@ -45,6 +45,10 @@ final class EnginePaths {
     return storage;
   }
 
+  boolean areOfThisProcess() {
+    return files.filter(HostPaths::isOfThisProcess).isPresent();
+  }
+
   HostPath inspect(String path) {
     return reads.read(path, this::find);
   }
@@ -88,7 +92,7 @@ final class EnginePaths {
   }
 
   /** Tests a path by a create request without a valid image. The engine checks binds first. */
-  private Content probe(String path) {
+  Content probe(String path) {
     Map<String, String> bind = Map.of("Type", "bind", "Source", path, "Target", "/probe");
     try {
       engine.submit(

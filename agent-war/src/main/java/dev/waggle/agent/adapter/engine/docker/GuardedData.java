@@ -69,8 +69,7 @@ final class GuardedData {
             .filter(data -> data.writable() && guard.pinned().contains(data.key()))
             .toList();
     if (!writablePins.isEmpty()) {
-      queries.runningContainers().stream()
-          .map(EngineDisks::user)
+      disks.runningContainers().stream()
           .filter(this::isReplacedCompose)
           .forEach(user -> writablePins.forEach(data -> refuseWriter(user, data)));
     }

@@ -17,6 +17,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -140,14 +141,30 @@ public final class HostPaths {
     }
   }
 
+  /** Whether a path means the same file in this view and for this process. */
+  public boolean isOfThisProcess() {
+    return root.equals(TOP);
+  }
+
+  public synchronized Set<String> mountPoints() {
+    if (mounts.isEmpty()) {
+      readMounts();
+    }
+    return Set.copyOf(mounts.keySet());
+  }
+
+  private void readMounts() {
+    MOUNT
+        .matcher(mountinfo.get())
+        .results()
+        .forEach(line -> mounts.put(ContainerMounts.unescaped(line.group(1)), line.group(2)));
+  }
+
   private synchronized boolean isNetwork(Path real) {
     for (Path point = real; point != null; point = point.getParent()) {
       // Accessing an automount point has just mounted it, so reread the table.
       if (mounts.isEmpty() || "autofs".equals(mounts.get(point.toString()))) {
-        MOUNT
-            .matcher(mountinfo.get())
-            .results()
-            .forEach(line -> mounts.put(ContainerMounts.unescaped(line.group(1)), line.group(2)));
+        readMounts();
       }
       String type = mounts.get(point.toString());
       if (type != null) {

@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A connection that an agent opens so that this manager can call it. Idle until then. */
 final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call {
+  private static final int MAX_BACKLOG_BYTES = 1 << 20;
+
   private final Channel channel;
   private volatile @Nullable Consumer<byte[]> onBytes;
   private volatile boolean hungUp;
@@ -37,11 +40,19 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
     agent.upgrade(call);
     // Calls have their own limits, so log readers use up none of a node's session connections.
     ConnectionLimit.release(channel);
-    // Small, because Netty reads the whole kernel buffer when the peer closes.
-    channel.config().setOption(ChannelOption.SO_RCVBUF, 64 << 10);
+
     KeepAlive.enable(channel);
     channel.read();
     return call;
+  }
+
+  /** Netty reads the whole kernel buffer when the peer closes, and clients have many calls. */
+  void shrinkBuffer() {
+    try {
+      channel.config().setOption(ChannelOption.SO_RCVBUF, 64 << 10);
+    } catch (ChannelException closed) {
+      channel.close();
+    }
   }
 
   void begin(Executor loop, Calls.Listener listener) {
@@ -96,6 +107,11 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
   @Override
   public void send(byte[] bytes) {
     channel.writeAndFlush(Unpooled.wrappedBuffer(bytes));
+  }
+
+  @Override
+  public boolean isBacklogged() {
+    return channel.bytesBeforeWritable() > MAX_BACKLOG_BYTES;
   }
 
   @Override

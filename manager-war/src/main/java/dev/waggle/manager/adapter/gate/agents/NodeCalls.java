@@ -4,6 +4,7 @@ import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.SharedPool;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.core.agents.logs.Calls;
+import dev.waggle.manager.core.deciders.data.DataTransport;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.Ids;
@@ -49,6 +50,18 @@ public final class NodeCalls {
   public NodeDisks disks() {
     return (nodes, query) ->
         new DataRound(loop -> forCaller(loop, THIS_MANAGER), query).collect(nodes, DATA_TIMEOUT);
+  }
+
+  public DataTransport transport() {
+    return new RelayedTransport(
+        (node, loop, listener) ->
+            takeForBulk(node, THIS_MANAGER)
+                .map(
+                    call -> {
+                      call.begin(loop, listener);
+                      return call;
+                    }),
+        Duration.ofSeconds(1));
   }
 
   /** Returns the cluster state; empty while this node is not a manager. */
@@ -119,7 +132,14 @@ public final class NodeCalls {
   }
 
   /** Takes the node's idle connection, which counts as in use until it is closed. */
-  synchronized Optional<NodeCall> take(NodeId node, Caller caller) {
+  Optional<NodeCall> take(NodeId node, Caller caller) {
+    Optional<NodeCall> call = takeForBulk(node, caller);
+    call.ifPresent(NodeCall::shrinkBuffer);
+    return call;
+  }
+
+  /** Leaves the buffer's size to the kernel: a small one would throttle a distant node. */
+  private synchronized Optional<NodeCall> takeForBulk(NodeId node, Caller caller) {
     NodeCall call = hasNoRoom(node, caller) ? null : idle.remove(node);
     if (call != null) {
       allInUse.enter(caller);

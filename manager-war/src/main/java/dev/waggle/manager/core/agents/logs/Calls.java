@@ -18,6 +18,11 @@ public interface Calls {
   interface Call {
     void send(byte[] bytes);
 
+    /** Returns whether so much waits to be sent that the caller should pause. */
+    default boolean isBacklogged() {
+      return false;
+    }
+
     /** Requests the next bytes. Nothing is read without a request. */
     void read();
 

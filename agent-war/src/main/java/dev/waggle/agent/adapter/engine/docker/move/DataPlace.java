@@ -1,0 +1,211 @@
+package dev.waggle.agent.adapter.engine.docker.move;
+
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.move.VolumeEngine.LocalVolume;
+import dev.waggle.agent.adapter.engine.host.HostPaths;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.protocol.data.DataReport.DataUser;
+import dev.waggle.protocol.data.DataReport.HostPath;
+import dev.waggle.protocol.data.DataReport.UsedMount;
+import dev.waggle.protocol.data.MoveStep;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/** Where this node has, or would have, a volume or a bound path. Used for one step of a move. */
+final class DataPlace {
+  private static final DateTimeFormatter SET_ASIDE =
+      DateTimeFormatter.ofPattern("'.before-move-'yyyyMMdd-HHmmss", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+
+  private final HostPaths files = HostPaths.ofThisProcess();
+  private final VolumeEngine engine;
+  private final String name;
+  private final Optional<LocalVolume> volume;
+
+  /** The path as users write it; empty for a volume in the engine's own directory. */
+  private final Optional<String> bound;
+
+  private final Path path;
+
+  DataPlace(VolumeEngine engine, MoveStep step, Path dataDir) throws IOException {
+    this.engine = engine;
+    name = step.name();
+    Path dataRoot = real(engine.dataRoot());
+    refuseIf(
+        isVolume() ? !Labels.isVolumeName(name) : step.path().isEmpty(),
+        "it is neither a volume nor a path");
+    volume = isVolume() ? engine.volume(name) : Optional.empty();
+    Optional<String> directory = volume.isPresent() ? volume.get().directory() : step.path();
+    refuseIf(
+        volume.isPresent() && directory.isEmpty(),
+        "the volume is on a device, a file server or a plugin: attach that to the new node, and move the pin by its label");
+    refuseIf(
+        step.path().isPresent() && !step.path().equals(directory),
+        "the volume here does not bind "
+            + step.path().orElse("")
+            + " as its service says: make them agree");
+    bound = directory.filter(any -> volume.map(LocalVolume::isBound).orElse(true));
+    path = real(directory.map(Path::of).orElse(dataRoot.resolve("volumes/" + name + "/_data")));
+    refuseIf(
+        LocalData.isSystemPath(path.toString())
+            || dataRoot.startsWith(path)
+            || real(dataDir).startsWith(path),
+        path
+            + " holds files of the system, the engine or this node: bind a directory that has only the data");
+    for (String mount : files.mountPoints()) {
+      refuseIf(mount.startsWith(path + "/"), mount + " is mounted inside it: unmount that");
+    }
+  }
+
+  /** The path without symbolic links. A link stays, and the data is where it points. */
+  Path path() {
+    return path;
+  }
+
+  boolean exists() {
+    return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
+  }
+
+  MoveStep.Source describe(long bytes) {
+    return new MoveStep.Source(
+        bytes,
+        identity(),
+        volume.map(LocalVolume::labels).orElse(Map.of()),
+        volume.filter(LocalVolume::hasOptions).isPresent());
+  }
+
+  private String identity() {
+    HostPath found = files.inspect(path.toString());
+    return found.network() ? "network" : found.identity();
+  }
+
+  void requireCanTake(MoveStep.Source source) {
+    refuseIf(
+        exists() && identity().equals(source.identity()),
+        "both nodes see the same storage, so there is nothing to copy: move the pin by its label");
+    refuseIf(
+        files.mountPoints().contains(path.toString()),
+        path
+            + " is a mount point, which cannot be replaced: mount the disk elsewhere, and make this path a symbolic link to a directory on it");
+    refuseIf(
+        source.hasOptions() && volume.isEmpty() && bound.isEmpty(),
+        "the volume has driver options: first create it on this node, with \"docker volume create --opt\"");
+  }
+
+  /** Refuses while a container runs that has such a mount of the data. */
+  void requireUnused(BiPredicate<DataUser, UsedMount> matters) {
+    for (DataUser user : engine.runningContainers()) {
+      refuseIf(
+          user.mounts().stream()
+              .anyMatch(mount -> matters.test(user, mount) && reaches(user, mount)),
+          "the container " + user.name() + " uses it: stop that container");
+    }
+  }
+
+  /**
+   * Monitors and backup tools mount directories far above the data, and must not hold up a move.
+   */
+  private boolean reaches(DataUser user, UsedMount mount) {
+    String source = mount.source();
+    boolean countsAbove =
+        mount.writable() && user.task().isEmpty() && !LocalData.isSystemPath(source);
+    return Stream.of(name, bound.orElse(name), path.toString())
+        .anyMatch(
+            data ->
+                (source + "/").startsWith(data + "/")
+                    || (countsAbove && data.startsWith(source + "/")));
+  }
+
+  /** A directory from which a rename reaches the place. */
+  Path stagingParent() {
+    Path parent = existingParent(path);
+    // A starting engine takes each directory beside its volumes for another one.
+    return volume.isEmpty() && bound.isEmpty() && !files.mountPoints().contains(parent.toString())
+        ? existingParent(parent)
+        : parent;
+  }
+
+  /** The volume or path to which the present data would be renamed; empty if there is none. */
+  Optional<String> asideName() throws IOException {
+    boolean isOccupied = exists();
+    if (Files.isDirectory(path)) {
+      try (Stream<Path> entries = Files.list(path)) {
+        isOccupied = entries.findAny().isPresent();
+      }
+    }
+    return isOccupied
+        ? Optional.of((bound.isPresent() ? path : name) + SET_ASIDE.format(Instant.now()))
+        : Optional.empty();
+  }
+
+  /** No rename here can replace a file, or a directory that has entries. */
+  Optional<String> replaceWith(Path copy, Map<String, String> labels) throws IOException {
+    boolean isDirectory = Files.isDirectory(copy, LinkOption.NOFOLLOW_LINKS);
+    refuseIf(
+        !isDirectory && (isVolume() || !Files.isRegularFile(copy, LinkOption.NOFOLLOW_LINKS)),
+        "the copy is a link or a special file");
+    if (isVolume() && volume.isEmpty()) {
+      engine.createVolume(
+          name,
+          labels,
+          bound
+              .map(device -> Map.of("type", "none", "o", "bind", "device", device))
+              .orElse(Map.of()));
+    }
+    Optional<String> aside = asideName();
+    if (aside.isPresent() && bound.isPresent()) {
+      Files.move(path, Path.of(aside.get()));
+    } else if (aside.isPresent()) {
+      engine.createVolume(aside.get(), Map.of(), Map.of());
+      String directory = engine.volume(aside.get()).flatMap(LocalVolume::directory).orElseThrow();
+      Files.move(path, Path.of(directory), StandardCopyOption.ATOMIC_MOVE);
+    }
+    Files.createDirectories(Objects.requireNonNull(path.getParent()));
+    if (isDirectory) {
+      Files.move(copy, path, StandardCopyOption.ATOMIC_MOVE);
+    } else {
+      if (Files.isDirectory(path)) {
+        Files.delete(path); // the engine creates a missing source as a directory
+      }
+      Files.move(copy, path);
+    }
+    return aside;
+  }
+
+  private boolean isVolume() {
+    return !name.startsWith("/");
+  }
+
+  private static Path real(Path path) throws IOException {
+    Path existing = Files.exists(path, LinkOption.NOFOLLOW_LINKS) ? path : existingParent(path);
+    refuseIf(!Files.exists(existing), existing + " is a broken link: create its target");
+    refuseIf(
+        !existing.equals(path) && !Files.isDirectory(existing),
+        existing + " is no directory: rename it");
+    return existing.toRealPath().resolve(existing.relativize(path)).normalize();
+  }
+
+  static Path existingParent(Path path) {
+    Path parent = Objects.requireNonNull(path.getParent());
+    return Files.exists(parent, LinkOption.NOFOLLOW_LINKS) ? parent : existingParent(parent);
+  }
+
+  static void refuseIf(boolean condition, String reason) {
+    if (condition) {
+      throw EngineFailure.fatal(reason);
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import dev.waggle.manager.core.deciders.data.DataTransport;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.protocol.data.MoveStep.Kind;
+import dev.waggle.protocol.data.MoveStep.Result;
+import dev.waggle.protocol.data.MoveStep.Source;
+import dev.waggle.protocol.exec.ExecFrame;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Relays archives from one agent to another, on the caller's thread. It reads from the source only
+ * while the target keeps up, so it holds about a megabyte.
+ *
+ * @param tick the time between keep-alives, and between reports of progress
+ */
+record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTransport {
+  @Override
+  public Estimate measure(Node from, Node to, List<LocalData> items, Progress progress) {
+    try (Relay relay = new Relay(from, to, progress)) {
+      return relay.measure(items);
+    }
+  }
+
+  @Override
+  public StagedCopy copy(Node from, Node to, List<LocalData> items, Progress progress) {
+    Relay relay = new Relay(from, to, progress);
+    try {
+      relay.copy(items);
+      return relay;
+    } catch (RuntimeException | Error e) {
+      relay.close();
+      throw e;
+    }
+  }
+
+  private final class Relay implements StagedCopy {
+    private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
+    private final Map<LocalData, Optional<Source>> copied = new LinkedHashMap<>();
+    private final MoveCall source;
+    private final MoveCall target;
+    private Progress progress;
+    private Phase phase = Phase.MEASURE;
+    private long bytes;
+    private long tickedNanos = System.nanoTime();
+
+    Relay(Node from, Node to, Progress progress) {
+      this.source = new MoveCall(from, this::forward);
+      this.target = new MoveCall(to, frame -> {});
+      this.progress = progress;
+    }
+
+    Estimate measure(List<LocalData> items) {
+      dial();
+      long total = 0;
+      List<String> occupied = new ArrayList<>();
+      List<String> missing = new ArrayList<>();
+      for (LocalData item : items) {
+        source.begin(Kind.MEASURE, item, Optional.empty());
+        Optional<Source> found = resultOf(source).source();
+        if (found.isEmpty()) {
+          missing.add(item.source());
+          continue;
+        }
+        total += found.get().bytes();
+        target.begin(Kind.CHECK, item, found);
+        resultOf(target).setAside().ifPresent(any -> occupied.add(item.source()));
+      }
+      return new Estimate(total, occupied, missing);
+    }
+
+    void copy(List<LocalData> items) {
+      enter(Phase.COPY);
+      dial();
+      for (LocalData item : items) {
+        target.begin(Kind.RECEIVE, item, Optional.empty());
+        source.begin(Kind.SEND, item, Optional.empty());
+        copied.put(item, resultOf(source).source());
+        target.send(ExecFrame.END.encodeEmpty());
+        resultOf(target);
+      }
+      enter(Phase.COMPARE);
+      items.forEach(this::compare);
+      source.close();
+    }
+
+    private void forward(byte[] frame) {
+      bytes += frame.length - ExecFrame.HEADER_BYTES;
+      target.send(frame);
+    }
+
+    private void compare(LocalData item) {
+      source.begin(Kind.DIGEST, item, Optional.empty());
+      target.begin(Kind.DIGEST, item, Optional.empty());
+      Optional<String> expected = resultOf(source).digest();
+      if (expected.isEmpty() || !expected.equals(resultOf(target).digest())) {
+        throw source.failure(
+            "it differs from its copy: stop what writes it, and check that the target's file system keeps owners, modes, links and times");
+      }
+    }
+
+    @Override
+    public List<String> install(Progress progress) {
+      this.progress = progress;
+      enter(Phase.INSTALL);
+      List<String> setAside = new ArrayList<>();
+      copied.forEach(
+          (item, described) -> {
+            target.begin(Kind.INSTALL, item, described);
+            resultOf(target).setAside().map(Printable::line).ifPresent(setAside::add);
+          });
+      return setAside;
+    }
+
+    private void enter(Phase next) {
+      phase = next;
+      progress.report(phase, bytes);
+    }
+
+    private void dial() {
+      await(
+          () -> {
+            boolean hasSource = source.dial(dialer, events::add);
+            return target.dial(dialer, events::add) && hasSource;
+          });
+    }
+
+    private Result resultOf(MoveCall call) {
+      await(() -> call.result().isPresent());
+      return call.result().orElseThrow();
+    }
+
+    private void await(BooleanSupplier isDone) {
+      while (!isDone.getAsBoolean()) {
+        boolean isPaused = target.isBacklogged();
+        if (System.nanoTime() - tickedNanos >= tick.toNanos()) {
+          tickedNanos = System.nanoTime();
+          source.tick(!isPaused && phase != Phase.INSTALL);
+          target.tick(true);
+          progress.report(phase, bytes);
+        }
+        if (events.isEmpty()) {
+          target.read();
+          if (!isPaused) {
+            source.read();
+          }
+        }
+        try {
+          Optional.ofNullable(events.poll(isPaused ? 1 : 10, TimeUnit.MILLISECONDS))
+              .ifPresent(Runnable::run);
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+          throw new RejectedException(Rejection.unavailable("the move was interrupted"));
+        }
+      }
+    }
+
+    @Override
+    public void close() {
+      source.close();
+      target.close();
+    }
+  }
+}
