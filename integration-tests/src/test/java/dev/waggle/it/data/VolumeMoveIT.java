@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** PostgreSQL and a pinned directory move between two workers, also under faults. */
+/** PostgreSQL and a pinned directory move between a manager and a worker, also under faults. */
 @Timeout(1800)
 class VolumeMoveIT {
   private static final int HOME = 2;
@@ -33,7 +33,7 @@ class VolumeMoveIT {
   static void deploy() throws IOException {
     Hosts.assumePossible();
     Hosts.assumeInstalled("pg_ctlcluster", "flock", "tc", "mkfs.ext4");
-    swarm = FaultSwarm.of(Swarms.ofWaggle(Swarms.hosts("move", "10.55.87")), 1, 2);
+    swarm = FaultSwarm.of(Swarms.ofWaggle(Swarms.hosts("move", "10.55.87")), 2, 1);
     Rows.importImages(swarm);
     Hosts hosts = swarm.hosts();
     Path disk = hosts.directory(AWAY).resolve("small");
@@ -58,7 +58,9 @@ class VolumeMoveIT {
   void the_shop_moves_outlasts_a_power_cut_and_moves_back() {
     String kept = home.run("docker volume ls -qf name=shop_notes");
     List<String> items = List.of("shop_data", kept, UPLOADS);
-    items.forEach(item -> manager.run(move(item, AWAY)));
+    int other = swarm.leader() == 1 ? HOME : 1;
+    Terminal follower = new Terminal(hosts, other, swarm.nodes().socket(other));
+    items.forEach(item -> follower.run(move(item, AWAY)));
     hosts.blackout();
     swarm.machines().forEach(swarm.nodes()::launch);
     swarm.machines().forEach(swarm.nodes()::awaitAnswer);

@@ -29,6 +29,7 @@ import dev.waggle.manager.app.manager.RegistryWatch;
 import dev.waggle.manager.app.membership.NodeAddresses;
 import dev.waggle.manager.app.membership.NodeMembership;
 import dev.waggle.manager.app.membership.Steps;
+import dev.waggle.manager.app.move.VolumeMover;
 import dev.waggle.manager.core.commands.session.ConsoleLogins;
 import dev.waggle.manager.core.commands.session.Requester;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
@@ -140,6 +141,9 @@ final class ManagerNode implements AutoCloseable {
         new ImageStore(
             home, config.engineSocket(), current, membership.peers(), this::qualifyActor);
     gate.setImageSource(images);
+    gate.setMover(
+        new VolumeMover(
+            current, membership.peers(), gate.disks(), gate.transport(), this::qualifyActor));
   }
 
   /**
