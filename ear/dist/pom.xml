@@ -23,6 +23,7 @@
     <stage>${project.build.directory}/stage</stage>
     <runtime.arch>${os.arch}</runtime.arch>
     <runtime.programs>lib/runtime/bin/**,lib/runtime/lib/jspawnhelper</runtime.programs>
+    <example.programs>waggle/examples/*/setup</example.programs>
     <tested.version>${dist.version}</tested.version>
     <tested.arch>all</tested.arch>
     <untested.tag>runtime</untested.tag>
@@ -100,7 +101,10 @@
                   <fileset dir="${waggle.root}" includes="README.md docs/"/>
                 </copy>
                 <copy todir="${stage}/tree/share/waggle">
-                  <fileset dir="src" includes="*.service *.timer waggle.default needrestart.conf"/>
+                  <fileset dir="src" includes="*.service *.timer waggle.default needrestart.conf examples/"/>
+                </copy>
+                <copy todir="${stage}/client/share/waggle">
+                  <fileset dir="src" includes="examples/"/>
                 </copy>
                 <copy file="src/client/waggle" todir="${stage}/client/bin"/>
                 <copy todir="${stage}/client/lib" flatten="true">
@@ -190,10 +194,20 @@
             <data>
               <type>directory</type>
               <src>${stage}/tree/share</src>
-              <excludes>waggle/*.service,waggle/*.timer,waggle/needrestart.conf</excludes>
+              <excludes>waggle/*.service,waggle/*.timer,waggle/needrestart.conf,${example.programs}</excludes>
               <mapper>
                 <type>perm</type>
                 <prefix>/usr/share</prefix>
+              </mapper>
+            </data>
+            <data>
+              <type>directory</type>
+              <src>${stage}/tree/share</src>
+              <includes>${example.programs}</includes>
+              <mapper>
+                <type>perm</type>
+                <prefix>/usr/share</prefix>
+                <filemode>755</filemode>
               </mapper>
             </data>
             <data>

@@ -12,6 +12,7 @@
       <outputDirectory/>
       <includes>
         <include>bin/**</include>
+        <include>share/${example.programs}</include>
         <include>lib/runtime/bin/**</include>
         <include>lib/runtime/lib/jspawnhelper</include>
       </includes>
@@ -23,6 +24,7 @@
       <outputDirectory/>
       <excludes>
         <exclude>bin/**</exclude>
+        <exclude>share/${example.programs}</exclude>
         <exclude>lib/runtime/bin/**</exclude>
         <exclude>lib/runtime/lib/jspawnhelper</exclude>
       </excludes>

@@ -12,6 +12,7 @@
       <outputDirectory/>
       <includes>
         <include>bin/**</include>
+        <include>share/${example.programs}</include>
       </includes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
@@ -21,6 +22,7 @@
       <outputDirectory/>
       <excludes>
         <exclude>bin/**</exclude>
+        <exclude>share/${example.programs}</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +121,28 @@ class ArchiveIT {
         .contains("pkg:maven/info.picocli/picocli@4")
         .doesNotContain("payara");
     assertThat(client.resolve("share/doc/waggle/copyright")).content().contains("picocli");
+  }
+
+  @Test
+  void the_examples_run_from_the_package_and_from_both_archives() {
+    HERE.run("dpkg-deb -x '%s' %s", PACKAGE, directory.resolve("deb"));
+    for (Path prefix : List.of(directory.resolve("deb/usr"), tree, client)) {
+      Path examples = prefix.resolve("share/waggle/examples");
+      assertThat(HERE.run("cd '%s'; https/setup --help; alerts/setup --help", examples))
+          .contains("Let's Encrypt", "Alertmanager");
+      assertThat(examples.resolve("alerts/waggle.rules.yml")).content().contains("WaggleNoLeader");
+    }
+  }
+
+  @Test
+  void a_copy_of_the_tutorials_project_loads() {
+    String typed =
+        """
+        cd %s; cp -r '%s/share/waggle/examples/shop' .; cd shop
+        echo RESTIC_PASSWORD=x >backup.env
+        SITE=shop.test DB_PASSWORD=x ../waggle stack config
+        """;
+    assertThat(HERE.run(typed, directory, client)).contains("shop.test", "dev.waggle.cron");
   }
 
   @Test
