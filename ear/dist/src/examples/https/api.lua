@@ -5,7 +5,7 @@ local function get(path)
   local answer = core.httpclient():get { url = "http://127.0.0.1" .. path, dst = "unix@/var/run/docker.sock", timeout = 5000 }
   assert(answer.status == 200 and answer.body:find("%]%s*$"), "this manager does not answer " .. path)
   return (answer.body:gsub("\\.", { ['\\"'] = "\\u0022" }):gsub('"[^"]*"', function(text)
-    return (text:gsub("[{}]", { ["{"] = "\\u007b", ["}"] = "\\u007d" }))
+    return text:find("[{}]") and text:gsub("[{}]", { ["{"] = "\\u007b", ["}"] = "\\u007d" })
   end))
 end
 
@@ -23,9 +23,11 @@ local function services()
   return found
 end
 
--- Without lbswarm Traefik sends requests to tasks for seconds after they have stopped.
+-- Without lbswarm Traefik sends requests to tasks for seconds after they have stopped. Sticky sessions and
+-- dnsrr cannot have it.
 local function with_lbswarm(json)
-  if json:lower():find('%.lbswarm":') or json:find('"Mode":"dnsrr"') then return json end
+  local text = json:lower()
+  if text:find('%.lbswarm":') or text:find("%.loadbalancer%.sticky") or text:find('"mode":"dnsrr"') then return json end
   local provider = json:find('"traefik%.docker%.') and "docker" or "swarm" -- Traefik refuses a mix
   return (json:gsub('"traefik%.[^"]*":', '"traefik.' .. provider .. '.lbswarm":"true",%0', 1))
 end
@@ -48,8 +50,11 @@ end
 -- Returns why Traefik will not route to a service, if it has one of the usual mistakes.
 local function mistake(json, labels, web, owners)
   if not labels:find('"traefik%.') then return "move the traefik labels to deploy.labels" end
-  if not labels:find('%.loadbalancer%.server%.') then return "add the label traefik.http.services.NAME.loadbalancer.server.port" end
-  if not (json:find(web) or labels:find('"https_control"') or labels:find('%.server%.url"')) then return "add the service to the network web" end
+  if labels:find('"https_control"') or labels:find('%.server%.url"') then return end
+  if not labels:find('%.server%.port"') then return "add the label traefik.http.services.NAME.loadbalancer.server.port" end
+  if not json:find(web) then return "add the service to the network web" end
+  local label, network = labels:match('"(traefik%.%a+%.network)":"([^"]*)"')
+  if label and network ~= "web" then return "remove the label " .. label end
   local stack = field(labels, "com%.docker%.stack%.namespace") or ""
   for kind, name in labels:gmatch('"traefik%.http%.(%a+)%.([%w_-]+)') do
     local key = kind .. "." .. name

@@ -13,7 +13,7 @@ fi
 now() { date +%s; }
 api() { path=$1; shift; timeout 10 wget -qO- --header "Token: $(cat /run/secrets/https_token)" "$@" "http://https_api:2375$path"; }
 report() { echo "$1 $2" >>problems; }
-checksum() { find accounts pem -type f -exec md5sum {} + | sort | md5sum; }
+checksum() { find accounts pem -type f ! -path '*/keys/*' -exec md5sum {} + | sort | md5sum; }
 pack() { tar -czf - accounts pem ca; }
 has_room() { [ "$(pack | wc -c)" -lt 450000 ]; } # of a secret's 500 kB; renewals may need the rest
 
@@ -64,7 +64,7 @@ order() {
       return
     fi
     ! grep -q accountDoesNotExist log || rm -rf accounts/*
-    postpone "$1" "$(tail -n 2 log | tr '\n' ' ')"
+    postpone "$1" "$(grep . log | tail -n 2 | tr -s '\n\t' ' ')"
   fi
   report "$1" "no new certificate could be ordered"
 }
@@ -102,7 +102,7 @@ check() {
   [ "$(checksum)" != "$packed" ] || for name in $due; do [ -e "reached/$name" ] || order "$name"; done
   if store; then
     cmp -s state /run/secrets/https_state || return
-    next=$(($(now) + 25))
+    next=$(($(now) + 30))
   elif ! cmp -s state /run/secrets/https_state; then
     report https_state "new certificates are not stored yet"
   fi
@@ -117,10 +117,10 @@ case ${1:-} in
     printf 'HTTP/1.0 200 OK\r\nContent-Type: text/plain; version=0.0.4\r\n\r\n'
     exec cat metrics ;;
   terms) # for setup: without --accept-tos lego only reads the CA's directory, and names the terms
-    said=$(timeout 40 /lego --path trial --http --domains trial.invalid run 2>&1 </dev/null)
+    said=$(/lego --http-timeout 5 --path trial --http --domains trial.invalid run 2>&1 </dev/null)
     echo "$said" | grep -o 'TOS at.*' && exit
-    echo "$said" | tail -n 1
-    exit 1 ;;
+    echo "$said" | grep . | tail -n 1
+    exit 10 ;;
 esac
 
 trap exit TERM

@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -21,12 +19,6 @@ class AlertsExampleIT {
   private static final String NETWORK = "10.55.74";
   private static final String WEBHOOK = "http://" + NETWORK + ".254/cgi-bin/hook";
   private static final String QUERY = "curl -sG 127.0.0.1:19090/api/v1/query --data-urlencode ";
-  private static final String SERVER =
-      """
-      mkdir cgi-bin
-      printf '%s\\n' '#!/bin/sh' 'cat >>../$QUERY_STRING' 'printf "Content-Type: text/plain\\r\\n\\r\\nok"' >cgi-bin/hook
-      chmod +x cgi-bin/hook
-      exec busybox httpd -f""";
   private static final String FAULTS =
       """
       create='docker service create -d --no-resolve-image'
@@ -43,7 +35,7 @@ class AlertsExampleIT {
 
   @TempDir static Path received;
   @AutoClose static ExampleSwarm example;
-  private static Process webhook;
+  @AutoClose static Webhook webhook;
 
   @BeforeAll
   static void start() throws IOException {
@@ -53,18 +45,7 @@ class AlertsExampleIT {
         "prom/prometheus:v3.5.3",
         "prom/alertmanager:v0.33.1",
         "haproxy:3.2.26-alpine");
-    ProcessBuilder server =
-        new ProcessBuilder(
-            example.hosts().outside(List.of("sh", "-ec", "cd " + received + "\n" + SERVER)));
-    server.environment().putAll(example.hosts().environment());
-    webhook = server.start();
-  }
-
-  @AfterAll
-  static void stop() {
-    if (webhook != null) {
-      webhook.destroy();
-    }
+    webhook = Webhook.start(example.hosts(), received);
   }
 
   @Test
