@@ -5,7 +5,7 @@
 # Storing it replaces this task.
 set -u
 cd /tmp || exit
-if [ -n "$ACME_CA" ]; then
+if [ -n "${ACME_CA:-}" ]; then
   [ -e root.crt ] || echo "$ACME_CA" | base64 -d >root.crt
   export LEGO_CA_CERTIFICATES=/tmp/root.crt LEGO_CA_SYSTEM_CERT_POOL=true
 fi
