@@ -15,8 +15,10 @@ ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfail
 # A JDK 21 or newer builds on Payara 7, and 25 adds the packages with a runtime. JAVA=17 does neither,
 # and JAVA=21 only the first.
 DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') $(if $(filter 17 21,$(JAVA)),'-P!runtime') -pl ear/dist -am
+DIST_ITS = $(DIST) verify -Dtest='dev.waggle.dist.*Test' -Dsurefire.failIfNoSpecifiedTests=false \
+  -Dfailsafe.failIfNoSpecifiedTests=false $(if $(SUITE),-Dwaggle.dist.suite=$(SUITE))
 
-.PHONY: help quick lint verify full suite sim compat compat-record golden faults chaos soak upgrade app-servers bench jmh format reproducible dist dist-test real-host image
+.PHONY: help quick lint verify full suite sim compat compat-record golden faults chaos soak upgrade app-servers bench jmh format reproducible dist dist-test playbook-test real-host image
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -91,8 +93,10 @@ image: dist ## import the container image waggle:VERSION into the engine that do
 	ear/dist/image "$$(ls -t target/dist/*.deb | head -n 1)"
 
 dist-test: ## install, upgrade, remove and purge the package in a fresh Debian under systemd, and run the image there. SUITE=trixie picks the Debian (needs root, mmdebstrap and systemd-container)
-	$(DIST) verify -Dtest='dev.waggle.dist.*Test' -Dsurefire.failIfNoSpecifiedTests=false \
-	  -Dit.test=ArchiveIT,DebianIT -Dfailsafe.failIfNoSpecifiedTests=false $(if $(SUITE),-Dwaggle.dist.suite=$(SUITE))
+	$(DIST_ITS) -Dit.test=ArchiveIT,DebianIT
+
+playbook-test: ## set up, repair and upgrade a swarm of fresh Debians with the Ansible playbook. Takes SUITE (needs JDK 25, root, ansible-core, mmdebstrap and systemd-container)
+	$(DIST_ITS) -Dit.test=PlaybookIT
 
 real-host: dist ## boot the package in an emulated Debian, and take it through firewalld, apt, a restart of the engine and a reboot. VM_DIR=DIR keeps that Debian for the next run, SCENE='a_reboot*' picks scenes (needs JDK 25, root, mmdebstrap and qemu-system-x86)
 	$(ITS) '-Dit.test=RealHostIT$(SCENE:%=#%)' '-Dwaggle.vm.dir=$(abspath $(VM_DIR))' \

@@ -7,6 +7,13 @@
     fail_msg: "{{ '--check is not supported.' if ansible_check_mode else 'Name an existing file: -e package=waggle_VERSION_amd64.deb' }}"
     quiet: true
 
+# Else ssh waits for hours if a machine dies in a long task.
+- name: Let ssh notice a lost machine
+  ansible.builtin.set_fact:
+    ansible_ssh_args: >-
+      {{ ansible_ssh_args | default(lookup('ansible.builtin.config', 'ssh_args', plugin_type='connection', plugin_name='ssh')) }}
+      -o ServerAliveInterval=20
+
 - name: Install Python
   ansible.builtin.script: install
   register: python

@@ -2,7 +2,6 @@ package dev.waggle.dist;
 
 import static dev.waggle.dist.Shell.HERE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -10,21 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.extension.TestWatcher;
 
-/** The life of the package on one {@link Machine}. Each scene goes on from the one before. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class DebianIT {
+/** The life of the package on one {@link Machine}. */
+class DebianIT extends Scenes {
   private static final Path PACKAGE = Shell.built("waggle_%s_" + Shell.ARCH + ".deb");
   private static final String HOST = "DOCKER_HOST=unix:///var/lib/waggle/waggle.sock";
   private static final String CONTAINERS =
@@ -44,22 +34,6 @@ class DebianIT {
   private Shell root;
   private Shell anna;
   private String containers;
-  private boolean failed;
-
-  /** A scene after a failed one would only wait for what never comes. */
-  @RegisterExtension
-  final TestWatcher watcher =
-      new TestWatcher() {
-        @Override
-        public void testFailed(ExtensionContext scene, Throwable cause) {
-          failed = true;
-        }
-      };
-
-  @BeforeEach
-  void goOn() {
-    assumeFalse(failed, "an earlier scene failed");
-  }
 
   @BeforeAll
   void boot() throws IOException {
