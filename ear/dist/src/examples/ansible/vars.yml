@@ -6,7 +6,7 @@ ansible_pipelining: true
 ansible_python_interpreter: "{{ ansible_playbook_python if on_laptop | default(false) else '/usr/bin/python3' }}"
 
 cache: /var/cache/waggle-ansible
-swarm_key_dir: "{{ key_dir | default('~/.config/waggle') | expanduser | realpath }}/{{ swarms[0] }}"
+swarm_key_dir: "{{ key_dir | default('~/.config/waggle') | expanduser | realpath }}/{{ swarms[0] | basename }}"
 passphrase_file: /etc/waggle-backup.passphrase
 
 # waggle_node is what files/survey has last said about a machine.

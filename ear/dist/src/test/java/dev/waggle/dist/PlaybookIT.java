@@ -92,10 +92,10 @@ class PlaybookIT extends Scenes {
   @Test
   @Order(6)
   void it_joins_and_the_upgrade_stops_at_a_machine_that_does_not_come_back() {
-    machine(2).run("echo WAGGLE_JAVA_OPTS=-XX:+NoSuchOption >/root/broken");
     machine(2)
         .run(
             """
+            echo WAGGLE_JAVA_OPTS=-XX:+NoSuchOption >/root/broken
             mkdir /etc/systemd/system/waggle.service.d
             printf '[Service]\\nEnvironmentFile=-/root/broken\\n' >/etc/systemd/system/waggle.service.d/broken.conf
             """);
@@ -136,6 +136,14 @@ class PlaybookIT extends Scenes {
 
   @Test
   @Order(9)
+  void a_listed_worker_gets_no_keys_whatever_role_it_has() {
+    laptop.run("cd; printf '[workers]\\nplay3\\n' >more");
+
+    assertThat(fails("-i more")).contains("is listed as a worker");
+  }
+
+  @Test
+  @Order(10)
   void a_downgrade_is_refused() {
     pack(96);
 
