@@ -30,7 +30,7 @@ class AlertsExampleIT {
       $create --name https_certs --network metrics busybox sh -c "
         echo 'https_name_failing{name=\\"shop.test\\",reason=\\"no address\\"} 1' >metrics
         printf 'HTTP/1.0 200 OK\\r\\nContent-Type: text/plain\\r\\n\\r\\n' >head
-        exec nc -ll -p 9100 -e sh -c 'sed /^.$/q >/dev/null; cat head metrics'"
+        exec nc -ll -p 9100 -e sh -c 'grep -qx .; cat head metrics'"
       """;
 
   @TempDir static Path received;
@@ -56,8 +56,8 @@ class AlertsExampleIT {
     example.node(3).run(example.node(1).run("docker swarm join-token manager | grep -e --token"));
     example.node(1).await(QUERY + "'query=up == 1'", "alrt1", "alrt2", "alrt3");
     // None is even pending, but a busy machine has slow commits.
-    String alerts = "'query=ALERTS{severity!=\"none\",alertname!=\"WaggleSlowCommits\"}'";
-    example.node(1).await(QUERY + alerts, "\"result\":[]");
+    String alerts = "ALERTS{severity!='none',alertname!='WaggleSlowCommits'}";
+    example.node(1).await(QUERY + "\"query=ALERTS unless on () " + alerts + '"', "Heartbeat");
 
     example.node(1).run(FAULTS);
     int leader = example.swarm().leader();
