@@ -115,9 +115,9 @@ public final class MoveSession implements AutoCloseable {
       place.requireUnused((user, mount) -> mount.writable());
       return Result.ofDigest(digest);
     }
-    tools.sync(staging);
+    String digest = tools.syncAndDigest(staging.resolve(Tools.TOP));
     synced.add(name);
-    return Result.ofDigest(tools.digest(staging.resolve(Tools.TOP)));
+    return Result.ofDigest(digest);
   }
 
   private Result install(String name, DataPlace place, MoveStep.Source source) throws IOException {

@@ -105,6 +105,13 @@ final class Tools {
     run(command("sync -f", path.toString()), sync -> {});
   }
 
+  /** Does both at once: one waits for the disk, and the other for the CPU. */
+  String syncAndDigest(Path path) throws IOException {
+    StringBuilder digest = new StringBuilder();
+    run(command("sync -f", String.valueOf(path.getParent())), sync -> digest.append(digest(path)));
+    return digest.toString();
+  }
+
   /** Unlike Java, rm deletes a tree of any depth. */
   void delete(Path path) throws IOException {
     run(command("rm -rf", path.toString()), rm -> {});
