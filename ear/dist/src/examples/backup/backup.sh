@@ -68,7 +68,11 @@ newest() {
   sed -nE "s/.*\"$1\":\[?\"([^\"]*)\".*/\1/p" <<<"$json"
 }
 
-save_as() { save "$1" --host "$service" --tag "$1"; }
+save_as() {
+  # The application can write the identity of its volume, or link it to a file of this container.
+  [[ $1 =~ ^[0-9a-f]+(-[0-9a-f]+)+$ ]] || die "The identity of the $what is damaged. In a volume, delete .backup/id."
+  save "$1" --host "$service" --tag "$1"
+}
 
 back_up() {
   local id known

@@ -27,18 +27,20 @@ move_all() {
 
 # Fetches all files before it moves one.
 restore() {
-  local new=/data/.backup/restoring aside=.backup/before_restore_$2
-  rm -rf "$new"
-  trap 'rm -rf /data/.backup/restoring' EXIT
+  local new=.backup aside=.backup/before_restore_$2
+  # The application could swap a directory for a link. So work in one that only root can change, by relative paths.
+  mkdir -m 700 "/data/$aside"
+  cd -P "/data/$aside" || exit
+  [[ $PWD == "/data/$aside" && $(stat -c %u:%a .) == 0:*700 ]] || die "Delete .backup in the volume: it is not this job's."
+  trap 'rm -rf .backup; rmdir "$PWD" 2>/dev/null || true' EXIT
   restic --no-lock restore "$1" --include /data --target "$new"
   [ -d "$new/data" ] || die "This snapshot is not of a volume. Choose another from the command list."
-  mkdir -m 700 "/data/$aside"
   # Without its identity, a half-moved volume is not backed up.
   rm -f /data/.backup/id
-  move_all /data "/data/$aside"
+  move_all /data .
   move_all "$new/data" /data
   chown "$(stat -c %u:%g "$new/data")" /data
   chmod "$(stat -c %a "$new/data")" /data
   sync -f /data
-  echo "Restored the volume. Its former files are in its directory $aside: delete that when you no longer need it."
+  echo "Restored the volume. Any former files are in its directory $aside: delete that when you no longer need it."
 }

@@ -8,7 +8,8 @@ setting() {
   if [ -n "${!file:-}" ]; then cat "${!file}"; else printf %s "${!1:-$2}"; fi
 }
 
-sql() { psql -XqAt -v ON_ERROR_STOP=1 "$@"; }
+# The database's owner must not choose the functions that the superuser calls.
+sql() { PGOPTIONS='-c search_path=pg_catalog' psql -XqAt -v ON_ERROR_STOP=1 "$@"; }
 
 prepare() {
   PGUSER=$(setting POSTGRES_USER "${PGUSER:-postgres}")
@@ -38,7 +39,7 @@ dump() { pg_dump --format custom --compress 0 && [ "$(identity)" = "$1" ]; }
 # Unlike with a pipe, restic stores no snapshot if the command fails.
 save() {
   export -f dump identity sql
-  with_lock backup "${@:2}" --stdin-filename postgres.dump --stdin-from-command -- bash -c "dump $1"
+  with_lock backup "${@:2}" --stdin-filename postgres.dump --stdin-from-command -- bash -c 'dump "$@"' - "$1"
 }
 
 # Loads a new database, and then swaps the names in one transaction.

@@ -41,19 +41,21 @@ class BackupExampleIT {
   void rows_and_files_outlast_their_machine() throws IOException {
     deploy();
     sql("create role clerk; alter database postgres set work_mem = '7MB'");
+    sql("create function current_database() returns name return 'shadowed'::name");
+    sql("alter database postgres set search_path = public, pg_catalog");
     sql("create table orders as select generate_series(1, 999); grant all on orders to clerk");
     manager.run(APP + "sh -c 'echo cat >/uploads/photo; chown -R 33 /uploads'");
     manager.run(SHOP + documented("waggle stack run --rm backup now"));
     sql("insert into orders values (1000)");
     manager.run("docker service update --quiet --force shop_backup");
-    String snapshots = manager.run(BACKUP + "list");
+    String snapshots = snapshots();
     assertThat(snapshots).containsOnlyOnce("/postgres.dump");
 
     cutADump();
     List<String> recovery = documented("docker node rm --force").lines().toList();
     loseTheWorker(recovery.get(0));
     refuseTheNewData();
-    assertThat(manager.run(BACKUP + "list")).isEqualTo(snapshots);
+    assertThat(snapshots()).isEqualTo(snapshots);
 
     assertThat(manager.run(1, SHOP + recovery.get(1))).contains("clerk", "has changed nothing");
     assertThat(sql(ORDERS)).isEqualTo("1");
@@ -64,7 +66,7 @@ class BackupExampleIT {
 
     manager.run("docker service update --quiet --force shop_backup");
     manager.run(FILES + "now");
-    assertThat(manager.run(BACKUP + "list")).as("two of each machine").contains("4 snapshots");
+    assertThat(snapshots()).as("two of each machine").hasLineCount(4);
     refuseWrongSettings();
   }
 
@@ -88,7 +90,7 @@ class BackupExampleIT {
     holdTheTable();
     manager.run(SHOP + "(" + BACKUP + "now || echo status $?) >dump.log 2>&1 &");
     String end = "select pg_terminate_backend(pid)::text from pg_stat_activity where ";
-    manager.await(PSQL + "-c \"" + end + "wait_event = 'relation'\"", "true");
+    manager.await(PSQL + "-c \"" + end + "application_name = 'pg_dump'\"", "true");
     manager.await(SHOP + "cat dump.log", "pg_dump: error", "status 1");
   }
 
@@ -106,7 +108,8 @@ class BackupExampleIT {
   }
 
   private void refuseTheNewData() {
-    manager.run(1, "docker service update --quiet --force shop_backup");
+    manager.run("docker service update --detach --force shop_backup");
+    manager.await("docker service inspect -f '{{json .UpdateStatus}}' shop_backup", "paused");
     manager.await(SHOP + "waggle stack logs backup", "not the database of the last one");
     assertThat(manager.run(1, FILES + "now")).contains("not the volume of the last one");
     assertThat(manager.run(1, BACKUP + "restore")).contains("Add --replace");
@@ -122,6 +125,8 @@ class BackupExampleIT {
   }
 
   private void refuseWrongSettings() throws IOException {
+    manager.run(APP + "sh -c 'echo other text >/uploads/.backup/id'");
+    assertThat(manager.run(1, FILES + "accept")).contains("damaged").doesNotContain("other text");
     assertThat(manager.run(1, SHOP + "waggle stack run --rm -e PG_MAJOR=19 backup now"))
         .contains("postgres:18-alpine");
     writeSecret(repository, "wrong");
@@ -139,6 +144,10 @@ class BackupExampleIT {
             "RESTIC_REPOSITORY=" + address,
             "RESTIC_PASSWORD=" + password,
             "BACKUP_KEEP=--keep-last 1"));
+  }
+
+  private String snapshots() {
+    return manager.run(BACKUP + "list | grep shop_backup");
   }
 
   private String sql(String statements) {
