@@ -158,12 +158,17 @@ class HttpsExampleIT {
   @Test
   @Order(7)
   void each_failing_name_and_a_certificate_near_its_end_reach_a_person() {
-    first.await(
-        "grep -o '\"summary\":[^,]*' %s/alerts | sort -u".formatted(ca.directory()),
-        "HTTPS for blocked.test",
-        "HTTPS for *.shop.test",
-        "HTTPS for www.shop.test",
-        "The certificate of www.shop.test expires");
+    eventually("the alerts")
+        .atMost(Duration.ofMinutes(10))
+        .untilAsserted(
+            () ->
+                assertThat(ca.directory().resolve("alerts"))
+                    .content()
+                    .contains(
+                        "HTTPS for blocked.test",
+                        "HTTPS for *.shop.test",
+                        "HTTPS for www.shop.test",
+                        "The certificate of www.shop.test expires"));
   }
 
   private static String setup(String email) {
