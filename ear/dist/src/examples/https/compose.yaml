@@ -37,6 +37,7 @@ services:
     stop_grace_period: 15s
     deploy:
       mode: global
+      placement: {constraints: [node.labels.https != off]}
       update_config: {order: start-first}
       rollback_config: {order: start-first}
 
