@@ -39,13 +39,9 @@ def pinned_volume(swarm: WaggleSwarm, name: str, fill: str) -> str:
     """Returns the directory of a volume that a running service mounts."""
     directory = swarm.engine(SOURCE).post("/volumes/create", {"Name": name})["Mountpoint"]
     shell(swarm, SOURCE, f"cd {directory}; {fill}; sync -f .")
-    container: dict[str, object] = {
-        "Image": "busybox",
-        "Command": ["sleep", "9999"],
-        "StopSignal": "SIGKILL",
-    }
     mounts = [{"Type": "volume", "Source": name, "Target": "/data"}]
-    task = {"ContainerSpec": {**container, "Mounts": mounts}}
+    container = dict(Image="busybox", Args=["sleep", "9999"], StopSignal="SIGKILL", Mounts=mounts)
+    task = {"ContainerSpec": container}
     spec = {"Name": name, "Labels": {"dev.waggle.volumes": "pinned"}, "TaskTemplate": task}
     service = swarm.api(1).post("/services/create", spec)["ID"]
     eventually("the service runs", lambda: swarm.running(1, service))

@@ -36,7 +36,13 @@ final class MoveText {
       return plan(name, moved);
     }
     List<String> lines =
-        new ArrayList<>(List.of("Copied, compared and pinned to " + moved.to() + "."));
+        new ArrayList<>(
+            List.of(
+                "Copied "
+                    + Words.bytes(moved.bytes())
+                    + ", compared, and pinned to "
+                    + moved.to()
+                    + "."));
     moved.setAside().forEach(aside -> lines.add("Set aside on " + moved.to() + ": " + aside));
     lines.add("The old copy stays on " + moved.from() + ". Once all works, remove it there:");
     moved.items().forEach(item -> lines.add("  " + removal(item)));

@@ -93,7 +93,7 @@ final class MoveDriver {
 
   private DataTransport.Estimate measure(MovePlan plan) {
     DataTransport.Estimate estimate =
-        transport.measure(plan.from(), plan.to(), plan.outermost(), this::report);
+        transport.measure(plan.from(), plan.to(), plan.outerFirst(), this::report);
     for (LocalData data : plan.outermost()) {
       if (estimate.missing().contains(data.source())
           && NodePins.isWritten(plan.from(), data.key())) {

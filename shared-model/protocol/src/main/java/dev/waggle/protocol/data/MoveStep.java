@@ -19,7 +19,7 @@ public record MoveStep(Kind kind, String name, Optional<String> path, Optional<S
   public enum Kind {
     /** Source: describes the data, while tasks may use it. */
     MEASURE,
-    /** Target: refuses data that it cannot take. */
+    /** Target: refuses data that it cannot take. Has no source if the data does not exist yet. */
     CHECK,
     /** Source: writes the archive. */
     SEND,
@@ -38,7 +38,11 @@ public record MoveStep(Kind kind, String name, Optional<String> path, Optional<S
    *     could choose the path that another node writes
    */
   public record Source(
-      long bytes, String identity, Map<String, String> labels, boolean hasOptions) {}
+      long bytes,
+      String realPath,
+      String identity,
+      Map<String, String> labels,
+      boolean hasOptions) {}
 
   /**
    * @param source after a step that reads it; empty if the data does not exist

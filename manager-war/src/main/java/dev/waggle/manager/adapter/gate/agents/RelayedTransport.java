@@ -4,6 +4,7 @@ import dev.waggle.manager.core.deciders.data.DataTransport;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.protocol.data.MoveStep.Kind;
@@ -12,6 +13,7 @@ import dev.waggle.protocol.data.MoveStep.Source;
 import dev.waggle.protocol.exec.ExecFrame;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,9 @@ import java.util.function.BooleanSupplier;
  * @param tick the time between keep-alives, and between reports of progress
  */
 record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTransport {
+  private static final int MAX_STALLED_COPY_TICKS = 600;
+  private static final int MAX_SILENT_STEP_TICKS = 3_600;
+
   @Override
   public Estimate measure(Node from, Node to, List<LocalData> items, Progress progress) {
     try (Relay relay = new Relay(from, to, progress)) {
@@ -55,6 +60,8 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTr
     private Progress progress;
     private Phase phase = Phase.MEASURE;
     private long bytes;
+    private long copyTicks;
+    private long stalledTicks;
     private long tickedNanos = System.nanoTime();
 
     Relay(Node from, Node to, Progress progress) {
@@ -68,18 +75,37 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTr
       long total = 0;
       List<String> occupied = new ArrayList<>();
       List<String> missing = new ArrayList<>();
+      Map<String, String> realPaths = new HashMap<>();
       for (LocalData item : items) {
         source.begin(Kind.MEASURE, item, Optional.empty());
         Optional<Source> found = resultOf(source).source();
-        if (found.isEmpty()) {
-          missing.add(item.source());
+        String realPath = found.map(Source::realPath).orElse("");
+        if (item.path().filter(path -> isCovered(path, realPath, realPaths)).isPresent()) {
           continue;
         }
-        total += found.get().bytes();
+        item.path().ifPresent(path -> realPaths.put(path, realPath));
+        if (found.isEmpty()) {
+          missing.add(item.source());
+        }
+        total += found.map(Source::bytes).orElse(0L);
         target.begin(Kind.CHECK, item, found);
         resultOf(target).setAside().ifPresent(any -> occupied.add(item.source()));
       }
       return new Estimate(total, occupied, missing);
+    }
+
+    /** Whether the copy of an earlier path has this one. A missing path has no real path. */
+    private boolean isCovered(String path, String realPath, Map<String, String> earlier) {
+      Optional<String> outer =
+          earlier.keySet().stream().filter(other -> LocalData.overlap(other, path)).findAny();
+      if (outer.isPresent()
+          && !realPath.isEmpty()
+          && !(realPath + "/").startsWith(earlier.get(outer.get()) + "/")) {
+        throw source.failure(
+            "a link leads out of %s, so a copy would lack it: let the service bind %s"
+                .formatted(outer.get(), realPath));
+      }
+      return outer.isPresent();
     }
 
     void copy(List<LocalData> items) {
@@ -99,6 +125,7 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTr
 
     private void forward(byte[] frame) {
       bytes += frame.length - ExecFrame.HEADER_BYTES;
+      stalledTicks = 0;
       target.send(frame);
     }
 
@@ -139,8 +166,23 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTr
     }
 
     private Result resultOf(MoveCall call) {
+      stalledTicks = 0;
       await(() -> call.result().isPresent());
       return call.result().orElseThrow();
+    }
+
+    /** A node with a hung disk still sends keep-alives. Only a copy shows its progress. */
+    private void requireProgress() {
+      boolean isCopying = phase == Phase.COPY;
+      copyTicks += isCopying ? 1 : 0;
+      if (++stalledTicks
+          > (isCopying ? MAX_STALLED_COPY_TICKS : MAX_SILENT_STEP_TICKS + 10 * copyTicks)) {
+        throw (source.result().isPresent() || target.isBacklogged() ? target : source)
+            .failure(
+                "no progress for "
+                    + Words.roughly(tick.multipliedBy(stalledTicks))
+                    + ": check the node's disk");
+      }
     }
 
     private void await(BooleanSupplier isDone) {
@@ -150,6 +192,7 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTr
           tickedNanos = System.nanoTime();
           source.tick(!isPaused && phase != Phase.INSTALL);
           target.tick(true);
+          requireProgress();
           progress.report(phase, bytes);
         }
         if (events.isEmpty()) {

@@ -83,13 +83,16 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
   /** The data to copy: a directory brings along what lies within it. */
   public List<LocalData> outermost() {
     List<LocalData> outer = new ArrayList<>();
-    for (LocalData data :
-        group.data().stream().sorted(Comparator.comparing(MovePlan::location)).toList()) {
+    for (LocalData data : outerFirst()) {
       if (outer.stream().noneMatch(other -> LocalData.overlap(location(other), location(data)))) {
         outer.add(data);
       }
     }
     return outer;
+  }
+
+  public List<LocalData> outerFirst() {
+    return group.data().stream().sorted(Comparator.comparing(MovePlan::location)).toList();
   }
 
   private static String location(LocalData data) {

@@ -5,12 +5,14 @@ import dev.waggle.model.policy.LocalData;
 import java.util.List;
 
 /**
- * Copies local data between nodes. The paths of the items must not
- * contain each other. Calls block. They throw a {@code RejectedException} that names the node and
- * says what to do. The source is never written.
+ * Copies local data between nodes. Calls block. They throw a {@code RejectedException} that names
+ * the node and says what to do. The source is never written.
  */
 public interface DataTransport {
-  /** Refuses what the nodes cannot move. Changes nothing, and tasks may still run. */
+  /**
+   * Refuses what the nodes cannot move. Changes nothing, and tasks may still run. An item within
+   * another must come after it, and is not passed to {@link #copy}.
+   */
   Estimate measure(Node from, Node to, List<LocalData> items, Progress progress);
 
   /**

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -69,6 +70,33 @@ class RelayedTransportTest {
     copy().close();
   }
 
+  @Test
+  void a_copy_that_stalls_on_a_living_node_ends() {
+    IntStream.range(0, 1_000).forEach(second -> target.queue(ExecFrame.ALIVE.encodeEmpty()));
+    assertFails(target.node.displayName() + ": no progress");
+  }
+
+  @Test
+  void an_inner_path_counts_once_and_must_really_be_inside() {
+    source.realPaths.addAll(List.of("/a", "/a/b", "/a", "/disk"));
+    assertThat(measure().bytes()).isOne();
+    assertThatThrownBy(this::measure).hasMessageContaining("a link leads out of /a");
+  }
+
+  @Test
+  void the_target_is_also_asked_about_missing_data() {
+    assertThat(measure().missing()).containsExactly("/a");
+    assertThat(target.steps).containsExactly(Kind.CHECK);
+  }
+
+  private DataTransport.Estimate measure() {
+    return transport.measure(
+        source.node,
+        target.node,
+        List.of(LocalData.path("/a"), LocalData.path("/a/b")),
+        (phase, bytes) -> {});
+  }
+
   private void assertFails(String reason) {
     assertThatThrownBy(() -> copy()).hasMessageContaining(reason);
     assertThat(source.isClosed && target.isClosed).isTrue();
@@ -84,6 +112,7 @@ class RelayedTransportTest {
     final List<Kind> steps = new ArrayList<>();
     final Deque<byte[]> output = new ArrayDeque<>();
     Consumer<byte[]> manager = bytes -> {};
+    final Deque<String> realPaths = new ArrayDeque<>();
     String digest = "same";
     int received;
     boolean isHung;
@@ -121,7 +150,10 @@ class RelayedTransportTest {
                 EngineJson.log()
                     .toJsonBytes(
                         new Result(
-                            Optional.empty(), Optional.of(digest), Optional.of("old\nname")))));
+                            Optional.ofNullable(realPaths.poll())
+                                .map(path -> new MoveStep.Source(1, path, "", Map.of(), false)),
+                            Optional.of(digest),
+                            Optional.of("old\nname")))));
       } else {
         received += Math.max(0, frame.length - ExecFrame.HEADER_BYTES);
       }

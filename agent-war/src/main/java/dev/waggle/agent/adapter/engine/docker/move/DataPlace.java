@@ -17,6 +17,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +30,10 @@ final class DataPlace {
   private static final DateTimeFormatter SET_ASIDE =
       DateTimeFormatter.ofPattern("'.before-move-'yyyyMMdd-HHmmss", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
+
+  private static final String NETWORK = "network";
+  private static final int STICKY = 01000;
+  private static final int WRITABLE_BY_OTHERS = 0022;
 
   private final HostPaths files = HostPaths.ofThisProcess();
   private final VolumeEngine engine;
@@ -62,7 +67,7 @@ final class DataPlace {
     refuseIf(
         LocalData.isSystemPath(path.toString())
             || dataRoot.startsWith(path)
-            || real(dataDir).startsWith(path),
+            || LocalData.overlap(dataDir.toFile().getCanonicalPath(), path.toString()),
         path
             + " holds files of the system, the engine or this node: bind a directory that has only the data");
     for (String mount : files.mountPoints()) {
@@ -82,6 +87,7 @@ final class DataPlace {
   MoveStep.Source describe(long bytes) {
     return new MoveStep.Source(
         bytes,
+        path.toString(),
         identity(),
         volume.map(LocalVolume::labels).orElse(Map.of()),
         volume.filter(LocalVolume::hasOptions).isPresent());
@@ -89,13 +95,15 @@ final class DataPlace {
 
   private String identity() {
     HostPath found = files.inspect(path.toString());
-    return found.network() ? "network" : found.identity();
+    return found.network() ? NETWORK : found.identity();
   }
 
   void requireCanTake(MoveStep.Source source) {
     refuseIf(
-        exists() && identity().equals(source.identity()),
-        "both nodes see the same storage, so there is nothing to copy: move the pin by its label");
+        exists()
+            && (identity().equals(source.identity())
+                || List.of(identity(), source.identity()).contains(NETWORK)),
+        "both nodes may see the same storage: if so, move the pin by its label, and else rename it on this node");
     refuseIf(
         files.mountPoints().contains(path.toString()),
         path
@@ -129,13 +137,34 @@ final class DataPlace {
                     || (countsAbove && data.startsWith(source + "/")));
   }
 
-  /** A directory from which a rename reaches the place. */
-  Path stagingParent() {
+  /** A directory from which a rename reaches the place, and in which no user can swap the copy. */
+  Path stagingParent() throws IOException {
     Path parent = existingParent(path);
     // A starting engine takes each directory beside its volumes for another one.
-    return volume.isEmpty() && bound.isEmpty() && !files.mountPoints().contains(parent.toString())
-        ? existingParent(parent)
-        : parent;
+    if (volume.isEmpty() && bound.isEmpty() && !isTopOfDisk(parent)) {
+      parent = existingParent(parent);
+    }
+    while (bound.isPresent() && !isOnlyRoots(parent)) {
+      refuseIf(
+          isTopOfDisk(parent),
+          "other users than root can change " + parent + ": give it and its parents to root");
+      parent = existingParent(parent);
+    }
+    return parent;
+  }
+
+  private boolean isTopOfDisk(Path directory) throws IOException {
+    return files.mountPoints().contains(directory.toString())
+        || !Files.getAttribute(directory, "unix:dev")
+            .equals(Files.getAttribute(existingParent(directory), "unix:dev"));
+  }
+
+  /** Whether only root can replace the file, or root's entries in it. */
+  private static boolean isOnlyRoots(Path file) throws IOException {
+    int mode = (int) Files.getAttribute(file, "unix:mode", LinkOption.NOFOLLOW_LINKS);
+    return Files.getAttribute(file, "unix:uid", LinkOption.NOFOLLOW_LINKS).equals(0)
+        && (Files.isSymbolicLink(file) || (mode & WRITABLE_BY_OTHERS) == 0 || (mode & STICKY) != 0)
+        && (file.getParent() == null || isOnlyRoots(existingParent(file)));
   }
 
   /** The volume or path to which the present data would be renamed; empty if there is none. */
@@ -173,7 +202,8 @@ final class DataPlace {
       String directory = engine.volume(aside.get()).flatMap(LocalVolume::directory).orElseThrow();
       Files.move(path, Path.of(directory), StandardCopyOption.ATOMIC_MOVE);
     }
-    Files.createDirectories(Objects.requireNonNull(path.getParent()));
+    // On the source, a private parent may be all that protects the files.
+    Files.createDirectories(Objects.requireNonNull(path.getParent()), Stagings.PRIVATE);
     if (isDirectory) {
       Files.move(copy, path, StandardCopyOption.ATOMIC_MOVE);
     } else {
@@ -189,13 +219,24 @@ final class DataPlace {
     return !name.startsWith("/");
   }
 
+  /** Follows only root's links, or a user could choose what root reads and replaces. */
   private static Path real(Path path) throws IOException {
-    Path existing = Files.exists(path, LinkOption.NOFOLLOW_LINKS) ? path : existingParent(path);
-    refuseIf(!Files.exists(existing), existing + " is a broken link: create its target");
-    refuseIf(
-        !existing.equals(path) && !Files.isDirectory(existing),
-        existing + " is no directory: rename it");
-    return existing.toRealPath().resolve(existing.relativize(path)).normalize();
+    Path real = Path.of("/");
+    for (Path part : path) {
+      refuseIf(
+          Files.exists(real) && !Files.isDirectory(real), real + " is no directory: rename it");
+      real = real.resolve(part).normalize();
+      if (Files.isSymbolicLink(real)) {
+        refuseIf(!Files.exists(real), real + " is a broken link: create its target");
+        refuseIf(
+            !isOnlyRoots(real),
+            "other users than root can change the link "
+                + real
+                + ": give it and its parents to root");
+        real = real(real.resolveSibling(Files.readSymbolicLink(real)));
+      }
+    }
+    return real;
   }
 
   static Path existingParent(Path path) {

@@ -51,7 +51,8 @@ public final class MoveSession implements AutoCloseable {
     DataPlace place = new DataPlace(engine, step, stagings.dataDir());
     return switch (step.kind()) {
       case MEASURE -> measure(place);
-      case CHECK -> check(place, step.source().orElseThrow());
+      case CHECK ->
+          step.source().isPresent() ? check(place, step.source().get()) : requireEmpty(place);
       case SEND -> send(place);
       case RECEIVE -> receive(step.name(), place);
       case DIGEST -> digest(step.name(), place);
@@ -82,6 +83,13 @@ public final class MoveSession implements AutoCloseable {
         parent,
         bytesByDevice.merge(Files.getAttribute(parent, "unix:dev"), source.bytes(), Long::sum));
     return Result.ofSetAside(place.asideName());
+  }
+
+  private static Result requireEmpty(DataPlace place) throws IOException {
+    DataPlace.refuseIf(
+        place.asideName().isPresent(),
+        "the source has no such data, so tasks would start on this node's copy: remove it, or choose it by the pin's label");
+    return Result.NONE;
   }
 
   private Result send(DataPlace place) throws IOException {

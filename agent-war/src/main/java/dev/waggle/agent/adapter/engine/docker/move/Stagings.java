@@ -8,6 +8,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,6 +24,9 @@ import java.util.UUID;
 public final class Stagings {
   private static final Logger LOG = System.getLogger(Stagings.class.getName());
   private static final String PREFIX = ".waggle-move-";
+
+  static final FileAttribute<?> PRIVATE =
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
   private final Path dataDir;
   private final Path links;
@@ -53,9 +57,7 @@ public final class Stagings {
     Files.createSymbolicLink(Files.createDirectories(links).resolve(name), staging);
     WholeFile.syncDirectory(links);
     WholeFile.syncDirectory(links.resolve(".."));
-    Files.createDirectory(
-        staging,
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    Files.createDirectory(staging, PRIVATE);
     current.put(staging, place);
     return staging;
   }

@@ -66,7 +66,7 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
   private final Path top;
   private final Stagings stagings;
   private final MoveSession session;
-  private MoveStep.Source source = new MoveStep.Source(0, "elsewhere", Map.of("a", "b"), false);
+  private MoveStep.Source source = new MoveStep.Source(0, "", "elsewhere", Map.of("a", "b"), false);
 
   MoveSessionIT(@TempDir Path top) {
     this.top = top;
@@ -85,6 +85,7 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
     python("from", ODD_FILES);
     assertThat(move("/from", "/new/parent/to")).isEmpty();
     assertThat(python("new/parent/to", LISTING)).isEqualTo(python("from", LISTING));
+    assertThat(sh("stat -c %a new")).startsWith("700");
   }
 
   @Test
@@ -117,6 +118,16 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
     Result copy = stage(session, "/to");
     sh("touch -r from/rows time; echo cows >from/rows; touch -r time from/rows");
     assertThat(session.run(step(Kind.DIGEST, "/from"))).isNotEqualTo(copy);
+  }
+
+  @Test
+  void a_user_can_neither_steer_a_link_nor_swap_the_staging() throws IOException {
+    sh(
+        "mkdir anna; ln -s ../from anna/link; ln -s anna/link roots; ln -s from hers; chown -h 70 anna hers");
+    List.of("/anna/link", "/roots", "/hers")
+        .forEach(link -> assertRefused(Kind.MEASURE, link, "other users"));
+    move("/from", "/anna/to");
+    assertThat(sh("ls -A anna").lines()).containsExactly("link", "to");
   }
 
   @Test
@@ -181,7 +192,13 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
     assertRefused(Kind.CHECK, "../db", "neither a volume nor a path");
     source = session.run(step(Kind.MEASURE, "/from")).source().orElseThrow();
     assertRefused(Kind.CHECK, "/from", "same storage");
-    source = new MoveStep.Source(top.toFile().getUsableSpace() * 2 / 3, "", Map.of(), true);
+    source = new MoveStep.Source(0, "", "network", Map.of(), false);
+    assertRefused(Kind.CHECK, "/from", "same storage");
+    assertRefused(Kind.CHECK, "/node/raft", "this node");
+    MoveStep noSource =
+        new MoveStep(Kind.CHECK, top + "/from", Optional.of(top + "/from"), Optional.empty());
+    assertThatThrownBy(() -> session.run(noSource)).hasMessageContaining("no such data");
+    source = new MoveStep.Source(top.toFile().getUsableSpace() * 2 / 3, "", "", Map.of(), true);
     assertRefused(Kind.CHECK, "db", "driver options");
     session.run(step(Kind.CHECK, "/one"));
     assertRefused(Kind.CHECK, "/one/inner", "overlaps");
