@@ -74,7 +74,10 @@ class VolumeMoveIT {
     for (String item : items) {
       String said = manager.run(move(item, HOME));
       assertThat(said).contains(item + ".before-move-");
-      away.run(said.lines().filter(line -> line.contains(" rm ")).findFirst().orElseThrow());
+      // The hosts have no sshd.
+      away.run(
+          "ssh() { [ $1 = root@%s ] && sh -c \"$2\"; };".formatted(hosts.address(AWAY))
+              + said.lines().filter(line -> line.startsWith("  ssh ")).findFirst().orElseThrow());
     }
     rows.moveTo(home);
     rows.checkAndWrite("the move back");

@@ -1,5 +1,6 @@
 package dev.waggle.cli.up;
 
+import dev.waggle.cli.command.ShellWord;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ final class NextSteps {
   static List<String> basics(Path socket) {
     String host = "unix://" + socket;
     return List.of(
-        "export DOCKER_HOST=" + quoted(host),
+        "export DOCKER_HOST=" + ShellWord.quoted(host),
         "docker node ls",
         "docker service ls",
         "docker service scale " + SwarmSetup.SERVICE + "=10",
@@ -46,15 +47,10 @@ final class NextSteps {
             file -> {
               boolean resolves = program.equals("waggle") || from.resolve(program).equals(script);
               Path shown = file.startsWith(from) ? from.relativize(file) : file;
-              return (resolves ? program : quoted(script.toString()))
+              return (resolves ? program : ShellWord.quoted(script.toString()))
                   + " stack deploy -c "
-                  + quoted(shown.toString());
+                  + ShellWord.quoted(shown.toString());
             });
-  }
-
-  /** Quotes the text as one shell word. */
-  static String quoted(String text) {
-    return text.matches("[\\w./:@+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 
   /** Commands that create the user's first service. A plain process needs a command. */

@@ -3,6 +3,7 @@ package dev.waggle.cli.up;
 import dev.waggle.cli.command.DockerClient;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.ShellWord;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.console.ConsoleCommand;
 import dev.waggle.model.api.LinkGrant;
@@ -179,7 +180,7 @@ final class Up {
     String command =
         program
             + " console --data-dir "
-            + NextSteps.quoted(String.valueOf(api.socket().getParent()));
+            + ShellWord.quoted(String.valueOf(api.socket().getParent()));
     if (ConsoleCommand.isLog(Path.of("/proc/self/fd/1"))) {
       terminal.printErr(
           "this output goes to a log, so it has no link to the console; run: " + command);

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "volume move")
 public final class MoveCommand extends SwarmCommand {
-  /** A copy takes as long as it takes. The manager ends one whose node is lost. */
+  /** A copy takes as long as it takes. The manager ends one that stalls. */
   private static final Duration NO_TIMEOUT = Duration.ofDays(365);
 
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(10);

@@ -1,5 +1,6 @@
 package dev.waggle.cli.volume;
 
+import dev.waggle.cli.command.ShellWord;
 import dev.waggle.model.api.VolumeMovePlan;
 import dev.waggle.model.meta.Words;
 import java.util.ArrayList;
@@ -35,27 +36,44 @@ final class MoveText {
     if (moved.items().isEmpty()) {
       return plan(name, moved);
     }
-    List<String> lines =
-        new ArrayList<>(
-            List.of(
-                "Copied "
-                    + Words.bytes(moved.bytes())
-                    + ", compared, and pinned to "
-                    + moved.to()
-                    + "."));
+    List<String> copied =
+        moved.items().stream().filter(item -> !moved.missing().contains(item)).toList();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        (copied.isEmpty()
+                ? "Pinned to "
+                : "Copied " + Words.bytes(moved.bytes()) + ", compared, and pinned to ")
+            + moved.to()
+            + ".");
+    moved
+        .missing()
+        .forEach(
+            item ->
+                lines.add("Not copied, because " + moved.from() + " does not have it: " + item));
     moved.setAside().forEach(aside -> lines.add("Set aside on " + moved.to() + ": " + aside));
-    lines.add("The old copy stays on " + moved.from() + ". Once all works, remove it there:");
-    moved.items().forEach(item -> lines.add("  " + removal(item)));
+    if (!copied.isEmpty()) {
+      lines.add("The old copy stays on " + moved.from() + ". Once all works, remove it:");
+      copied.forEach(item -> lines.add("  " + onSource(moved, removal(item))));
+    }
     if (!moved.services().isEmpty()) {
       lines.add("Starting " + String.join(", ", moved.services()));
     }
     return lines;
   }
 
+  /** A bare command would act on the laptop, or on the node that DOCKER_HOST names. */
+  private static String onSource(VolumeMovePlan moved, String command) {
+    boolean isUsable = !moved.fromAddr().matches("127\\..*|[0.:]*1?");
+    return "ssh "
+        + ShellWord.quoted("root@" + (isUsable ? moved.fromAddr() : moved.from()))
+        + " "
+        + ShellWord.quoted(command);
+  }
+
   /** The containers of ended tasks keep their volumes in use. */
   private static String removal(String item) {
     return item.startsWith("/")
-        ? "rm -r '" + item.replace("'", "'\\''") + "'"
+        ? "rm -r " + ShellWord.quoted(item)
         : "docker ps -aqf volume=%1$s | xargs -r docker rm; docker volume rm %1$s".formatted(item);
   }
 }

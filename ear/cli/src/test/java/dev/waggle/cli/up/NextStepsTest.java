@@ -2,6 +2,7 @@ package dev.waggle.cli.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.cli.command.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class NextStepsTest {
     assertThat(NextSteps.example("bin/waggle", script, root))
         .contains("bin/waggle stack deploy -c docs/example/compose.yaml");
     assertThat(NextSteps.example("bin/waggle", script, root.resolve("docs")))
-        .contains(NextSteps.quoted(script.toString()) + " stack deploy -c example/compose.yaml");
+        .contains(ShellWord.quoted(script.toString()) + " stack deploy -c example/compose.yaml");
   }
 
   @ParameterizedTest

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MoveCommandTest {
   private static final String PLAN =
       """
-      {"aux":{"From":"a","To":"b","Items":["data","/it's"],"Bytes":2048,"SetAside":["data"],"Services":["db"]}}
+      {"aux":{"From":"a","FromAddr":"192.0.2.1","To":"b","Items":["data","/it's"],"Bytes":2048,"SetAside":["data"],"Services":["db"]}}
       """;
 
   @TempDir Path home;
@@ -24,9 +24,23 @@ class MoveCommandTest {
             "Move 2 KB from a to b",
             "data (b has another copy",
             "during the move: db",
-            "docker volume rm data",
-            "rm -r '/it'\\''s'",
+            "ssh root@192.0.2.1 'docker ps",
+            "docker volume rm data'",
+            "ssh root@192.0.2.1 'rm -r '\\''/it'\\''\\'\\'''\\''s'\\'''",
             "db is running");
+  }
+
+  @Test
+  void a_loopback_address_does_not_name_the_source() {
+    assertThat(type("", 0, PLAN, PLAN.replace("192.0.2.1", "127.0.0.1"), services(1)))
+        .contains("ssh root@a '");
+  }
+
+  @Test
+  void missing_data_is_not_called_copied() {
+    assertThat(type("", 0, "{\"aux\":{\"Items\":[\"data\"],\"Missing\":[\"data\"]}}\n"))
+        .contains("Not copied")
+        .doesNotContain("Copied", "ssh");
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.commands.move.MovePlan;
 import dev.waggle.manager.core.deciders.data.DataTransport;
 import dev.waggle.manager.core.deciders.data.MovingData;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.restart.UnreportedEnds;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
@@ -25,6 +26,7 @@ final class MoveDriver {
   private static final long RENEW_MILLIS = 5_000;
   private static final long REPORT_MILLIS = 1_000;
   private static final long LEADER_MILLIS = 60_000;
+  private static final long STOP_MILLIS = 600_000;
 
   /** The swarm, as one manager sees it. */
   interface Swarm {
@@ -63,7 +65,8 @@ final class MoveDriver {
     MovePlan plan = MovePlan.of(swarm.state(), name, node).orThrow();
     String from = plan.from().displayName();
     if (plan.isDone()) {
-      return new VolumeMovePlan(from, from, List.of(), 0, List.of(), List.of(), List.of());
+      return new VolumeMovePlan(
+          from, "", from, List.of(), List.of(), 0, List.of(), List.of(), List.of());
     }
     List<String> notes = new LeftBehind(plan).check(disks);
     DataTransport.Estimate estimate = measure(plan);
@@ -72,7 +75,8 @@ final class MoveDriver {
       try {
         awaitStop();
         // A task may have created the missing data before it stopped.
-        copy(plan, estimate.missing().isEmpty() ? estimate : measure(plan));
+        estimate = estimate.missing().isEmpty() ? estimate : measure(plan);
+        copy(plan, estimate);
         submit(new MoveChange.Commit(id, plan.items().get(0), plan.to().id()));
       } catch (RejectedException e) {
         recover(plan, e.rejection());
@@ -83,8 +87,10 @@ final class MoveDriver {
     }
     return new VolumeMovePlan(
         from,
+        plan.from().status().addr().orElse(""),
         plan.to().displayName(),
         plan.items(),
+        estimate.missing(),
         totalBytes,
         planOnly ? estimate.occupied() : setAside,
         plan.services(),
@@ -118,9 +124,10 @@ final class MoveDriver {
     }
   }
 
-  /** Has no timeout: only a node's report shows that a task has stopped. */
+  /** Only a node's report shows that a task has stopped. A timeout takes the move back. */
   private void awaitStop() throws InterruptedException {
     submit(new MoveChange.Renew(id));
+    long start = swarm.nowMillis();
     while (true) {
       ClusterState state = swarm.state();
       List<Task> users =
@@ -129,6 +136,14 @@ final class MoveDriver {
               .users(state);
       if (users.isEmpty()) {
         return;
+      }
+      long late = swarm.nowMillis() - start - STOP_MILLIS;
+      if (users.stream()
+          .allMatch(task -> late > UnreportedEnds.stopGrace(state, task).toMillis())) {
+        throw new RejectedException(
+            Rejection.conflict(
+                Words.names(MovePlan.namesOf(state, users))
+                    + " did not stop: check the engines of both nodes"));
       }
       await("Stopping ", state, users);
     }

@@ -163,6 +163,15 @@ class MoveDriverTest {
   }
 
   @Test
+  void a_task_that_outlasts_its_grace_by_ten_minutes_ends_it() {
+    swarm.run(
+        spec(using(service("db").stopGrace(Duration.ofMinutes(20)), "data"), "volumes=pinned"));
+    swarm.at("Stopping db", () -> swarm.isStuck = true);
+    assertTakenBack("db did not stop");
+    assertThat(swarm.stuckMinutes).isEqualTo(31);
+  }
+
+  @Test
   void a_removed_target_ends_it() {
     swarm.at("Commit", () -> world.submit(NodeCommands.remove("n2", true)));
     assertTakenBack("n2 was removed");

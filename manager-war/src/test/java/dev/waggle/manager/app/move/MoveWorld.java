@@ -37,6 +37,11 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport {
   final List<String> copied = new ArrayList<>();
   int staged;
   boolean hasLeader = true;
+
+  /** While it is set, only the driver's time passes. */
+  boolean isStuck;
+
+  long stuckMinutes;
   private final Map<String, Runnable> hooks = new HashMap<>();
 
   MoveWorld() {
@@ -122,13 +127,17 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport {
 
   @Override
   public long nowMillis() {
-    return world.now().clusterMillis();
+    return world.now().clusterMillis() + stuckMinutes * 60_000;
   }
 
   @Override
   public void pause() {
     assertThat(nowMillis()).as("an endless wait").isLessThan(3_600_000);
-    world.pass(1);
+    if (isStuck) {
+      stuckMinutes++;
+    } else {
+      world.pass(1);
+    }
   }
 
   @Override

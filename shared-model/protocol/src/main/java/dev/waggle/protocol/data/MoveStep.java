@@ -19,7 +19,10 @@ public record MoveStep(Kind kind, String name, Optional<String> path, Optional<S
   public enum Kind {
     /** Source: describes the data, while tasks may use it. */
     MEASURE,
-    /** Target: refuses data that it cannot take. Has no source if the data does not exist yet. */
+    /**
+     * Target: refuses data that it cannot take. Without a source, it only reports what it has. Has
+     * no source if the data does not exist yet.
+     */
     CHECK,
     /** Source: writes the archive. */
     SEND,
@@ -36,13 +39,20 @@ public record MoveStep(Kind kind, String name, Optional<String> path, Optional<S
    * @param identity equal on two nodes if they may see the same files
    * @param hasOptions whether it is a volume with driver options. They are not sent, or a worker
    *     could choose the path that another node writes
+   * @param parents the directories above the data, by their real paths
    */
   public record Source(
       long bytes,
       String realPath,
       String identity,
       Map<String, String> labels,
-      boolean hasOptions) {}
+      boolean hasOptions,
+      Map<String, Parent> parents) {}
+
+  /**
+   * @param permissions such as {@code rwxr-x---}
+   */
+  public record Parent(int uid, int gid, String permissions) {}
 
   /**
    * @param source after a step that reads it; empty if the data does not exist

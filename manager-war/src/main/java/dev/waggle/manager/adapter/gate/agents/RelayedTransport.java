@@ -30,8 +30,9 @@ import java.util.function.BooleanSupplier;
  * @param tick the time between keep-alives, and between reports of progress
  */
 record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTransport {
-  private static final int MAX_STALLED_COPY_TICKS = 600;
-  private static final int MAX_SILENT_STEP_TICKS = 3_600;
+  private static final int MAX_STALLED_TICKS = 600;
+  private static final int MAX_MEASURE_TICKS = 3_600;
+  private static final int SLOW_DISK_BYTES_PER_TICK = 1 << 20;
 
   @Override
   public Estimate measure(Node from, Node to, List<LocalData> items, Progress progress) {
@@ -60,7 +61,6 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTr
     private Progress progress;
     private Phase phase = Phase.MEASURE;
     private long bytes;
-    private long copyTicks;
     private long stalledTicks;
     private long tickedNanos = System.nanoTime();
 
@@ -79,14 +79,14 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTr
       for (LocalData item : items) {
         source.begin(Kind.MEASURE, item, Optional.empty());
         Optional<Source> found = resultOf(source).source();
+        if (found.isEmpty()) {
+          missing.add(item.source());
+        }
         String realPath = found.map(Source::realPath).orElse("");
         if (item.path().filter(path -> isCovered(path, realPath, realPaths)).isPresent()) {
           continue;
         }
         item.path().ifPresent(path -> realPaths.put(path, realPath));
-        if (found.isEmpty()) {
-          missing.add(item.source());
-        }
         total += found.map(Source::bytes).orElse(0L);
         target.begin(Kind.CHECK, item, found);
         resultOf(target).setAside().ifPresent(any -> occupied.add(item.source()));
@@ -173,10 +173,13 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTr
 
     /** A node with a hung disk still sends keep-alives. Only a copy shows its progress. */
     private void requireProgress() {
-      boolean isCopying = phase == Phase.COPY;
-      copyTicks += isCopying ? 1 : 0;
-      if (++stalledTicks
-          > (isCopying ? MAX_STALLED_COPY_TICKS : MAX_SILENT_STEP_TICKS + 10 * copyTicks)) {
+      long limit =
+          switch (phase) {
+            case MEASURE -> MAX_MEASURE_TICKS;
+            case COPY -> MAX_STALLED_TICKS;
+            case COMPARE, INSTALL -> MAX_STALLED_TICKS + bytes / SLOW_DISK_BYTES_PER_TICK;
+          };
+      if (++stalledTicks > limit) {
         throw (source.result().isPresent() || target.isBacklogged() ? target : source)
             .failure(
                 "no progress for "

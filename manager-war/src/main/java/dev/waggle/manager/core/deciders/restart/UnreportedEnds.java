@@ -16,7 +16,7 @@ import java.util.Optional;
  * their node confirms the stop, and tasks of a live node that left or was removed and so cannot
  * report. Each is assumed to run until its stop grace period is over.
  */
-final class UnreportedEnds {
+public final class UnreportedEnds {
   private UnreportedEnds() {}
 
   /** Returns the slot's unreported tasks that are still within their grace period. */
@@ -55,7 +55,7 @@ final class UnreportedEnds {
     return b.desiredShutdownAtMillis().orElse(b.statusAppliedAtMillis());
   }
 
-  static Duration stopGrace(ClusterState state, Task task) {
+  public static Duration stopGrace(ClusterState state, Task task) {
     return state
         .specOf(task)
         .map(RetainedSpec::taskTemplate)

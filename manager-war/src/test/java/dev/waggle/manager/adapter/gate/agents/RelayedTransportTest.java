@@ -77,6 +77,15 @@ class RelayedTransportTest {
   }
 
   @Test
+  void a_sync_that_stalls_ends() {
+    try (DataTransport.StagedCopy copy = copy()) {
+      IntStream.range(0, 1_000).forEach(second -> target.queue(ExecFrame.ALIVE.encodeEmpty()));
+      assertThatThrownBy(() -> copy.install((phase, bytes) -> {}))
+          .hasMessageContaining("no progress");
+    }
+  }
+
+  @Test
   void an_inner_path_counts_once_and_must_really_be_inside() {
     source.realPaths.addAll(List.of("/a", "/a/b", "/a", "/disk"));
     assertThat(measure().bytes()).isOne();
@@ -85,7 +94,7 @@ class RelayedTransportTest {
 
   @Test
   void the_target_is_also_asked_about_missing_data() {
-    assertThat(measure().missing()).containsExactly("/a");
+    assertThat(measure().missing()).containsExactly("/a", "/a/b");
     assertThat(target.steps).containsExactly(Kind.CHECK);
   }
 
@@ -151,7 +160,10 @@ class RelayedTransportTest {
                     .toJsonBytes(
                         new Result(
                             Optional.ofNullable(realPaths.poll())
-                                .map(path -> new MoveStep.Source(1, path, "", Map.of(), false)),
+                                .map(
+                                    path ->
+                                        new MoveStep.Source(
+                                            1, path, "", Map.of(), false, Map.of())),
                             Optional.of(digest),
                             Optional.of("old\nname")))));
       } else {

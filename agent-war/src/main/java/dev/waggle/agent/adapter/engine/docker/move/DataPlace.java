@@ -84,13 +84,14 @@ final class DataPlace {
     return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
   }
 
-  MoveStep.Source describe(long bytes) {
+  MoveStep.Source describe(long bytes) throws IOException {
     return new MoveStep.Source(
         bytes,
         path.toString(),
         identity(),
         volume.map(LocalVolume::labels).orElse(Map.of()),
-        volume.filter(LocalVolume::hasOptions).isPresent());
+        volume.filter(LocalVolume::hasOptions).isPresent(),
+        Parents.of(path));
   }
 
   private String identity() {
@@ -137,17 +138,14 @@ final class DataPlace {
                     || (countsAbove && data.startsWith(source + "/")));
   }
 
-  /** A directory from which a rename reaches the place, and in which no user can swap the copy. */
+  /** A directory from which a rename reaches the place. If possible, only root can change it. */
   Path stagingParent() throws IOException {
     Path parent = existingParent(path);
     // A starting engine takes each directory beside its volumes for another one.
     if (volume.isEmpty() && bound.isEmpty() && !isTopOfDisk(parent)) {
       parent = existingParent(parent);
     }
-    while (bound.isPresent() && !isOnlyRoots(parent)) {
-      refuseIf(
-          isTopOfDisk(parent),
-          "other users than root can change " + parent + ": give it and its parents to root");
+    while (bound.isPresent() && !isOnlyRoots(parent) && !isTopOfDisk(parent)) {
       parent = existingParent(parent);
     }
     return parent;
@@ -181,7 +179,7 @@ final class DataPlace {
   }
 
   /** No rename here can replace a file, or a directory that has entries. */
-  Optional<String> replaceWith(Path copy, Map<String, String> labels) throws IOException {
+  Optional<String> replaceWith(Path copy, MoveStep.Source source) throws IOException {
     boolean isDirectory = Files.isDirectory(copy, LinkOption.NOFOLLOW_LINKS);
     refuseIf(
         !isDirectory && (isVolume() || !Files.isRegularFile(copy, LinkOption.NOFOLLOW_LINKS)),
@@ -189,7 +187,7 @@ final class DataPlace {
     if (isVolume() && volume.isEmpty()) {
       engine.createVolume(
           name,
-          labels,
+          source.labels(),
           bound
               .map(device -> Map.of("type", "none", "o", "bind", "device", device))
               .orElse(Map.of()));
@@ -202,8 +200,8 @@ final class DataPlace {
       String directory = engine.volume(aside.get()).flatMap(LocalVolume::directory).orElseThrow();
       Files.move(path, Path.of(directory), StandardCopyOption.ATOMIC_MOVE);
     }
-    // On the source, a private parent may be all that protects the files.
-    Files.createDirectories(Objects.requireNonNull(path.getParent()), Stagings.PRIVATE);
+
+    Parents.create(path, source.parents());
     if (isDirectory) {
       Files.move(copy, path, StandardCopyOption.ATOMIC_MOVE);
     } else {
@@ -233,7 +231,8 @@ final class DataPlace {
             "other users than root can change the link "
                 + real
                 + ": give it and its parents to root");
-        real = real(real.resolveSibling(Files.readSymbolicLink(real)));
+        // Parsing drops a trailing slash, which would hide the next link.
+        real = real(real.resolveSibling(Files.readSymbolicLink(real).toString()));
       }
     }
     return real;

@@ -133,7 +133,7 @@ public final class MoveSession implements AutoCloseable {
     place.requireCanTake(source);
     place.requireUnused((user, mount) -> true);
     Optional<String> aside =
-        stagings.install(Objects.requireNonNull(staged.get(name)), place, source.labels());
+        stagings.install(Objects.requireNonNull(staged.get(name)), place, source);
     // The pin moves next, so the renames must outlast a power cut.
     tools.sync(place.path());
     tools.sync(engine.dataRoot());

@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.engine.docker.move;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.WholeFile;
+import dev.waggle.protocol.data.MoveStep;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -25,7 +26,7 @@ public final class Stagings {
   private static final Logger LOG = System.getLogger(Stagings.class.getName());
   private static final String PREFIX = ".waggle-move-";
 
-  static final FileAttribute<?> PRIVATE =
+  private static final FileAttribute<?> PRIVATE =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
   private final Path dataDir;
@@ -63,12 +64,12 @@ public final class Stagings {
   }
 
   /** Installs a copy once, unless a later one has replaced it. Returns what was set aside. */
-  synchronized Optional<String> install(Path staging, DataPlace place, Map<String, String> labels)
+  synchronized Optional<String> install(Path staging, DataPlace place, MoveStep.Source source)
       throws IOException {
     if (!current.remove(staging, place.path())) {
       throw EngineFailure.fatal("a later move has replaced this copy, or its place has changed");
     }
-    return place.replaceWith(staging.resolve(Tools.TOP), labels);
+    return place.replaceWith(staging.resolve(Tools.TOP), source);
   }
 
   synchronized void discard(Collection<Path> stagings) {

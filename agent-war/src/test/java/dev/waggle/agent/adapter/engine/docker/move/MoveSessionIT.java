@@ -66,7 +66,8 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
   private final Path top;
   private final Stagings stagings;
   private final MoveSession session;
-  private MoveStep.Source source = new MoveStep.Source(0, "", "elsewhere", Map.of("a", "b"), false);
+  private MoveStep.Source source =
+      new MoveStep.Source(0, "", "elsewhere", Map.of("a", "b"), false, Map.of());
 
   MoveSessionIT(@TempDir Path top) {
     this.top = top;
@@ -123,8 +124,8 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
   @Test
   void a_user_can_neither_steer_a_link_nor_swap_the_staging() throws IOException {
     sh(
-        "mkdir anna; ln -s ../from anna/link; ln -s anna/link roots; ln -s from hers; chown -h 70 anna hers");
-    List.of("/anna/link", "/roots", "/hers")
+        "mkdir anna; ln -s ../from anna/link; ln -s anna/link roots; ln -s from hers; ln -s hers/ slash; chown -h 70 anna hers");
+    List.of("/anna/link", "/roots", "/hers", "/slash")
         .forEach(link -> assertRefused(Kind.MEASURE, link, "other users"));
     move("/from", "/anna/to");
     assertThat(sh("ls -A anna").lines()).containsExactly("link", "to");
@@ -192,13 +193,15 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
     assertRefused(Kind.CHECK, "../db", "neither a volume nor a path");
     source = session.run(step(Kind.MEASURE, "/from")).source().orElseThrow();
     assertRefused(Kind.CHECK, "/from", "same storage");
-    source = new MoveStep.Source(0, "", "network", Map.of(), false);
+    source = new MoveStep.Source(0, "", "network", Map.of(), false, Map.of());
     assertRefused(Kind.CHECK, "/from", "same storage");
     assertRefused(Kind.CHECK, "/node/raft", "this node");
     MoveStep noSource =
         new MoveStep(Kind.CHECK, top + "/from", Optional.of(top + "/from"), Optional.empty());
     assertThatThrownBy(() -> session.run(noSource)).hasMessageContaining("no such data");
-    source = new MoveStep.Source(top.toFile().getUsableSpace() * 2 / 3, "", "", Map.of(), true);
+    source =
+        new MoveStep.Source(
+            top.toFile().getUsableSpace() * 2 / 3, "", "", Map.of(), true, Map.of());
     assertRefused(Kind.CHECK, "db", "driver options");
     session.run(step(Kind.CHECK, "/one"));
     assertRefused(Kind.CHECK, "/one/inner", "overlaps");
@@ -220,6 +223,26 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
     } finally {
       sh("umount to/disk");
     }
+  }
+
+  @Test
+  void a_home_on_its_own_file_system_takes_data() throws IOException {
+    sh("mkdir anna; mount -t tmpfs -o size=4m,uid=1000,mode=750 none anna");
+    try {
+      move("/from", "/anna/data");
+      assertThat(top.resolve("anna/data/rows")).hasContent("rows");
+    } finally {
+      sh("umount anna");
+    }
+  }
+
+  @Test
+  void missing_parents_are_as_on_the_source_or_private() throws IOException {
+    sh("mkdir -p anna/shop/data; chown -R 1000:70 anna; chmod 750 anna");
+    source = session.run(step(Kind.MEASURE, "/anna/shop/data")).source().orElseThrow();
+    sh("rm -r anna");
+    move("/from", "/anna/other/data");
+    assertThat(sh("stat -c %u:%g:%a anna anna/other")).isEqualTo("1000:70:750\n0:0:700\n");
   }
 
   private Result stage(MoveSession target, String to) throws IOException {
