@@ -6,7 +6,9 @@ import static dev.waggle.manager.core.deciders.policy.Specs.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.manager.core.commands.move.MoveChange;
 import dev.waggle.manager.core.commands.node.NodeCommands;
+import dev.waggle.manager.core.commands.service.OneOffCommands;
 import dev.waggle.manager.core.deciders.orchestrator.MoveFence;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
@@ -17,6 +19,8 @@ import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.RunRequest;
+import dev.waggle.model.stack.RunRequestBuilder;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.RaftSeat;
 import java.time.Duration;
@@ -211,6 +215,48 @@ class MoveDriverTest {
     swarm.move("data", "n2");
     assertRunsOn("n2");
     assertThat(world.status("db")).startsWith("completed");
+  }
+
+  @Test
+  void a_move_that_ended_between_two_renewals_installs_nothing() {
+    swarm.at(
+        "Staged",
+        () -> swarm.submit(new MoveChange.TakeBack(world.node("n1").move().orElseThrow().id())));
+    assertTakenBack("expired");
+    assertThat(swarm.copied).isEmpty();
+  }
+
+  @Test
+  void a_rollback_during_the_move_completes_on_the_target() {
+    world.force("db");
+    swarm.run();
+    swarm.at("Copying", () -> world.rollBack("db"));
+    swarm.at("Commit", () -> assertThat(world.running("db")).isEmpty());
+    swarm.move("data", "n2");
+    assertRunsOn("n2");
+    assertThat(world.status("db")).startsWith("rollback_completed");
+  }
+
+  @Test
+  void a_one_off_run_waits_and_starts_on_the_target() {
+    RunRequest dump =
+        RunRequestBuilder.builder()
+            .service("db")
+            .command(List.of("dump"))
+            .entrypoint(List.of())
+            .env(List.of())
+            .build();
+    swarm.at(
+        "Installing",
+        () -> {
+          world.submit(OneOffCommands.create("once", dump));
+          world.pass(5);
+          assertThat(world.waits("once")).singleElement().asString().contains("which moves");
+        });
+    swarm.move("data", "n2");
+    world.submit(OneOffCommands.start("once", world.tasks("once").get(0).id().value()));
+    assertRunsOn("n2");
+    assertThat(world.nodesOf("once")).containsExactly("n2");
   }
 
   @Test

@@ -18,6 +18,8 @@ import dev.waggle.model.spec.Availability;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What moves together, and what is refused before any task stops. */
 class MovePlanTest {
@@ -28,10 +30,12 @@ class MovePlanTest {
     swarm.run(spec(using(service, sources), "volumes=pinned"));
   }
 
-  private void assertRefused(String name, String why) {
+  private String assertRefused(String name, String why) {
     ClusterState before = world.state();
-    assertThatThrownBy(() -> swarm.move(name, "n2")).hasMessageContaining(why);
+    Throwable refusal =
+        assertThatThrownBy(() -> swarm.move(name, "n2")).hasMessageContaining(why).actual();
     assertThat(world.state()).isSameAs(before);
+    return refusal.toString();
   }
 
   @Test
@@ -106,14 +110,9 @@ class MovePlanTest {
   void no_service_leaves_unpinned_data_behind() {
     pinned(service("db"), "data");
     swarm.run(spec(using(service("app"), "data", "/srv/files")));
-    assertRefused("data", "app also mounts path /srv/files, which is not pinned, and n2 lacks it");
-    world.label(
-        "n1",
-        Map.of(
-            "dev.waggle.volume.data",
-            "here",
-            Label.PIN.key() + LocalData.path("/srv/files").key(),
-            "here"));
+    assertRefused("data", "app also mounts path /srv/files, which is not pinned");
+    swarm.disks.fill("/srv/files", "n2");
+    swarm.obey(assertRefused("data", "app also mounts path /srv/files"));
     assertThat(swarm.move("data", "n2").items()).containsExactly("data", "/srv/files");
   }
 
@@ -145,5 +144,55 @@ class MovePlanTest {
         draft ->
             draft.put(old.withBookkeeping(old.bookkeeping().withReadsFormat(OptionalLong.of(5)))));
     assertRefused("data", "n2 cannot move data: upgrade");
+  }
+
+  @Test
+  void a_path_that_only_a_person_has_pinned_is_copied() {
+    String key = LocalData.path("/srv/pg").key();
+    swarm.disks.fill("/srv/pg", "n1");
+    world.label("n1", Map.of(Label.PIN.key() + key, "here"));
+    assertRefused(key, "name the path");
+    swarm.move("/srv/pg", "n2");
+    assertThat(swarm.copied).containsExactly("/srv/pg");
+  }
+
+  @Test
+  void an_idle_job_is_not_left_with_the_old_copy() {
+    pinned(service("app"), "/srv/shop/uploads");
+    swarm.run(spec(using(service("backup").job(1, 1), "/srv/shop"), "cron=0 0 29 2 *"));
+    swarm.obey(assertRefused("/srv/shop/uploads", "backup mounts path /srv/shop"));
+    assertThat(swarm.move("/srv/shop/uploads", "n2").items()).contains("/srv/shop");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"data", "/srv/data"})
+  void replicas_are_not_left_with_the_old_copy(String data) {
+    pinned(service("db"), data);
+    swarm.run(spec(using(service("web").replicas(2).constraints("node.hostname!=n3"), data)));
+    String refusal = assertRefused(data, "scale it to 0");
+    world.scale("web", 0);
+    swarm.run();
+    swarm.obey(refusal);
+    world.scale("web", 2);
+    swarm.move(data, "n2");
+    assertThat(world.nodesOf("web")).containsExactly("n2", "n2");
+  }
+
+  @Test
+  void monitors_and_services_of_other_nodes_are_no_obstacle() {
+    pinned(service("db"), "/srv/db");
+    swarm.run(
+        spec(using(service("monitor").global(), "/", "/srv")),
+        spec(using(service("usage").replicas(2), "/", "/var/lib/docker")),
+        spec(using(service("far").constraints("node.hostname==n3"), "/srv")));
+    assertThat(swarm.move("/srv/db", "n2").items()).containsExactly("/srv/db");
+  }
+
+  @Test
+  void anonymous_volumes_are_emptied_only_with_consent() {
+    pinned(service("db"), "data");
+    Disks.report(world, "db", task -> "0a1b");
+    swarm.obey(assertRefused("data", "db has anonymous volumes"));
+    assertThat(swarm.move("data", "n2").notes()).isEmpty();
   }
 }

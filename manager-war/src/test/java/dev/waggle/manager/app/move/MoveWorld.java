@@ -27,6 +27,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The real driver, commands and deciders, with disks that copy at once. Data begins on n1. */
@@ -101,6 +103,31 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport {
     }
   }
 
+  /** Runs the first quoted command of the message that adds labels. */
+  void obey(String message) {
+    Matcher command =
+        Pattern.compile("\"docker (node|service) update (--label-add [^\"]+) (\\S+)\"")
+            .matcher(message);
+    assertThat(command.find()).as(message).isTrue();
+    String name = command.group(3);
+    boolean isNode = command.group(1).equals("node");
+    Map<String, String> labels =
+        new HashMap<>(
+            isNode
+                ? world.node(name).spec().labelsOrEmpty()
+                : world.stored(name).spec().labelsOrEmpty());
+    Pattern.compile("(\\S+)=(\\S+)")
+        .matcher(command.group(2))
+        .results()
+        .forEach(label -> labels.put(label.group(1), label.group(2)));
+    if (isNode) {
+      world.label(name, labels);
+    } else {
+      world.deploy(world.stored(name).spec().withLabels(labels));
+    }
+    run();
+  }
+
   List<String> pinsOf(String node) {
     return Labels.pins(world.node(node).spec());
   }
@@ -168,6 +195,7 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport {
     }
     progress.report(Phase.COMPARE, 1);
     staged++;
+    reach("Staged");
     return new StagedCopy() {
       @Override
       public List<String> install(DataTransport.Progress installing) {

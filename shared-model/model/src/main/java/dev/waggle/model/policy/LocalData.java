@@ -97,6 +97,11 @@ public record LocalData(
     return (one + "/").startsWith(other + "/") || (other + "/").startsWith(one + "/");
   }
 
+  /** The host path, or else the volume's name. */
+  public String location() {
+    return path.orElse(source);
+  }
+
   public boolean isBind() {
     return source.startsWith("/");
   }

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.move;
 
+import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
@@ -8,13 +9,18 @@ import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.VolumeRules;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.validation.ImageReference;
 import dev.waggle.protocol.data.DataQuery;
@@ -33,6 +39,9 @@ public record LeftBehind(MovePlan plan) {
    */
   public List<String> check(NodeDisks disks) {
     List<Service> services = plan.group().services();
+    plan.state().services().stream()
+        .filter(other -> services.stream().noneMatch(own -> own.id().equals(other.id())))
+        .forEach(this::checkOutsider);
     DataQuery data = DataSearch.queryFor(services.stream().flatMap(this::unpinned).toList());
     Inventory nodes =
         disks.ask(
@@ -67,7 +76,7 @@ public record LeftBehind(MovePlan plan) {
                 .formatted(service.name()));
       }
     }
-    plan.tasks().forEach(task -> noteOn(task).ifPresent(notes::add));
+    plan.tasks().forEach(task -> checkTask(task).ifPresent(notes::add));
     if (plan.from().spec().availabilityOrDefault() == Availability.PAUSE) {
       notes.add(
           plan.from().displayName()
@@ -76,17 +85,57 @@ public record LeftBehind(MovePlan plan) {
     return notes.stream().distinct().toList();
   }
 
+  /** Refuses if a service that does not follow the data could go on with the old copy. */
+  private void checkOutsider(Service service) {
+    LocalData data =
+        DataClaims.mounted(service.spec()).stream()
+            .filter(plan.moving("").move()::touches)
+            .findFirst()
+            .orElse(null);
+    if (data == null
+        || Place.isGlobal(service)
+        || service.isOneOff()
+        || TaskData.ignoresPins(service.policies())) {
+      return;
+    }
+    VolumePins pins = VolumePins.of(plan.state());
+    if (DataGroup.allowedFor(List.of(service.spec())).test(plan.from())
+        && DataClaims.slots(service.spec())
+            .anyMatch(slot -> pins.refusal(pins.tiedData(service, slot), plan.from()).isEmpty())) {
+      throw refusal(
+          "%s mounts %s, and would keep the old copy".formatted(service.name(), data.shown())
+              + howToPin(service, data)
+              + (service.policies().pinned()
+                  ? ""
+                  : ". If each node may have its own: " + addLabel(service, DataAdvice.PER_NODE)));
+    }
+  }
+
+  private String howToPin(Service service, LocalData data) {
+    String binds =
+        data.isBind() ? " --label-add " + Label.VOLUMES_BINDS.key() + "=" + data.target() : "";
+    return service.policies().autoscale().isPresent()
+        ? ""
+        : ". To move it along: "
+            + (NodePins.has(plan.from(), data.key())
+                ? "scale it to 0 if it runs on other nodes, then "
+                    + addLabel(service, Label.VOLUMES.key() + "=" + VolumeRules.PINNED + binds)
+                : '"' + NodePins.command(List.of(data), plan.from().displayName()) + '"');
+  }
+
+  private static String addLabel(Service service, String label) {
+    return "\"docker service update --label-add %s %s\"".formatted(label, service.name());
+  }
+
   private Stream<LocalData> unpinned(Service service) {
-    List<String> moved =
-        plan.outermost().stream().map(data -> data.path().orElse(data.source()) + "/").toList();
+    List<String> moved = plan.outermost().stream().map(data -> data.location() + "/").toList();
     return plan.group().followers().stream()
         .filter(slot -> slot.service().id().equals(service.id()))
         .flatMap(
             slot ->
                 DataClaims.mounted(service.spec(), slot.number()).stream()
                     .filter(data -> !slot.tied().contains(data)))
-        .filter(
-            data -> moved.stream().noneMatch((data.path().orElse(data.source()) + "/")::startsWith))
+        .filter(data -> moved.stream().noneMatch((data.location() + "/")::startsWith))
         .distinct();
   }
 
@@ -97,21 +146,22 @@ public record LeftBehind(MovePlan plan) {
     String text = service.name() + " also mounts " + data.shown() + ", which is not pinned";
     boolean hasFiles = old.content() == DataReport.Content.FILLED;
     if (hasFiles
+        && data.writable()
+        && !old.network()
+        && !DataCopies.lookUp(target, data).network()) {
+      throw refusal(text + " and not read-only" + howToPin(service, data));
+    }
+    if (hasFiles
         ? next != DataReport.Content.FILLED
         : data.isBind() && old.content() != next && next == DataReport.Content.MISSING) {
       throw refusal(
-          "%s, and %s lacks it. Provide it there, or pin it to %s, so that it moves along: \"%s\""
-              .formatted(
-                  text,
-                  plan.to().displayName(),
-                  plan.from().displayName(),
-                  NodePins.command(List.of(data))));
+          text + ", and " + plan.to().displayName() + " lacks it" + howToPin(service, data));
     }
     return Optional.of(text + ": it gets the copy that " + plan.to().displayName() + " has")
         .filter(any -> hasFiles && !old.network());
   }
 
-  private Optional<String> noteOn(Task task) {
+  private Optional<String> checkTask(Task task) {
     TaskData data = new TaskData(plan.state(), task);
     Optional<String> name = data.service().map(Service::name);
     if (!plan.group().isFollowedBy(task)) {
@@ -120,12 +170,17 @@ public record LeftBehind(MovePlan plan) {
               "%s follows no pin: on %s it keeps the old copy, and on %s it gets the moved data"
                   .formatted(own, plan.from().displayName(), plan.to().displayName()));
     }
-    return name.filter(
-            any ->
-                task.jobIteration().isEmpty() && !plan.items().containsAll(task.anonymousVolumes()))
-        .map(
-            own ->
-                own + " has anonymous volumes that are not pinned: its new task gets empty ones");
+    Service service = data.service().orElseThrow();
+    if (service.spec().isReplicated()
+        && !service.isOneOff()
+        && service.policies().volumeRules().keepsAnonymous().orElse(true)
+        && !plan.items().containsAll(task.anonymousVolumes())) {
+      throw refusal(
+          service.name()
+              + " has anonymous volumes that are not pinned. Copy their files to a named volume, or let them start empty: "
+              + addLabel(service, Label.VOLUMES_ANONYMOUS.key() + "=renew"));
+    }
+    return Optional.empty();
   }
 
   private static DataReport report(Inventory nodes, Node node) {

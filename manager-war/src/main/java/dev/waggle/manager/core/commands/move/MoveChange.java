@@ -118,8 +118,8 @@ public sealed interface MoveChange {
                       NodePins.with(
                           target,
                           data.key(),
-                          new PinNote(data.path(), note.unwritten(), note.manual()));
-                  source = NodePins.without(source, data.key());
+                          new PinNote(data.path(), note.unwritten(), note.manual(), false));
+                  source = NodePins.withOldCopy(source, data);
                 }
                 draft.put(source.withUpdatedAt(context.wallClock()));
                 draft.put(target.withUpdatedAt(context.wallClock()));

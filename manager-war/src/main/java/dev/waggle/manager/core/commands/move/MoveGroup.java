@@ -34,22 +34,20 @@ public record MoveGroup(List<LocalData> data, List<Slot> followers) {
   record Slot(Service service, long number, List<LocalData> tied) {}
 
   /**
-   * @param keys the pins to begin with
+   * @param named the pinned data to begin with
    */
-  static MoveGroup of(ClusterState state, Node node, List<String> keys) {
+  static MoveGroup of(ClusterState state, Node node, List<LocalData> named) {
     List<Slot> slots = slots(state, node);
     Map<String, LocalData> remaining = new TreeMap<>();
     Labels.pins(node.spec()).forEach(key -> remaining.put(key, NodePins.data(node, key)));
     // A pin that an operator has set does not know its path.
-    slots.forEach(
-        slot ->
-            slot.tied.stream()
-                .filter(data -> data.path().isPresent())
-                .forEach(data -> remaining.replace(data.key(), data)));
+    Stream.concat(named.stream(), slots.stream().flatMap(slot -> slot.tied.stream()))
+        .filter(data -> data.path().isPresent())
+        .forEach(data -> remaining.replace(data.key(), data));
 
     List<LocalData> data = new ArrayList<>();
     List<Slot> followers = new ArrayList<>();
-    Deque<String> queue = new ArrayDeque<>(keys);
+    Deque<String> queue = new ArrayDeque<>(named.stream().map(LocalData::key).toList());
     while (!queue.isEmpty()) {
       LocalData next = remaining.remove(queue.remove());
       if (next == null) {
@@ -102,7 +100,7 @@ public record MoveGroup(List<LocalData> data, List<Slot> followers) {
 
   /** Whether one lies within the other, or both are anonymous volumes of one slot. */
   private static boolean belongTogether(LocalData one, LocalData other) {
-    return LocalData.overlap(one.path().orElse(one.key()), other.path().orElse(other.key()))
+    return LocalData.overlap(one.location(), other.location())
         || (other.key().startsWith(one.key().substring(0, one.key().lastIndexOf('.') + 1))
             && AnonymousVolumes.serviceOf(one.key()).isPresent());
   }

@@ -1,4 +1,5 @@
 package dev.waggle.manager.core.commands.move;
+import jakarta.ws.rs.HEAD;
 
 import dev.waggle.manager.core.deciders.data.MovingData;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
@@ -52,8 +53,7 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
     return References.node(state, node)
         .then(
             to ->
-                new MovePlan(state, from, to, MoveGroup.of(state, from, List.of(data.key())))
-                    .checked());
+                new MovePlan(state, from, to, MoveGroup.of(state, from, List.of(data))).checked());
   }
 
   /** Plans a move under way again: a deploy or a change of a node may have made it wrong. */
@@ -64,11 +64,7 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
       return Verdict.refused(Rejection.conflict("node " + move.toName() + " was removed"));
     }
     MovePlan plan =
-        new MovePlan(
-            state,
-            moving.from(),
-            to,
-            MoveGroup.of(state, moving.from(), move.data().stream().map(LocalData::key).toList()));
+        new MovePlan(state, moving.from(), to, MoveGroup.of(state, moving.from(), move.data()));
     return plan.items().equals(move.items()) ? plan.checked() : Verdict.refused(MoveChange.CHANGED);
   }
 
@@ -84,7 +80,7 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
   public List<LocalData> outermost() {
     List<LocalData> outer = new ArrayList<>();
     for (LocalData data : outerFirst()) {
-      if (outer.stream().noneMatch(other -> LocalData.overlap(location(other), location(data)))) {
+      if (outer.stream().noneMatch(other -> LocalData.overlap(other.location(), data.location()))) {
         outer.add(data);
       }
     }
@@ -92,11 +88,7 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
   }
 
   public List<LocalData> outerFirst() {
-    return group.data().stream().sorted(Comparator.comparing(MovePlan::location)).toList();
-  }
-
-  private static String location(LocalData data) {
-    return data.path().orElse(data.source());
+    return group.data().stream().sorted(Comparator.comparing(LocalData::location)).toList();
   }
 
   MovingData moving(String id) {
@@ -144,7 +136,11 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
   }
 
   private Optional<String> obstacle() {
-    return unable(from).or(() -> unable(to)).or(this::pinConflict).or(this::cannotRun);
+    return unable(from)
+        .or(() -> unable(to))
+        .or(this::unknownPath)
+        .or(this::pinConflict)
+        .or(this::cannotRun);
   }
 
   /** A node takes part in one move at a time. The same move may be taken over. */
@@ -171,7 +167,18 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
         .filter(any -> !node.supports(Feature.VOLUME_MOVES));
   }
 
+  private Optional<String> unknownPath() {
+    return items().stream()
+        .filter(LocalData::isKeyOfPath)
+        .findFirst()
+        .map(key -> "no service mounts " + key + ": name the path itself");
+  }
+
   private Optional<String> pinConflict() {
+    if (NodePins.oldCopies(from).size() + items().size() > VolumePins.MAX_ON_A_NODE) {
+      return Optional.of(
+          from.displayName() + " would exceed the limit of 1,000 old copies: remove some there");
+    }
     List<String> keys = Labels.pins(to.spec());
     if (keys.size() + items().size() > VolumePins.MAX_ON_A_NODE) {
       return Optional.of(to.displayName() + " would exceed the limit of 1,000 pinned volumes");

@@ -74,7 +74,7 @@ final class NodeRemoval {
         .map(
             volumes ->
                 Rejection.failedPrecondition(
-                    "node %s has the pinned %s %s: without it tasks start elsewhere, with empty volumes. While the node runs, move each with \"%s\". If another node has the data, scale its services to 0 and move the label %sNAME there. Or give the data up with --force"
+                    "node %s has the pinned %s %s: without it tasks start elsewhere, empty or on a copy that another node has. If a move has left that copy, they wait until you pin or remove it. While the node runs, move each with \"%s\". If another node has the data, scale its services to 0 and move the label %sNAME there. Or give the data up with --force"
                         .formatted(
                             node.displayName(),
                             Words.plural(volumes.size(), "volume"),

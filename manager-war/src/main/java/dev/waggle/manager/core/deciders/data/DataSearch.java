@@ -8,6 +8,7 @@ import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.manager.core.state.slot.VolumePins;
@@ -41,10 +42,11 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
   /** Returns the search for tasks whose data is neither located nor known to be new. */
   public static Optional<DataSearch> ofWaiting(ClusterState state) {
     if (!state.hasUnassignedTasks()
-        || state.servicesWithPolicies().stream()
-            .noneMatch(
-                service ->
-                    service.policies().pinned() || service.policies().volumes().isPresent())) {
+        || (state.nodes().stream().allMatch(node -> NodePins.oldCopies(node).isEmpty())
+            && state.servicesWithPolicies().stream()
+                .noneMatch(
+                    service ->
+                        service.policies().pinned() || service.policies().volumes().isPresent()))) {
       return Optional.empty();
     }
     VolumePins pins = VolumePins.of(state);
@@ -67,7 +69,10 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
 
   public static Optional<DataSearch> ofUnusedPins(ClusterState state) {
     List<Node> holders =
-        nodesOf(state).stream().filter(node -> !Labels.pins(node.spec()).isEmpty()).toList();
+        nodesOf(state).stream()
+            .filter(
+                node -> !Labels.pins(node.spec()).isEmpty() || !NodePins.oldCopies(node).isEmpty())
+            .toList();
     if (holders.isEmpty()) {
       return Optional.empty();
     }

@@ -60,6 +60,7 @@ public final class Locator {
 
   private Location locate() {
     return constraintConflict()
+        .or(this::onlyOldCopies)
         .or(this::multipleCopies)
         .or(this::missingAnswers)
         .orElseGet(this::chooseNode);
@@ -88,6 +89,35 @@ public final class Locator {
 
   private boolean isWithinPlacement(DataCopies seen) {
     return !Collections.disjoint(allowed, seen.filled().keySet());
+  }
+
+  /** An old copy beside another one is a case of {@link #multipleCopies}. */
+  private Optional<Location> onlyOldCopies() {
+    List<DataCopies> old =
+        sightings.stream()
+            .filter(
+                seen ->
+                    !seen.filled().isEmpty()
+                        && candidates(seen).stream()
+                            .allMatch(node -> oldCopy(node, seen).isPresent()))
+            .toList();
+    if (old.isEmpty()) {
+      return Optional.empty();
+    }
+    List<NodeId> nodes = candidates(old.get(0));
+    return Optional.of(
+        undecided(
+            "a move has left an old copy of %s on %s. To start empty, remove it there. To use it, without what was written since the move, pin it"
+                .formatted(oldCopy(nodes.get(0), old.get(0)).orElseThrow(), names(state, nodes)),
+            old,
+            false));
+  }
+
+  private Optional<String> oldCopy(NodeId node, DataCopies seen) {
+    return NodePins.oldCopies(state.nodes().get(node).orElseThrow()).stream()
+        .map(LocalData::location)
+        .filter(old -> LocalData.overlap(old, seen.data().location()))
+        .findFirst();
   }
 
   private Optional<Location> multipleCopies() {

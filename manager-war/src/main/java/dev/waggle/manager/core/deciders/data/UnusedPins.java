@@ -18,10 +18,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds the pins (node labels that tie a volume or path to a node) that no service needs, and
- * removes them once the node reports the data gone.
+ * removes them once the node reports the data gone. The same goes for the marks of old copies.
  */
 public final class UnusedPins {
   private final ClusterState state;
@@ -45,7 +46,9 @@ public final class UnusedPins {
           .flatMap(task -> new TaskData(state, task).mounted().stream())
           .forEach(data -> keys.remove(data.key()));
     }
-    return keys.stream().map(key -> NodePins.data(node, key)).toList();
+    return Stream.concat(
+            keys.stream().map(key -> NodePins.data(node, key)), NodePins.oldCopies(node).stream())
+        .toList();
   }
 
   /** Whether an anonymous volume may still be needed, because its slot has no running task. */
@@ -81,7 +84,7 @@ public final class UnusedPins {
     return switch (DataCopies.lookUp(report, data).content()) {
       case MISSING ->
           NodePins.note(node, data.key()).manual() ? node : NodePins.without(node, data.key());
-      case FILLED -> NodePins.withWritten(node, data);
+      case FILLED -> NodePins.has(node, data.key()) ? NodePins.withWritten(node, data) : node;
       case EMPTY, SPECIAL, UNKNOWN -> node;
     };
   }

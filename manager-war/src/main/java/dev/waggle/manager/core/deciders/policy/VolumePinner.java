@@ -135,7 +135,9 @@ public final class VolumePinner implements Decider {
           claimed.contains(data)
               || NodePins.has(node, data.key())
               || (task.dataHint().isNew() && pins.isPinned(data));
-      if (shouldPin && pins.refusal(List.of(data), node).isEmpty()) {
+      boolean isOldCopy =
+          NodePins.note(node, data.key()).movedAway() && !mayHaveStarted(draft, task);
+      if (shouldPin && !isOldCopy && pins.refusal(List.of(data), node).isEmpty()) {
         pins.assign(List.of(data), node);
         NodePins.change(
             draft,

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.Table;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
@@ -17,6 +18,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
@@ -30,6 +32,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One round of the scheduler. Each placement sees the earlier placements of the round. */
 final class SchedulingRound {
@@ -235,7 +238,11 @@ final class SchedulingRound {
             () ->
                 Optional.of(
                     before.nodes().stream()
-                        .flatMap(node -> Labels.pins(node.spec()).stream())
+                        .flatMap(
+                            node ->
+                                Stream.concat(
+                                    Labels.pins(node.spec()).stream(),
+                                    NodePins.oldCopies(node).stream().map(LocalData::key)))
                         .flatMap(key -> AnonymousVolumes.serviceOf(key).stream())
                         .collect(Collectors.toSet())));
     return pinOwners.orElseThrow();

@@ -48,12 +48,13 @@ public final class NodePins {
 
   /** Adds a pin for data that is known to exist on the node. */
   public static Node withWritten(Node node, LocalData data) {
-    return with(node, data.key(), new PinNote(data.path(), false, false));
+    return with(node, data.key(), new PinNote(data.path(), false, false, false));
   }
 
   /** Adds a pin for data that a task may still have to create. */
   public static Node withUnwritten(Node node, LocalData data) {
-    return with(node, data.key(), new PinNote(data.path(), true, note(node, data.key()).manual()));
+    return with(
+        node, data.key(), new PinNote(data.path(), true, note(node, data.key()).manual(), false));
   }
 
   public static Node with(Node node, String key, PinNote note) {
@@ -68,7 +69,24 @@ public final class NodePins {
   public static Node without(Node node, String key) {
     Map<String, String> labels = new TreeMap<>(node.spec().labelsOrEmpty());
     labels.remove(Label.PIN.key() + key);
-    return withNotes(node.withSpec(node.spec().withLabels(labels)), Map.of());
+    return withNotes(node.withSpec(node.spec().withLabels(labels)), Map.of(key, PinNote.NONE));
+  }
+
+  /**
+   * Replaces the pin by the mark of an old copy. A new pin or {@link #without} removes the mark.
+   */
+  public static Node withOldCopy(Node node, LocalData data) {
+    return withNotes(
+        without(node, data.key()),
+        Map.of(data.key(), new PinNote(data.path(), false, false, true)));
+  }
+
+  /** The copies that moves have left on the node. */
+  public static List<LocalData> oldCopies(Node node) {
+    return notes(node).keySet().stream()
+        .filter(key -> note(node, key).movedAway())
+        .map(key -> data(node, key))
+        .toList();
   }
 
   /**
@@ -81,7 +99,8 @@ public final class NodePins {
         Labels.pins(after.spec()).stream()
             .filter(key -> !has(before, key) && !isOfScaledToZero(state, key))
             .collect(
-                Collectors.toMap(key -> key, key -> new PinNote(Optional.empty(), true, true))));
+                Collectors.toMap(
+                    key -> key, key -> new PinNote(Optional.empty(), true, true, false))));
   }
 
   private static boolean isOfScaledToZero(ClusterState state, String key) {
@@ -120,11 +139,15 @@ public final class NodePins {
 
   /** Returns the command with which an operator pins the data to a node. */
   public static String command(List<LocalData> data) {
+    return command(data, "NODE");
+  }
+
+  public static String command(List<LocalData> data, String node) {
     return data.stream()
         .map(one -> " --label-add " + Label.PIN.key() + one.key() + "=here")
         .distinct()
         .limit(10)
-        .collect(Collectors.joining("", "docker node update", " NODE"));
+        .collect(Collectors.joining("", "docker node update", " " + node));
   }
 
   private static Map<String, PinNote> notes(Node node) {
@@ -136,7 +159,10 @@ public final class NodePins {
     notes.putAll(added);
     notes
         .entrySet()
-        .removeIf(pin -> !has(node, pin.getKey()) || pin.getValue().equals(PinNote.NONE));
+        .removeIf(
+            pin ->
+                has(node, pin.getKey()) == pin.getValue().movedAway()
+                    || pin.getValue().equals(PinNote.NONE));
     return node.withBookkeeping(
         node.bookkeeping().withPins(Optional.of(notes).filter(any -> !notes.isEmpty())));
   }

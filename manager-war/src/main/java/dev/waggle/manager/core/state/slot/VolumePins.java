@@ -18,8 +18,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -30,6 +32,7 @@ public final class VolumePins {
   private final ClusterState state;
   private final NavigableMap<String, Node> holders = new TreeMap<>();
   private final Map<NodeId, Integer> counts = new HashMap<>();
+  private final NavigableSet<String> moved = new TreeSet<>();
   private final DataClaims claims;
 
   private VolumePins(ClusterState state, DataClaims claims) {
@@ -40,6 +43,9 @@ public final class VolumePins {
   public static VolumePins of(ClusterState state) {
     VolumePins pins = new VolumePins(state, new DataClaims(state));
     state.nodes().forEach(node -> Labels.pins(node.spec()).forEach(key -> pins.assign(key, node)));
+    state
+        .nodes()
+        .forEach(node -> NodePins.oldCopies(node).forEach(old -> pins.moved.add(old.key())));
     state.servicesWithPolicies().stream()
         .filter(service -> service.policies().pinned())
         .forEach(service -> pins.assignTasksOf(service.id(), TaskData::claimed));
@@ -91,7 +97,7 @@ public final class VolumePins {
   }
 
   public boolean isEmpty() {
-    return holders.isEmpty() && claims.isEmpty();
+    return holders.isEmpty() && moved.isEmpty() && claims.isEmpty();
   }
 
   public DataClaims claims() {
@@ -131,7 +137,9 @@ public final class VolumePins {
                         followsData(service)
                             && ((isPinned(data) && !isUnrelatedPath(service.spec(), data))
                                 || (policies.pinned() && policies.volumeRules().covers(data)))),
-            holders.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
+            Stream.of(holders.navigableKeySet(), moved)
+                .flatMap(keys -> keys.subSet(prefix, prefix + Character.MAX_VALUE).stream())
+                .distinct()
                 .filter(
                     key ->
                         TaskData.keepsAnonymous(policies, true)
@@ -143,12 +151,15 @@ public final class VolumePins {
   /** Whether the path is pinned on a node that the spec excludes, and so is unrelated data. */
   public boolean isUnrelatedPath(ServiceSpec spec, LocalData data) {
     return data.isBind()
-        && holder(data).filter(DataGroup.allowedFor(List.of(spec)).negate()).isPresent();
+        && holder(data).filter(DataGroup.allowedFor(List.of(spec)).negate()).isPresent()
+        && state.nodes().stream()
+            .filter(node -> NodePins.note(node, data.key()).movedAway())
+            .noneMatch(DataGroup.allowedFor(List.of(spec)));
   }
 
-  /** Whether the data has a node, or a pinned service will give it one. */
+  /** Whether the data has a node, or needs one: for a pinned service, or to avoid an old copy. */
   public boolean isPinned(LocalData data) {
-    return holders.containsKey(data.key()) || claims.has(data);
+    return holders.containsKey(data.key()) || claims.has(data) || moved.contains(data.key());
   }
 
   /** Assigns the node to each item of data that has none yet. */

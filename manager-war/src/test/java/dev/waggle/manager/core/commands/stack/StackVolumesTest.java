@@ -10,6 +10,7 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
@@ -18,6 +19,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
@@ -350,5 +352,16 @@ class StackVolumesTest extends MovedProject {
                         + DB.replace("]", ", 'cache:/c']")
                         + "}\nvolumes: {data: {}, cache: {labels: [dev.waggle.volumes=per-node]}}")))
         .containsExactly("shop_data: found on n3; db stays there");
+  }
+
+  @Test
+  void a_deploy_does_not_adopt_the_old_copy_of_a_move() {
+    disks.fill("shop_data", "n1");
+    world.change(
+        draft -> draft.put(NodePins.withOldCopy(world.node("n1"), LocalData.volume("shop_data"))));
+    assertThatThrownBy(() -> deploy(DB)).hasMessageContaining("old copy of shop_data on n1");
+    disks.of("n1").clear();
+    deploy(DB);
+    assertThat(nodesOf("db")).hasSize(1);
   }
 }
