@@ -143,6 +143,10 @@ final class Summary {
             .map(effect -> effect.trace().startTimes())
             .distinct()
             .toList();
+    if (all.size() > 1 && replaced == 0) {
+      long slowest = all.stream().mapToLong(StartTimes::usual).max().orElseThrow();
+      return "each task starts within " + slowest / 1_000 + " s";
+    }
     if (all.size() != 1) {
       return "tasks start as quickly as last time";
     }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.ServiceFixture;
+import dev.waggle.manager.core.state.decision.AllOrNone;
+import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.container.Healthcheck;
 import dev.waggle.model.task.TaskState;
@@ -57,6 +59,15 @@ class PlannedStartTest {
                             task.containerOrEmpty().withHealthcheck(Optional.of(check))))))
         .isEqualTo(
             "It takes about 45 s if each task starts in 7 s and the first passes its health check after 30 s.");
+  }
+
+  @Test
+  void a_plan_that_only_starts_tasks_speaks_of_no_last_time() {
+    Command<?> both =
+        AllOrNone.of(List.of(world.write(spec(web.replicas(4))), world.write(spec(service("db")))));
+
+    assertThat(world.forecast().plan(both).summary())
+        .anyMatch(line -> line.endsWith("if each task starts within 7 s."));
   }
 
   @Test
