@@ -1,5 +1,4 @@
 package dev.waggle.manager.core.commands.move;
-import jakarta.ws.rs.HEAD;
 
 import dev.waggle.manager.core.deciders.data.MovingData;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
