@@ -64,7 +64,7 @@ public final class RestartRule {
   }
 
   /** Whether the swarm, or a shutdown of its engine or machine, has ended the task. */
-  static boolean wasStoppedFromOutside(Task task) {
+  public static boolean wasStoppedFromOutside(Task task) {
     return !hasEndedByItself(task)
         || CheckOutput.strip(task.status().err().orElse("")).endsWith(ExitMessages.SHUT_DOWN);
   }

@@ -5,6 +5,7 @@ import static dev.waggle.manager.core.reading.monitor.Metric.gauge;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.manager.core.deciders.network.IngressExtensions;
 import dev.waggle.manager.core.deciders.restart.Failing;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.reading.health.Attempt;
 import dev.waggle.manager.core.reading.health.Authors;
@@ -107,7 +108,7 @@ final class SwarmMetrics {
           service,
           service.attempts().stream()
               .map(Attempt::task)
-              .filter(Attempt::hasFailed)
+              .filter(task -> Attempt.hasFailed(task) && !RestartRule.wasStoppedFromOutside(task))
               .mapToLong(task -> task.status().timestamp().getEpochSecond())
               .max()
               .orElse(0));

@@ -15,9 +15,12 @@ import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.deciders.network.IngressExtensions;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.task.ExitMessages;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.TaskStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SwarmMetricsTest {
   private static List<String> lines(ClusterState state) {
@@ -126,6 +131,22 @@ class SwarmMetricsTest {
     assertThat(lines(swarm.state()))
         .contains("waggle_network_addresses_free{network=\"ingress\"} 253")
         .noneMatch(line -> line.contains("ingress-2"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"out of memory, 77", ExitMessages.SHUT_DOWN + ", 0"})
+  void a_reboot_is_no_failure_of_a_service(String reason, int seconds) {
+    PolicyWorld world = new PolicyWorld();
+    world.deploy(service("web").replicas(1).build().spec());
+    world.pass(8);
+    TaskStatus failed =
+        TaskStatus.of(Instant.ofEpochSecond(77), TaskState.FAILED, "started")
+            .withErr(ExitMessages.exit(255) + ": " + reason);
+    world.change(
+        draft -> draft.put(TaskStamps.observed(world.running("web").get(0), failed, world.now())));
+
+    assertThat(lines(world.state()))
+        .contains("waggle_service_last_failure_timestamp_seconds{service=\"web\"} " + seconds);
   }
 
   @Test
