@@ -10,7 +10,7 @@ groups:
         for: 3m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not answer Prometheus"
+          summary: "{{ $labels.instance }} does not answer"
           description: "Start that machine, or run waggle doctor on it. If it is gone for good, remove its node."
       - alert: WaggleNoManagerScraped
         expr: |

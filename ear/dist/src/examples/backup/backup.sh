@@ -100,12 +100,12 @@ restore_snapshot() {
   done
   require_repository
   [ -n "$snapshot" ] || snapshot=$(newest id)
-  [ -n "$snapshot" ] || die "$service has no snapshot. To restore that of another stack, give its ID from the command list."
+  [ -n "$snapshot" ] || die "$service has no snapshot. To restore that of another stack, give its ID from: waggle stack run --rm ${service##*_} list"
   restic --no-lock snapshots "$snapshot"
   prepare
   $replace || is_empty || die "The $what is not empty, so nothing was restored. Add --replace to set its data aside."
   restore "$snapshot" "$(date -u +%Y%m%d_%H%M%S)"
-  echo "Taking a backup of the restored $what. If that fails, run the command accept."
+  echo "Taking a backup of the restored $what. If that fails: waggle stack run --rm ${service##*_} accept"
   id=$(identity)
   save_as "$id"
 }

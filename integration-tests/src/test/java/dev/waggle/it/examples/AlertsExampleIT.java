@@ -62,7 +62,7 @@ class AlertsExampleIT {
     example.node(1).run(FAULTS);
     int leader = example.swarm().leader();
     example.hosts().powerOff(leader);
-    String lost = "alrt" + leader + " does not answer Prometheus. Start that machine";
+    String lost = "alrt" + leader + " does not answer. Start that machine";
     awaitMessages(
         lost,
         "loses its quorum if one more manager fails",

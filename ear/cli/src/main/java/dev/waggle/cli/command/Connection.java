@@ -15,7 +15,7 @@ import java.util.Optional;
 /** A connection to a node. {@link Target} chooses it. */
 public interface Connection extends AutoCloseable {
   String HOST_ADVICE =
-      "set DOCKER_HOST or a context to a Waggle manager, like unix:///var/lib/waggle/waggle.sock";
+      "set DOCKER_HOST or a context to a Waggle manager, like ssh://root@HOST or unix:///var/lib/waggle/waggle.sock";
 
   /** Returns the address or Docker context, for error messages. */
   String name();
