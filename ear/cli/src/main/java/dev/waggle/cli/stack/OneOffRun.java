@@ -108,6 +108,7 @@ final class OneOffRun {
 
   private int runAttached(Task ready) {
     String container = "/containers/" + ready.fullName(name);
+    awaitContainer(container);
     try (Duplex connection = api.connection().open()) {
       Attachment attachment = new Attachment(connection, terminal, request);
       CompletableFuture<Optional<Failure>> output = attachment.start(container);
@@ -131,6 +132,23 @@ final class OneOffRun {
     } catch (IOException e) {
       throw api.connection().unreachable(e);
     }
+  }
+
+  /** The leader has reported the task, but a follower finds containers in its own, older state. */
+  private void awaitContainer(String container) {
+    for (int polls = 0;
+        polls < MAX_BLOCKED_POLLS
+            && trySend("GET", container + "/json")
+                .filter(answer -> answer.status() == 404)
+                .isPresent();
+        polls++) {
+      pause();
+    }
+  }
+
+  private void pause() {
+    renewIfDue();
+    LockSupport.parkNanos(polling.pause().toNanos() / POLL_RATE);
   }
 
   /** Returns the size that the container has now. */
@@ -206,8 +224,7 @@ final class OneOffRun {
         terminal.printErr("waiting: " + doing);
         said = doing;
       }
-      renewIfDue();
-      LockSupport.parkNanos(polling.pause().toNanos() / POLL_RATE);
+      pause();
     }
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,7 +75,11 @@ class DailyCommandsTest {
 
   private int runUntil(String lastTask, String... inspects) {
     user.answer("/tasks", task("ready", ""), task("running", ""), lastTask);
-    user.answer("/containers/JOB/json", inspects);
+    // The manager lags, so it knows the container only at the second request.
+    Stream<String> before =
+        Stream.of(Session.error(404, "No such container"), container("created", 0));
+    user.answer(
+        "/containers/JOB/json", Stream.concat(before, Stream.of(inspects)).toArray(String[]::new));
     return user.type("run --rm -i=false -e HOME -e UNSET web ls --rm=x -h");
   }
 
@@ -124,7 +129,11 @@ class DailyCommandsTest {
     assertThat(List.of(user.out, user.err)).containsExactly("a\0\r\n", "b");
     assertThat(user.requests)
         .containsSubsequence(
-            "POST /containers/JOB/attach", "POST " + RUN + "start/" + TASK, "DELETE /services/JOB");
+            "GET /containers/JOB/json",
+            "GET /containers/JOB/json",
+            "POST /containers/JOB/attach",
+            "POST " + RUN + "start/" + TASK,
+            "DELETE /services/JOB");
     assertThat(user.sent(RUN + "create").get(0))
         .contains("HOME=" + home, "--rm=x")
         .doesNotContain("UNSET");
