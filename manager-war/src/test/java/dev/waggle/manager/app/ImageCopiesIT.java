@@ -11,9 +11,13 @@ import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.images.SavedImage;
 import dev.waggle.manager.adapter.images.SavedImage.Layout;
 import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.commands.image.ImageCommands;
+import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Sha256;
@@ -27,6 +31,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,7 +100,13 @@ class ImageCopiesIT {
     aDemotedManagerKeepsAndReadsNothing();
 
     nodes.get(1).lifecycle().leave(true);
-    swarm.leader().current().submit(ImageCommands.remove(name.toString()));
+    await()
+        .ignoreException(RejectedException.class)
+        .until(
+            () ->
+                swarm.leader().state().images().size() == 0
+                    || swarm.leader().current().submit(ImageCommands.remove(name.toString()))
+                        != null);
     awaitEmpty(0);
     assertThat(file(1)).as("a forced leave is a step of recovery").exists();
   }
@@ -173,9 +184,22 @@ class ImageCopiesIT {
   }
 
   private void aDemotedManagerKeepsAndReadsNothing() throws IOException {
+    CurrentManager third = nodes.get(2).current();
+    NodeId id = nodes.get(2).id();
+    AtomicBoolean hasSeenDemotion = new AtomicBoolean();
+    third.onStateChanged(
+        () ->
+            third
+                .localState()
+                .flatMap(state -> state.nodes().get(id))
+                .filter(node -> !ImageCopies.mayHold(node))
+                .ifPresent(node -> hasSeenDemotion.set(true)));
     swarm.order(Role.WORKER, nodes.get(2));
     swarm.awaitWorker(nodes.get(2));
-    awaitEmpty(2);
+    // One that lags is evicted before it learns why, and then keeps its files on purpose.
+    if (hasSeenDemotion.get()) {
+      awaitEmpty(2);
+    }
     assertThat(read(2, 0).status()).isEqualTo(404);
   }
 
