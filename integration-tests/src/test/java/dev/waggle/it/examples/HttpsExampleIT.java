@@ -46,7 +46,7 @@ class HttpsExampleIT {
     WaggleSwarm nodes = Swarms.ofWaggle(Swarms.hosts("tls", "10.55.71"));
     nodes.beforeLaunch(host -> useOutsideDns(nodes.hosts(), host));
     example = new ExampleSwarm(FaultSwarm.of(nodes, ALL.size(), 0));
-    example.load(ALL, "traefik:v3.7.1", "goacme/lego:v4.35.2", "haproxy:3.2.26-alpine");
+    example.load(ALL, "traefik:v3.7.14", "goacme/lego:v4.35.2", "haproxy:3.2.26-alpine");
     example.load(ALL, "prom/prometheus:v3.5.3", "prom/alertmanager:v0.33.1");
     ca = Pebble.start(example.hosts(), directory, LIFETIME);
     webhook = Webhook.start(example.hosts(), directory);
