@@ -53,6 +53,11 @@ public interface Connection extends AutoCloseable {
     }
   }
 
+  /** Returns the error as a failure, or says that this is not Waggle. */
+  default Failure refused(DockerClient.ErrorResponse error, Duration limit) {
+    return isOtherProduct(error, limit) ? new Failure(notWaggle()) : Failure.of(error);
+  }
+
   /** Whether the error comes from another product, such as Docker's engine. */
   default boolean isOtherProduct(DockerClient.ErrorResponse error, Duration limit) {
     record Platform(String name) {}
@@ -92,7 +97,7 @@ public interface Connection extends AutoCloseable {
     try {
       return new String(DockerClient.bodyOf(send(method, path, json, limit)), UTF_8);
     } catch (DockerClient.ErrorResponse error) {
-      String reason = isOtherProduct(error, limit) ? notWaggle() : Failure.of(error).line();
+      String reason = refused(error, limit).line();
       throw new Failure(error.isTemporary() ? reason + advice : reason);
     } catch (IOException e) {
       throw new Failure(unreachable(e).line() + advice);

@@ -120,10 +120,7 @@ public final class MoveCommand extends SwarmCommand {
         NO_TIMEOUT,
         exchange -> {
           if (exchange.status() != 200) {
-            DockerClient.ErrorResponse error = DockerClient.error(exchange.answer());
-            throw connection.isOtherProduct(error, POLL_TIMEOUT)
-                ? new Failure(connection.notWaggle())
-                : Failure.of(error);
+            throw connection.refused(DockerClient.error(exchange.answer()), POLL_TIMEOUT);
           }
           return ProgressLines.follow(
                   exchange,

@@ -94,7 +94,12 @@ public record LocalData(
 
   /** Whether two sources are the same, or one is a directory that contains the other. */
   public static boolean overlap(String one, String other) {
-    return (one + "/").startsWith(other + "/") || (other + "/").startsWith(one + "/");
+    return isWithin(one, other) || isWithin(other, one);
+  }
+
+  /** Whether the path is the directory, or lies below it. */
+  public static boolean isWithin(String path, String directory) {
+    return (path + "/").startsWith(directory + "/");
   }
 
   /** The host path, or else the volume's name. */

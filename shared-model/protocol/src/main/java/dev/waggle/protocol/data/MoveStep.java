@@ -19,10 +19,7 @@ public record MoveStep(Kind kind, String name, Optional<String> path, Optional<S
   public enum Kind {
     /** Source: describes the data, while tasks may use it. */
     MEASURE,
-    /**
-     * Target: refuses data that it cannot take. Without a source, it only reports what it has. Has
-     * no source if the data does not exist yet.
-     */
+    /** Target: refuses data that it cannot take. Without a source, it refuses if it has a copy. */
     CHECK,
     /** Source: writes the archive. */
     SEND,

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -100,7 +101,7 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTr
           earlier.keySet().stream().filter(other -> LocalData.overlap(other, path)).findAny();
       if (outer.isPresent()
           && !realPath.isEmpty()
-          && !(realPath + "/").startsWith(earlier.get(outer.get()) + "/")) {
+          && !LocalData.isWithin(realPath, Objects.requireNonNull(earlier.get(outer.get())))) {
         throw source.failure(
             "a link leads out of %s, so a copy would lack it: let the service bind %s"
                 .formatted(outer.get(), realPath));

@@ -18,6 +18,7 @@ import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.DataMove;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.VolumeRules;
@@ -39,9 +40,10 @@ public record LeftBehind(MovePlan plan) {
    */
   public List<String> check(NodeDisks disks) {
     List<Service> services = plan.group().services();
+    DataMove move = plan.moving("").move();
     plan.state().services().stream()
         .filter(other -> services.stream().noneMatch(own -> own.id().equals(other.id())))
-        .forEach(this::checkOutsider);
+        .forEach(other -> checkOutsider(other, move));
     DataQuery data = DataSearch.queryFor(services.stream().flatMap(this::unpinned).toList());
     Inventory nodes =
         disks.ask(
@@ -86,12 +88,9 @@ public record LeftBehind(MovePlan plan) {
   }
 
   /** Refuses if a service that does not follow the data could go on with the old copy. */
-  private void checkOutsider(Service service) {
+  private void checkOutsider(Service service, DataMove move) {
     LocalData data =
-        DataClaims.mounted(service.spec()).stream()
-            .filter(plan.moving("").move()::touches)
-            .findFirst()
-            .orElse(null);
+        DataClaims.mounted(service.spec()).stream().filter(move::touches).findFirst().orElse(null);
     if (data == null
         || Place.isGlobal(service)
         || service.isOneOff()
@@ -128,27 +127,26 @@ public record LeftBehind(MovePlan plan) {
   }
 
   private Stream<LocalData> unpinned(Service service) {
-    List<String> moved = plan.outermost().stream().map(data -> data.location() + "/").toList();
+    List<String> moved = plan.outermost().stream().map(LocalData::location).toList();
     return plan.group().followers().stream()
         .filter(slot -> slot.service().id().equals(service.id()))
         .flatMap(
             slot ->
                 DataClaims.mounted(service.spec(), slot.number()).stream()
                     .filter(data -> !slot.tied().contains(data)))
-        .filter(data -> moved.stream().noneMatch((data.location() + "/")::startsWith))
+        .filter(
+            data -> moved.stream().noneMatch(outer -> LocalData.isWithin(data.location(), outer)))
         .distinct();
   }
 
   private Optional<String> checkData(
       Service service, LocalData data, DataReport source, DataReport target) {
     DataReport.HostPath old = DataCopies.lookUp(source, data);
-    DataReport.Content next = DataCopies.lookUp(target, data).content();
+    DataReport.HostPath onTarget = DataCopies.lookUp(target, data);
+    DataReport.Content next = onTarget.content();
     String text = service.name() + " also mounts " + data.shown() + ", which is not pinned";
     boolean hasFiles = old.content() == DataReport.Content.FILLED;
-    if (hasFiles
-        && data.writable()
-        && !old.network()
-        && !DataCopies.lookUp(target, data).network()) {
+    if (hasFiles && data.writable() && !old.network() && !onTarget.network()) {
       throw refusal(text + " and not read-only" + howToPin(service, data));
     }
     if (hasFiles

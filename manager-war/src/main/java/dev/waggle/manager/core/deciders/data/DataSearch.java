@@ -17,7 +17,6 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
@@ -70,8 +69,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
   public static Optional<DataSearch> ofUnusedPins(ClusterState state) {
     List<Node> holders =
         nodesOf(state).stream()
-            .filter(
-                node -> !Labels.pins(node.spec()).isEmpty() || !NodePins.oldCopies(node).isEmpty())
+            .filter(node -> NodePins.knownKeys(node).findAny().isPresent())
             .toList();
     if (holders.isEmpty()) {
       return Optional.empty();

@@ -17,8 +17,6 @@ import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.AnonymousVolumes;
-import dev.waggle.model.policy.Labels;
-import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
@@ -32,7 +30,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** One round of the scheduler. Each placement sees the earlier placements of the round. */
 final class SchedulingRound {
@@ -238,11 +235,7 @@ final class SchedulingRound {
             () ->
                 Optional.of(
                     before.nodes().stream()
-                        .flatMap(
-                            node ->
-                                Stream.concat(
-                                    Labels.pins(node.spec()).stream(),
-                                    NodePins.oldCopies(node).stream().map(LocalData::key)))
+                        .flatMap(NodePins::knownKeys)
                         .flatMap(key -> AnonymousVolumes.serviceOf(key).stream())
                         .collect(Collectors.toSet())));
     return pinOwners.orElseThrow();

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads and writes a node's pins. A pin is a label that ties a volume or host path to the node. Its
@@ -79,6 +80,12 @@ public final class NodePins {
     return withNotes(
         without(node, data.key()),
         Map.of(data.key(), new PinNote(data.path(), false, false, true)));
+  }
+
+  /** The keys of the node's pins and of its old copies. */
+  public static Stream<String> knownKeys(Node node) {
+    return Stream.concat(
+        Labels.pins(node.spec()).stream(), oldCopies(node).stream().map(LocalData::key));
   }
 
   /** The copies that moves have left on the node. */

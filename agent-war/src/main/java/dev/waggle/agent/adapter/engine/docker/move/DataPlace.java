@@ -17,7 +17,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -99,11 +98,13 @@ final class DataPlace {
     return found.network() ? NETWORK : found.identity();
   }
 
+  private static boolean mayBeSame(String identity, String other) {
+    return identity.equals(other) || identity.equals(NETWORK) || other.equals(NETWORK);
+  }
+
   void requireCanTake(MoveStep.Source source) {
     refuseIf(
-        exists()
-            && (identity().equals(source.identity())
-                || List.of(identity(), source.identity()).contains(NETWORK)),
+        exists() && mayBeSame(identity(), source.identity()),
         "both nodes may see the same storage: if so, move the pin by its label, and else rename it on this node");
     refuseIf(
         files.mountPoints().contains(path.toString()),
@@ -134,8 +135,7 @@ final class DataPlace {
     return Stream.of(name, bound.orElse(name), path.toString())
         .anyMatch(
             data ->
-                (source + "/").startsWith(data + "/")
-                    || (countsAbove && data.startsWith(source + "/")));
+                LocalData.isWithin(source, data) || (countsAbove && data.startsWith(source + "/")));
   }
 
   /** A directory from which a rename reaches the place. If possible, only root can change it. */
