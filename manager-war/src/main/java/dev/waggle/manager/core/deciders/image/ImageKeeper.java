@@ -64,7 +64,7 @@ public final class ImageKeeper implements Decider {
       OptionalLong expires =
           named.contains(image.key())
               ? OptionalLong.empty()
-              : OptionalLong.of(image.expiresMillis().orElse(now + UNUSED_MILLIS));
+              : OptionalLong.of(image.expiresMillis().orElse(now + retentionMillis(state)));
       if (expires.orElse(Long.MAX_VALUE) <= now) {
         draft.remove(image);
       } else {
@@ -76,6 +76,13 @@ public final class ImageKeeper implements Decider {
                     updating.contains(image.key()) ? image.pullingAhead() : List.of()));
       }
     }
+  }
+
+  /** A shorter {@code cleanup-after} applies to the managers' copies, too. */
+  private static long retentionMillis(ClusterState state) {
+    return state.settings().cleanup()
+        ? Math.min(UNUSED_MILLIS, state.settings().cleanupAfter().toMillis())
+        : UNUSED_MILLIS;
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.update.ImagePulls;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
+import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.lists.ImageList;
@@ -187,6 +188,24 @@ class StoredImagesTest {
     world.skip(HOUR);
     assertThat(world.state().images()).isEmpty();
     assertThat(world.dueMillis()).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1", "false, 2"})
+  void a_shorter_cleanup_applies_except_to_an_image_that_awaits_its_deploy(boolean on, int left) {
+    world.submit(
+        new SettingsChange(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(on),
+                Optional.of(Duration.ofHours(1)),
+                Optional.empty())
+            .command());
+    add(1, 2);
+    world.deploy(Clusters.service("web").replicas(0).image(image(1)).build().spec());
+    world.submit(ServiceCommands.remove("web"));
+    world.skip(2 * HOUR);
+    assertThat(world.state().images().keys()).hasSize(left).contains(image(2));
   }
 
   @Test
