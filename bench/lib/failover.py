@@ -11,7 +11,7 @@ from swarms import PEERS
 REPLICAS = 9
 LONGEST = 150.0
 FROZEN_SECONDS = 20.0
-PROMISES = {
+GOALS = {
     "frozen": "nothing moved for 30 s",
     "killed": "< 1 s",
     "answer": "< 2.5 s",
@@ -144,7 +144,7 @@ def killed(swarm, service_id, results):
         case.observer.start(began, write)
         took = case.observer.wait(write)
         results.add("leader's process killed → first acknowledged write", swarm.label, took, "s",
-                    PROMISES["killed"])
+                    GOALS["killed"])
         touched = case.untouched()
         results.add("… containers of other hosts touched", swarm.label, touched, "", "0")
     swarm.restart_manager(case.leader)
@@ -157,7 +157,7 @@ def unplugged(swarm, service_id, results):
         swarm.hosts.unplug(case.leader)
         case.observer.start(began, answer, write)
         results.add("leader unplugged → first answer of another manager", swarm.label,
-                    case.observer.wait(answer), "s", PROMISES["answer"])
+                    case.observer.wait(answer), "s", GOALS["answer"])
         results.add("leader unplugged → first acknowledged write", swarm.label,
                     case.observer.wait(write))
         case.observer.stop()
@@ -176,7 +176,7 @@ def powered_off(swarm, service_id, results):
                 ("leader powered off → first acknowledged write", write, ""),
                 ("leader powered off → shown Down", down, "down"),
                 ("leader powered off → all its tasks run elsewhere", elsewhere, "elsewhere")):
-            results.add(event, swarm.label, case.observer.wait(question), "s", PROMISES.get(goal, ""))
+            results.add(event, swarm.label, case.observer.wait(question), "s", GOALS.get(goal, ""))
         results.add("… containers of other hosts touched by the power-off", swarm.label,
                     case.untouched(), "", "0")
 

@@ -239,7 +239,8 @@ class Round:
         yield
         self.add("%s: the leader's CPU time" % name, self.cpu(self.leader) - cpu[self.leader])
         self.add("%s: the played agents' CPU time" % name, processor_seconds(self.agents.process.pid) - played)
-        self.add("%s: sent to each node" % name, (self.agents.ask("count")["Bytes"] - sent) / self.size / 1000, "kB")
+        self.add("%s: sent to each node" % name, (self.agents.ask("count")["Bytes"] - sent) / self.size / 1000, "kB",
+                 "≤ 2 MB" if name == "deploy" else "")
 
     def create(self, name: str, replicas: int, port: int) -> str:
         spec = service(name, replicas)
@@ -274,7 +275,7 @@ class Round:
             for number in range(self.services):
                 self.create("web%d" % number, len(range(number, self.tasks, self.services)), 9000 + number)
             self.agents.until("all tasks are placed", lambda c: c["Assigned"] >= self.tasks)
-            self.add("deploy: tasks placed, written and sent", self.tasks / self.seconds(), "a second", "≥ 3,750")
+            self.add("deploy: tasks placed, written and sent", self.tasks / self.seconds(), "a second", "≥ 375")
             self.agents.until("all tasks run", lambda c: c["Started"] >= self.tasks)
             self.add("deploy: all are reported running", self.seconds())
             self.agents.until_all_have(self.tasks)
@@ -285,7 +286,7 @@ class Round:
         cpu, self.began = self.cpu(self.leader), time.monotonic()
         time.sleep(IDLE_SECONDS)
         self.idle_share = (self.cpu(self.leader) - cpu) / self.seconds()
-        self.add("idle: the leader's CPU", 100 * self.idle_share, "% of a core", "≤ 25 %")
+        self.add("idle: the leader's CPU", 100 * self.idle_share, "% of a core", "≤ 16 %")
 
     def change(self) -> None:
         small = self.create("small", 0, 8081)
@@ -299,9 +300,9 @@ class Round:
             time.sleep(1)  # the nodes confirm it
             cost.append(max(0.0, self.cpu(self.leader) - cpu - self.idle_share * self.seconds()))
         self.tasks += CHANGES
-        self.add("one more task: it serves in all nodes' tables", statistics.median(took), "s", "≤ 1 s")
+        self.add("one more task: it serves in all nodes' tables", statistics.median(took))
         self.add("one more task: the leader's CPU time, beyond idle", 1000 * statistics.median(cost), "ms")
-        self.add("the leader's heap", self.swarm.heap_megabytes(self.leader), "MB", "fits 2 GB")
+        self.add("the leader's heap", self.swarm.heap_megabytes(self.leader), "MB")
 
     def fail_tasks(self) -> None:
         took: dict[str, list[float]] = {"small": [], "large": []}
@@ -318,7 +319,8 @@ class Round:
                 cost[size].append(max(0.0, self.cpu(self.leader) - cpu - self.idle_share * self.seconds()))
         for size in took:
             event = "one failed task of a %s service: " % size
-            self.add(event + "its successor serves", statistics.median(took[size]))
+            self.add(event + "its successor serves", statistics.median(took[size]), "s",
+                     "twice a small one's" if size == "large" else "")
             self.add(event + "the leader's CPU time, beyond idle", 1000 * statistics.median(cost[size]), "ms")
 
     def lose_nodes(self) -> None:

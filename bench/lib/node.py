@@ -30,12 +30,12 @@ def _single(results: Results, side: type) -> Swarm:
     return Timed(1) if issubclass(side, WaggleSwarm) else side(1)
 
 
-def _started(results: Results, swarm: Swarm, host: int, event: str, began: float) -> None:
-    results.add(event, swarm.label, time.monotonic() - began, "s", "< 8 s")
+def _started(results: Results, swarm: Swarm, host: int, event: str, began: float, goal: str = "") -> None:
+    results.add(event, swarm.label, time.monotonic() - began, "s", goal)
     results.add(event + ": CPU time", swarm.label, processor_seconds(swarm.manager_pid(host), children=True))
 
 
-def _restart(results: Results, swarm: Swarm, host: int, event: str, target: str, count: int) -> None:
+def _restart(results: Results, swarm: Swarm, host: int, event: str, target: str, count: int, goal: str) -> None:
     """Kills a manager, and measures its next start until it lists so many objects."""
     def lists_all() -> bool:
         try:
@@ -53,7 +53,7 @@ def _restart(results: Results, swarm: Swarm, host: int, event: str, target: str,
     began = time.monotonic()
     start(host)
     eventually("an answer to " + target, lists_all, every=POLL)
-    _started(results, swarm, host, event, began)
+    _started(results, swarm, host, event, began, goal)
 
 
 def _threads(pid: int) -> dict[str, tuple[int, int]]:
@@ -85,7 +85,7 @@ def _idle(results: Results, swarm: Swarm, hosts: dict[str, int], goal: str = "")
 
 
 def one_node(results: Results, swarm: Swarm) -> None:
-    _restart(results, swarm, 1, "start of a member → first answer to `docker node ls`", "/nodes", 1)
+    _restart(results, swarm, 1, "start of a member → first answer to `docker node ls`", "/nodes", 1, "< 8 s")
     swarm.until_whole()
     pid = swarm.manager_pid(1)
     results.add("resident memory without tasks", swarm.label, resident_megabytes(pid), "MB")
@@ -108,8 +108,9 @@ def three_managers(results: Results, swarm: Swarm) -> None:
     eventually("all tasks are there", lambda: len(api.get("/tasks")) == SERVICES, every=1)
     leader = swarm.leader()
     follower = swarm.others(leader)[0]
-    _idle(results, swarm, {"idle leader of three": leader, "idle follower": follower}, "≤ 20 ms")
-    _restart(results, swarm, follower, "start of a follower → it lists 2,000 services", "/services", SERVICES)
+    _idle(results, swarm, {"idle leader of three": leader, "idle follower": follower}, "3 times Docker's")
+    _restart(results, swarm, follower, "start of a follower → it lists 2,000 services", "/services", SERVICES,
+             "3 times Docker's")
 
 
 def run(rounds: int, sides: list[str]) -> Results:

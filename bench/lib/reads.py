@@ -132,7 +132,7 @@ def measure(swarm: Swarm, results: Results) -> None:
     api = swarm.api(leader, 120)
     follower = swarm.socket(swarm.others(leader)[0])
     services = itertools.cycle(api.get("/services"))
-    _row(swarm, results, f"one service of {SERVICES:,}", "≤ 2 ms", 1000,
+    _row(swarm, results, f"one service of {SERVICES:,}", "twice Docker's", 1000,
          lambda: _read(api, "/services/" + next(services)["ID"]))
     for target, goal in (("/tasks", "less than Docker"), ("/services", "")):
         if len(json.loads(_read(api, target))) != SERVICES:

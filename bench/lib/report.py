@@ -25,7 +25,7 @@ class Results:
         self.goals[event] = goal
 
     def table(self):
-        rows = ["| %s | promised | %s | rounds |" % (self.title, " | ".join(self.sides)),
+        rows = ["| %s | goal | %s | rounds |" % (self.title, " | ".join(self.sides)),
                 "|---" * (len(self.sides) + 3) + "|"]
         for event, sides in self.events.items():
             rows.append("| %s | %s | %s | %d |" % (
