@@ -172,8 +172,8 @@ def powered_off(swarm, service_id, results):
         case.observer.start(began, answer, write, down, elsewhere)
         swarm.hosts.poweroff(case.leader)
         for event, question, goal in (
-                ("leader powered off → first answer of another manager", answer, "answer"),
-                ("leader powered off → first acknowledged write", write, ""),
+                ("leader powered off → first answer of another manager", answer, ""),
+                ("leader powered off → first acknowledged write", write, "answer"),
                 ("leader powered off → shown Down", down, "down"),
                 ("leader powered off → all its tasks run elsewhere", elsewhere, "elsewhere")):
             results.add(event, swarm.label, case.observer.wait(question), "s", GOALS.get(goal, ""))
