@@ -452,6 +452,8 @@
           <version>3.4.2</version>
           <configuration>
             <skipIfEmpty>true</skipIfEmpty>
+            <!-- A package compresses a whole jar better than a jar does each class. -->
+            <archive><compress>false</compress></archive>
           </configuration>
         </plugin>
         <plugin>

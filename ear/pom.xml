@@ -355,15 +355,15 @@
                   <arg value="${node.dir}/server"/>
                   <arg value="--outputlauncher"/>
                 </java>
-                <!-- Only asadmin's prompt and the PAM realm use these 3 MB. The server opens every jar that the
-                     manifest lists, so they leave that, too. Its lines may break within a name. -->
+                <!-- Only asadmin's prompt and the PAM realm use the first two, and nothing uses Reactor. The server
+                     opens every jar that the manifest lists, so they leave that, too. Its lines may break within a name. -->
                 <delete>
-                  <fileset dir="${node.dir}/server/runtime" includes="jline*.jar,libpam4j*.jar"/>
+                  <fileset dir="${node.dir}/server/runtime" includes="jline*.jar,libpam4j*.jar,reactor-core.jar"/>
                 </delete>
                 <property name="launch" value="${project.build.directory}/launch"/>
                 <unzip src="${node.dir}/server/launch-micro.jar" dest="${launch}"/>
                 <replaceregexp file="${launch}/META-INF/MANIFEST.MF" flags="g" match="\r\n " replace=""/>
-                <replaceregexp file="${launch}/META-INF/MANIFEST.MF" flags="g" match=" runtime/(jline|libpam4j)\S*" replace=""/>
+                <replaceregexp file="${launch}/META-INF/MANIFEST.MF" flags="g" match=" runtime/(jline|libpam4j|reactor-core)\S*" replace=""/>
                 <delete file="${node.dir}/server/launch-micro.jar"/>
                 <jar destfile="${node.dir}/server/launch-micro.jar" basedir="${launch}" manifest="${launch}/META-INF/MANIFEST.MF"/>
                 <delete dir="${launch}"/>
