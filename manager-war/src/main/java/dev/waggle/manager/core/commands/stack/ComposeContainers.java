@@ -54,8 +54,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
           && VolumePins.isSingle(spec)
           && survey.keptVolumes(spec.nameOrEmpty(), 1).isEmpty()
           && adopted.keySet().stream().noneMatch(key -> key.startsWith(prefix))) {
-        anonymousMounts(spec)
-            .forEach(mount -> adopted.put(prefix + mount.target(), mount.source()));
+        allowedMounts(spec).forEach(mount -> adopted.put(prefix + mount.target(), mount.source()));
       }
     }
     ServiceSpec result = spec;
@@ -121,6 +120,28 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
     return Specs.mountAt(spec, target)
         .map(AnonymousVolumes::isAnonymous)
         .orElse(!Specs.hasDirectoryAt(spec, target));
+  }
+
+  /** A node that may not run the service must not add mounts to it. */
+  private List<UsedMount> allowedMounts(ServiceSpec spec) {
+    List<UsedMount> mounts = anonymousMounts(spec);
+    List<NodeId> nodes =
+        survey.inventory().reports().entrySet().stream()
+            .filter(
+                node ->
+                    node.getValue().containers().stream()
+                        .anyMatch(one -> one.mounts().containsAll(mounts)))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!mounts.isEmpty()
+        && nodes.stream()
+            .flatMap(id -> stack.state().nodes().get(id).stream())
+            .noneMatch(DataGroup.allowedFor(List.of(spec)))) {
+      throw refusal(
+          "Compose has anonymous volumes of %s on %s, which the placement constraints exclude. Allow that node for the first deploy: \"waggle volume move\" can move them later. To start empty, run \"docker compose down\" there"
+              .formatted(stack.shortName(spec.nameOrEmpty()), Locator.names(stack.state(), nodes)));
+    }
+    return mounts;
   }
 
   private List<UsedMount> anonymousMounts(ServiceSpec spec) {

@@ -82,9 +82,9 @@ final class DataLines {
           .all()
           .add(
               Note.info(
-                  "a service stays on the node of its data, also of its image's VOLUME, and waits while that node is away. For a cache put "
+                  "data is not replicated: a service with local data, also in its image's VOLUME, waits while its node is down. For a cache that may start empty, put "
                       + DataAdvice.PER_NODE
-                      + " into the volume's labels, or for all data of a service into its deploy.labels"));
+                      + " into the volume's labels, or into deploy.labels if the service has only caches"));
     }
     if (!unpinned.isEmpty() && !wanted.memory().keepsData()) {
       notes

@@ -203,6 +203,21 @@ class StackVolumesTest extends MovedProject {
   }
 
   @Test
+  void an_excluded_node_adds_no_mount() {
+    compose("n3", false, "a".repeat(64));
+    disks.of("n3").clear();
+    assertThatThrownBy(
+            () ->
+                deploy("db: {image: db, deploy: {placement: {constraints: [node.hostname==n1]}}}"))
+        .hasMessageContainingAll("of db on n3", "constraints");
+  }
+
+  @Test
+  void the_first_pin_says_what_opting_out_costs() {
+    assertThat(deploy(DB).notes().toString()).contains("not replicated", "may start empty");
+  }
+
+  @Test
   void an_anonymous_volume_of_compose_is_taken_over_for_good() {
     String volume = "a".repeat(64);
     compose("n3", true, volume);
