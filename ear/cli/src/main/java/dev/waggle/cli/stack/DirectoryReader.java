@@ -22,6 +22,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ final class DirectoryReader {
   private final Path root;
   private final DirectoryUse use;
   private final DirectoryArchive archive;
+  private final List<String> privateFiles = new ArrayList<>();
   private int bytesLeft = DirectoryArchive.MAX_BYTES;
 
   private DirectoryReader(Path root, String path, DirectoryUse use) {
@@ -54,7 +56,7 @@ final class DirectoryReader {
     archive = new DirectoryArchive(path, new TreeMap<>());
   }
 
-  /** Returns the sources of the binds that are directories, by their relative paths. */
+  /** Returns the sources of the binds that are directories or files, by their relative paths. */
   static Map<String, ClientDirectory> readAll(Project project, List<WrittenBind> binds) {
     Map<String, DirectoryUse> uses = new TreeMap<>();
     binds.forEach(
@@ -74,6 +76,8 @@ final class DirectoryReader {
                 path,
                 new DirectoryReader(Target.realPath(project.onDisk(path)), path, use)
                     .read(project.isOutside(path)));
+          } else if (path.indexOf(0) < 0 && Files.isRegularFile(project.onDisk(path))) {
+            found.put(path, describeFile(project.onDisk(path), project.isOutside(path)));
           }
         });
     // The smallest first, so that pictures do not crowd out settings.
@@ -95,8 +99,15 @@ final class DirectoryReader {
     return found;
   }
 
+  private static ClientDirectory describeFile(Path file, boolean isOutside) {
+    ClientDirectory found = ClientDirectory.ofFile(file.toFile().length());
+    return isOutside
+        ? found.withProblem("is outside the project")
+        : Files.isReadable(file) ? found : found.withProblem("cannot be read");
+  }
+
   private ClientDirectory read(boolean isOutside) {
-    ClientDirectory found = new ClientDirectory(Optional.empty(), "", false, "", Optional.empty());
+    ClientDirectory found = ClientDirectory.UNREAD;
     try {
       found =
           found
@@ -108,7 +119,7 @@ final class DirectoryReader {
         return found;
       }
       addAll(root);
-      return found.withArchive(Optional.of(archive.pack()));
+      return found.withArchive(Optional.of(archive.pack())).withPrivateFiles(privateFiles);
     } catch (FileSystemException e) {
       return found.withProblem(use.role() == Role.DATA ? "" : "cannot be read at " + e.getFile());
     } catch (IOException | UncheckedIOException e) {
@@ -151,6 +162,10 @@ final class DirectoryReader {
   private Entry entry(Path file, String name) throws IOException {
     PosixFileAttributes attributes = attributes(file);
     require(!attributes.isOther(), "has the socket, pipe or device " + name);
+    if (!attributes.isSymbolicLink()
+        && !attributes.permissions().contains(PosixFilePermission.OTHERS_READ)) {
+      privateFiles.add(name);
+    }
     if (attributes.isDirectory()) {
       return Entry.empty(Kind.DIRECTORY);
     }

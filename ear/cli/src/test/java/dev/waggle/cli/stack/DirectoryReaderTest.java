@@ -93,4 +93,24 @@ class DirectoryReaderTest {
     deploy("./conf:/c:ro");
     assertThat(session.sent("deploy").get(0)).doesNotContain("Directories");
   }
+
+  @Test
+  void files_that_others_cannot_read_are_reported() throws IOException {
+    Files.setAttribute(session.project.resolve("conf/sub"), "unix:mode", 0755);
+    Files.setAttribute(session.project.resolve("conf/a"), "unix:mode", 0640);
+    assertThat(deploy("./conf:/c:ro").values())
+        .flatMap(ClientDirectory::privateFiles)
+        .containsExactly("a");
+  }
+
+  @Test
+  void files_that_stay_binds_are_reported_without_their_bytes() throws IOException {
+    session.file("db.sqlite", "rows");
+    session.file("dump.sql", "x".repeat(1 << 20));
+    assertThat(deploy("./db.sqlite:/d, ./dump.sql:/s:ro, ./conf/a:/a").values())
+        .allMatch(ClientDirectory::file)
+        .extracting(ClientDirectory::problem)
+        .containsExactlyInAnyOrder("", "is too large for a config");
+    assertThat(session.deploys().get(0).files()).containsOnlyKeys("compose.yaml", "conf/a");
+  }
 }

@@ -7,10 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Collects the bind mounts of all services, as written in the Compose files. */
 final class Binds {
+  /** Files that programs write: databases, logs, and state such as Traefik's certificates. */
+  private static final Pattern DATA_FILE =
+      Pattern.compile(
+          "(?i)(\\.(db3?|sqlite3?|duckdb|rdb|log)|(^|[-_./])(acme|data|db|state)\\.json)$");
+
   private final Set<String> writablePaths;
   private final Conversion stack;
   private final List<Bind> all = new ArrayList<>();
@@ -26,12 +32,24 @@ final class Binds {
         stack.root.get("services").entries().values().stream()
             .flatMap(service -> service.get("volumes").items().stream())
             .filter(mount -> mount.text("type").equals("bind") && !mount.get("read_only").is(true))
-            .map(mount -> ProjectPaths.resolve("", mount.text("source")))
-            .filter(priorBinds::contains)
+            .filter(
+                mount ->
+                    priorBinds.contains(pathOf(mount)) || (stack.hasNewRules() && isData(mount)))
+            .map(Binds::pathOf)
             .collect(Collectors.toSet());
   }
 
-  /** Whether tasks may have written to the path, which must then stay a writable bind mount. */
+  private static String pathOf(Value mount) {
+    return ProjectPaths.resolve("", mount.text("source"));
+  }
+
+  private static boolean isData(Value mount) {
+    return DirectoryUses.saysRw(mount)
+        || DATA_FILE.matcher(mount.text("source")).find()
+        || DATA_FILE.matcher(mount.text("target")).find();
+  }
+
+  /** Whether tasks may write to the path, which must then stay a writable bind mount. */
   boolean staysWritable(String path) {
     return writablePaths.contains(path);
   }

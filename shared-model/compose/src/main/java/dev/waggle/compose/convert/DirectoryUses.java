@@ -123,6 +123,7 @@ final class DirectoryUses {
         own.stream().allMatch(use -> use.code() == Code.CONTEXT) ? Role.DATA : Role.READ_ONLY;
     List<Note> writers = new ArrayList<>();
     List<String> covered = new ArrayList<>();
+    boolean saysRw = false;
     for (Use other : uses) {
       boolean isAbove = ProjectPaths.contains(other.source(), source);
       if (!other.writes() || !(isAbove || ProjectPaths.contains(source, other.source()))) {
@@ -139,10 +140,12 @@ final class DirectoryUses {
       if (beside != Role.READ_ONLY
           && !payloads.isMountedFile(ProjectPaths.resolve("", other.mount().text("source")))) {
         role = Collections.max(List.of(role, beside));
+        saysRw |= saysRw(other.mount());
         writers.add(other.mount().node().note(Note.Level.INFO, ""));
       }
     }
-    return new DirectoryUse(role, writers, Code.NONE, covered, payloads.configName(path + ".dir"));
+    return new DirectoryUse(
+        role, writers, saysRw, Code.NONE, covered, payloads.configName(path + ".dir"));
   }
 
   private boolean isCovered(Use use, String below) {
@@ -175,7 +178,7 @@ final class DirectoryUses {
     return isSettings(writer) && !isMeant ? Role.SETTINGS : Role.DATA;
   }
 
-  private static boolean saysRw(Value mount) {
+  static boolean saysRw(Value mount) {
     return mount.get("read_only").is(false);
   }
 

@@ -118,7 +118,9 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
     if (directory.isEmpty()) {
       stack.error(
           mount,
-          "is relative, and pasted text has no directory: add the file, or use a named volume or an absolute path");
+          "is relative, and pasted text has no directory: "
+              + (binds.staysWritable(path) ? "" : "add the file, or ")
+              + "use a named volume or an absolute path");
       if (mayBeConfig && path.lastIndexOf('.') > path.lastIndexOf('/') + 1) {
         // It looks like a file, so the console should ask for it.
         stack

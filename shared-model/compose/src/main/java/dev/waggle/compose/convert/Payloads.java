@@ -101,7 +101,10 @@ final class Payloads {
       stack.info(mount, "becomes a config, so that it reaches every node");
     } else {
       stack.warning(
-          mount, "becomes a config, which is read-only: add ro, or use a volume to write");
+          mount,
+          "becomes a config, which is read-only: add ro, or "
+              + (stack.hasNewRules() ? "rw" : "use an absolute path")
+              + " if tasks write it");
     }
     return Optional.of(
         Body.of("ConfigName", name).put("File", file(mount.text("target"), modes.get(path))));

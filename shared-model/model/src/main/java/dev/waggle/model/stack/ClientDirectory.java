@@ -1,7 +1,9 @@
 package dev.waggle.model.stack;
 
 import dev.waggle.model.spec.Payload;
+import dev.waggle.model.validation.SpecValidator;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,6 +14,8 @@ import java.util.Optional;
  * @param empty whether it has only placeholders such as {@code .gitkeep}
  * @param identity boot id and inode, as a node would report them for this very directory
  * @param codeFile a file in it, if it holds the code of a build. A node with that file has the code
+ * @param file whether the source is no directory, but a file that has not become a config
+ * @param privateFiles the entries of the archive that not all users can read on the client
  */
 @RecordBuilder
 public record ClientDirectory(
@@ -19,5 +23,21 @@ public record ClientDirectory(
     String problem,
     boolean empty,
     String identity,
-    Optional<String> codeFile)
-    implements ClientDirectoryBuilder.With {}
+    Optional<String> codeFile,
+    boolean file,
+    List<String> privateFiles)
+    implements ClientDirectoryBuilder.With {
+  /** A directory with files, of which nothing else is known. */
+  public static final ClientDirectory UNREAD =
+      new ClientDirectory(Optional.empty(), "", false, "", Optional.empty(), false, List.of());
+
+  public static ClientDirectory ofFile(long size) {
+    return UNREAD
+        .withFile(true)
+        .withEmpty(size == 0)
+        .withProblem(
+            size == 0
+                ? "is empty"
+                : size >= SpecValidator.CONFIG_LIMIT ? "is too large for a config" : "");
+  }
+}

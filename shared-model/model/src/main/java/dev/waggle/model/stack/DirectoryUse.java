@@ -8,12 +8,13 @@ import java.util.List;
  *
  * @param role the same for all mounts of the directory
  * @param writers the positions of the writable mounts that decide the role
+ * @param saysRw whether one of these has an explicit {@code :rw}: the directory may start empty
  * @param covered the paths in the directory that other mounts hide. They are never read
  * @param config the name of the config that would hold it
  */
 @RecordBuilder
 public record DirectoryUse(
-    Role role, List<Note> writers, Code code, List<String> covered, String config)
+    Role role, List<Note> writers, boolean saysRw, Code code, List<String> covered, String config)
     implements DirectoryUseBuilder.With {
   /** From the surest to the least sure that no task writes the directory. */
   public enum Role {

@@ -30,6 +30,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
@@ -173,10 +174,20 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
             pins.checkedLogins(found));
     return StackCommand.deploy(
         stack.name(),
-        new StackData(stack, loaded.binds(), request.directories().orElse(Map.of()), disks)
+        new StackData(stack, loaded.binds(), bindSources(), disks)
             .applyTo(LoopbackPorts.fit(stack, wanted)),
         new StackCommand.Options(request.check(), request.message(), request.strict()),
         new LogCodec());
+  }
+
+  /** What the client has found. The console and older clients only send the files themselves. */
+  private Map<String, ClientDirectory> bindSources() {
+    Map<String, ClientDirectory> found = new TreeMap<>(request.directories().orElse(Map.of()));
+    KeptInputs.complete(stack, request)
+        .source()
+        .files()
+        .forEach((path, bytes) -> found.putIfAbsent(path, ClientDirectory.ofFile(bytes.size())));
+    return found;
   }
 
   /** Returns the warnings that a direct create or update of the service would get. */

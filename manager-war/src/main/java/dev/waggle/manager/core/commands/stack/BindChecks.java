@@ -11,13 +11,20 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.volume.BindOptions;
 import dev.waggle.model.spec.volume.BindOptionsBuilder;
 import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.WrittenBind;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Checks the source of each bind mount against what exists on the nodes. */
-record BindChecks(Stack stack, DataSurvey survey, boolean pinsData, List<Note> notes) {
+record BindChecks(
+    Stack stack,
+    DataSurvey survey,
+    Map<String, ClientDirectory> found,
+    boolean pinsData,
+    List<Note> notes) {
   ServiceSpec check(ServiceSpec spec, WrittenBind bind) {
     Mount mount = Specs.mountAt(spec, bind.target()).orElseThrow();
     LocalData data = LocalData.of(spec.nameOrEmpty(), mount, 1).orElse(null);
@@ -33,6 +40,10 @@ record BindChecks(Stack stack, DataSurvey survey, boolean pinsData, List<Note> n
     boolean missing = copies.filled().isEmpty() && copies.empty().isEmpty();
     boolean pinned = DataClaims.of(spec, Labels.policies(spec), 1).contains(data);
     if (bind.relative().isPresent()) {
+      ClientDirectory ofClient = found.get(bind.relative().get());
+      if (pinsData && ofClient != null && deployed.isEmpty()) {
+        new MissingFiles(stack.state(), survey, bind, ofClient).refuse(spec, data, pinned);
+      }
       if (pinsData
           && (pinned || copies.shared())
           && notes.remove(bind.notCopied())

@@ -1,7 +1,9 @@
 package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -80,10 +82,11 @@ final class BindSources {
   }
 
   /**
-   * Switches a path to the new directory if it is read-only and exists there, or if its old source
-   * is unused and gone.
+   * Switches a path to the new directory if it is read-only and exists there on a node that its
+   * services may use, or if its old source is unused and gone.
    */
-  void rebase(DataSurvey survey, Set<String> writableSources) {
+  void rebase(DataSurvey survey, List<ServiceSpec> specs) {
+    Set<String> writableSources = Specs.writableSources(specs);
     Set<String> mountedSources =
         stack.services().stream()
             .flatMap(service -> Specs.mounts(service.spec()).stream())
@@ -94,13 +97,26 @@ final class BindSources {
           String old = ProjectPaths.resolve(baseDir, path);
           String next = ProjectPaths.resolve(directory, path);
           boolean replaced =
-              !Specs.overlaps(writableSources, next)
-                  && survey.of(stack.state(), LocalData.path(next)).copies() > 0;
+              !Specs.overlaps(writableSources, next) && isOnAllowedNode(survey, specs, next);
           boolean gone =
               !Specs.overlaps(mountedSources, old)
                   && survey.of(stack.state(), LocalData.path(old)).isNowhere();
           return replaced || gone ? directory : baseDir;
         });
+  }
+
+  private boolean isOnAllowedNode(DataSurvey survey, List<ServiceSpec> specs, String source) {
+    List<Node> holders =
+        survey.of(stack.state(), LocalData.path(source)).filled().keySet().stream()
+            .flatMap(id -> stack.state().nodes().get(id).stream())
+            .toList();
+    return !holders.isEmpty()
+        && specs.stream()
+            .filter(
+                spec ->
+                    Specs.mounts(spec).stream()
+                        .anyMatch(mount -> mount.source().equals(Optional.of(source))))
+            .allMatch(spec -> holders.stream().anyMatch(DataGroup.allowedFor(List.of(spec))));
   }
 
   ServiceSpec applyTo(ServiceSpec spec, List<Note> notes) {

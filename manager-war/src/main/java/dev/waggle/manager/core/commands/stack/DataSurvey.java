@@ -96,6 +96,11 @@ public record DataSurvey(DataQuery query, Inventory inventory, String project) {
         && inventory.reports().values().stream().map(DataReport::storage).distinct().count() == 1;
   }
 
+  /** Nodes beside an engine in a virtual machine never see its paths, but it has the client's. */
+  boolean cannotSee(DataCopies copies) {
+    return isOneEngine() && !copies.silent().isEmpty();
+  }
+
   /** The anonymous volumes that an earlier service of that name has kept in the slot. */
   List<LocalData> keptVolumes(String service, long slot) {
     return inventory.reports().values().stream()

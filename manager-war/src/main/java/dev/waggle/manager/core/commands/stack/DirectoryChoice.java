@@ -80,7 +80,7 @@ record DirectoryChoice(
                 ? source + "/" + found.get().codeFile().orElseThrow()
                 : source);
     if (copies.copies() > 0) {
-      return onNode(copies, hasArchive);
+      return onNode(copies, hasArchive, isCode && !wasBound);
     }
     boolean maySend = hasArchive && !hasOtherWriter() && !(wasBound && use.role() == Role.SETTINGS);
     if (!copies.silent().isEmpty() && (maySend || isCode)) {
@@ -99,15 +99,26 @@ record DirectoryChoice(
     if (isCode) {
       return warnOfHidden(leftOut(), ":rw");
     }
-    return copies.silent().isEmpty()
-        ? bind(
-            Note.Level.WARNING,
-            "is not sent and starts empty: it %s. Or copy it to %s on %s"
-                .formatted(
-                    obstacle(),
-                    source,
-                    use.role() == Role.READ_ONLY ? "each node" : "the service's node"))
-        : bind(Note.Level.INFO, "");
+    return onNoNode(copies, wasBound);
+  }
+
+  /** The client has files that tasks would lack. Only data may start without them. */
+  private Outcome onNoNode(DataCopies copies, boolean wasBound) {
+    boolean isReadOnly = use.role() == Role.READ_ONLY;
+    if (survey.cannotSee(copies) || (!copies.silent().isEmpty() && (wasBound || use.saysRw()))) {
+      return bind(Note.Level.INFO, "");
+    }
+    String why =
+        "it %s. Or copy it to %s on %s"
+            .formatted(obstacle(), source, isReadOnly ? "each node" : "the service's node");
+    return use.saysRw() || (wasBound && (!isReadOnly || hasOtherWriter()))
+        ? bind(Note.Level.WARNING, "is not sent and starts empty: " + why)
+        : bind(
+            Note.Level.ERROR,
+            "is not sent and would start empty: "
+                + why
+                + (isReadOnly ? "" : ". To start empty, write :rw" + writer())
+                + MissingFiles.silentNodes(copies));
   }
 
   private Outcome sent() {
@@ -148,11 +159,17 @@ record DirectoryChoice(
                     outcome.text(), source, Locator.names(stack.state(), hidden.keySet()), remedy));
   }
 
-  private Outcome onNode(DataCopies copies, boolean hasArchive) {
+  private Outcome onNode(DataCopies copies, boolean hasArchive, boolean isNewCode) {
     String stays =
         "is not sent: it stays a bind of %s on %s"
             .formatted(source, Locator.names(stack.state(), copies.filled().keySet()));
     if (!hasArchive || hasOtherWriter()) {
+      if (isNewCode && !isClientsOwnCopy()) {
+        return bind(
+            Note.Level.WARNING,
+            stays
+                + ". Tasks run the code there, not yours. Write :rw to confirm that, or remove this mount");
+      }
       return bind(Note.Level.INFO, use.role() == Role.DATA && isClientsOwnCopy() ? "" : stays);
     }
     return isClientsOwnCopy()

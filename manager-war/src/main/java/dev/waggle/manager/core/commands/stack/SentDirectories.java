@@ -78,6 +78,9 @@ final class SentDirectories {
       return false;
     }
     String path = bind.relative().orElseThrow();
+    if (found.getOrDefault(path, ClientDirectory.UNREAD).file()) {
+      return false;
+    }
     DirectoryChoice.Outcome outcome =
         new DirectoryChoice(
                 stack,
@@ -151,6 +154,18 @@ final class SentDirectories {
               "has links that lead out of it: %s. As in a bind, they point into the container. To send such a file, copy it in"
                   .formatted(Words.names(links))));
     }
+    bind.relative()
+        .map(found::get)
+        .map(ClientDirectory::privateFiles)
+        .filter(files -> !files.isEmpty())
+        .ifPresent(
+            files ->
+                notes.add(
+                    note(
+                        bind,
+                        Note.Level.WARNING,
+                        "has private files: %s. Once they are sent, all users in the container can read them. Move them out, or confirm that with \"chmod o+r\""
+                            .formatted(Words.names(files)))));
     supplies.stream()
         .filter(supply -> supply.secret() && supply.input().kind() == Input.Kind.FILE)
         .map(supply -> supply.input().name())
@@ -215,7 +230,7 @@ final class SentDirectories {
     return bind.place().withMessage(level, Printable.line(shown + " " + text));
   }
 
-  private static RejectedException refusal(WrittenBind bind, String text) {
+  static RejectedException refusal(WrittenBind bind, String text) {
     return new RejectedException(
         Rejection.badParameter(note(bind, Note.Level.ERROR, text).format()));
   }

@@ -33,7 +33,7 @@ public record StackData(
             stack, sources, found, loaded.source().orElse(KeptSource.NONE).supplies(), notes);
     DataSurvey firstSurvey =
         DataSurvey.of(stack, loaded.services(), sent.paths(), directory, disks);
-    sources.rebase(firstSurvey, Specs.writableSources(loaded.services()));
+    sources.rebase(firstSurvey, loaded.services());
 
     List<ServiceSpec> specs = new ArrayList<>(loaded.services());
     boolean pinsData = loaded.memory().keepsData();
@@ -66,7 +66,7 @@ public record StackData(
     if (pinsData) {
       specs.replaceAll(new DataLabels(stack, survey, specs)::addPinLabels);
     }
-    BindChecks checks = new BindChecks(stack, survey, pinsData, notes);
+    BindChecks checks = new BindChecks(stack, survey, found, pinsData, notes);
     binds.forEach(
         bind ->
             specs.replaceAll(

@@ -151,4 +151,16 @@ class StackBindsTest extends MovedProject {
     assertThat(deploy("db: {image: d, scale: 2, volumes: [./x:/x]}").notes().toString())
         .contains("each node has its own /srv/shop/x", ":ro");
   }
+
+  @Test
+  void a_checkout_on_an_excluded_node_is_not_followed() {
+    String db =
+        db("./conf:/c:ro")
+            .replace("]}", "], deploy: {placement: {constraints: [node.hostname!=n3]}}}");
+    disks.fill("/srv/shop/conf", "n1", "n2");
+    deploy(db);
+    directory = "/srv/next";
+    disks.fill("/srv/next/conf", "n3");
+    assertThat(deploy(db).changes()).isEmpty();
+  }
 }

@@ -7,6 +7,7 @@ import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.DirectoryArchive;
+import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.protocol.data.DataReport;
 import java.util.List;
@@ -40,14 +41,19 @@ class StackDirectoriesTest extends MovedProject {
                         new DirectoryArchive.Entry(DirectoryArchive.Kind.FILE, Shop.bytes(file))));
     directories.put(
         "conf",
-        new ClientDirectory(
-            Optional.of(archive.pack()), "", files.length == 0, machine, Optional.empty()));
+        ClientDirectory.UNREAD
+            .withArchive(Optional.of(archive.pack()))
+            .withEmpty(files.length == 0)
+            .withIdentity(machine));
   }
 
   private void unread(String path, String problem) {
     directories.put(
         path,
-        new ClientDirectory(Optional.empty(), problem, false, "laptop", Optional.of("app.py")));
+        ClientDirectory.UNREAD
+            .withProblem(problem)
+            .withIdentity("laptop")
+            .withCodeFile(Optional.of("app.py")));
   }
 
   private boolean isSent() {
@@ -129,8 +135,9 @@ class StackDirectoriesTest extends MovedProject {
   @Test
   void the_remedy_for_a_directory_that_may_be_data_works() {
     unread("conf", "");
-    assertThat(deploy(WRITER).notes().toString())
-        .contains("./conf is not sent", "write :ro at compose.yaml:2");
+    assertThatThrownBy(() -> deploy(WRITER))
+        .hasMessageContainingAll("./conf is not sent", "write :ro at compose.yaml:2");
+    deploy(web("./conf:/conf:rw"));
     disks.of(nodesOf("web").get(0)).put("/srv/shop/conf", DataReport.Content.EMPTY);
     conf("laptop", "a=1");
     assertThat(deploy(WRITER).changes()).isEmpty();
@@ -200,7 +207,8 @@ class StackDirectoriesTest extends MovedProject {
     disks.fill("/srv/shop", "n2");
     disks.fill("/srv/shop/app.py", "n2");
     unread(".", "");
-    deploy(BUILT);
+    assertThat(deploy(BUILT).notes())
+        .anyMatch(note -> note.level() == Note.Level.WARNING && note.text().contains("not yours"));
     assertThat(mounts("web")).hasSize(1);
     assertThat(nodesOf("web")).containsExactly("n2");
   }
@@ -271,5 +279,12 @@ class StackDirectoriesTest extends MovedProject {
     conf("laptop", "a=2");
     deploy(READER);
     assertThat(isSent()).isTrue();
+  }
+
+  @Test
+  void private_files_are_named() {
+    conf("laptop", "key=1");
+    directories.replaceAll((path, found) -> found.withPrivateFiles(List.of("key")));
+    assertThat(deploy(READER).notes().toString()).contains("WARNING", "private files: key");
   }
 }
