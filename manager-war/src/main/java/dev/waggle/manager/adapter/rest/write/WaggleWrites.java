@@ -26,7 +26,8 @@ public final class WaggleWrites {
             fields.number("Replicas"),
             fields.text("Image"),
             fields.flag("Force"),
-            fields.number(VERSION));
+            fields.number(VERSION),
+            administrator);
     if (!fields.flag("Rollback")) {
       return change.command(id);
     }

@@ -27,9 +27,14 @@ import java.util.TreeMap;
  * @param image another tag or digest of the repository that the service has
  * @param force replaces the tasks, even if nothing else changes
  * @param version the version that the client read, for a conditional change
+ * @param administrator whether the caller may restore any spec
  */
 public record ServiceAdjustment(
-    Optional<Long> replicas, Optional<String> image, boolean force, Optional<Long> version) {
+    Optional<Long> replicas,
+    Optional<String> image,
+    boolean force,
+    Optional<Long> version,
+    boolean administrator) {
   /** The label by which {@code docker stack deploy} decides whether the image has changed. */
   static final String STACK_IMAGE = "com.docker.stack.image";
 
@@ -71,6 +76,7 @@ public record ServiceAdjustment(
     Optional<Rejection> refusal =
         OptimisticLock.since(draft, service, "service " + service.name(), version)
             .or(() -> SpecWrite.justRolledBack(draft, service))
+            .or(() -> oneOff(service))
             .or(() -> notReplicated(service))
             .or(() -> autoscaleConflict(service))
             .or(() -> otherRepository(service));
@@ -80,7 +86,21 @@ public record ServiceAdjustment(
     ServiceSpec spec = withForcedUpdate(withImage(scaled(service.spec())));
     return spec.equals(service.spec())
         ? Verdict.accepted(service.id())
-        : SpecWrite.of(Cause.ADJUST, draft, context, service, spec).store();
+        : SpecWrite.of(Cause.ADJUST, draft, context, service, spec)
+            .store()
+            .then(
+                id ->
+                    administrator
+                        ? Verdict.accepted(id)
+                        : ServiceRollback.checkFallback(draft, service));
+  }
+
+  /** A new spec would stop the command half-way, and nothing would start it again. */
+  private static Optional<Rejection> oneOff(Service service) {
+    String why = " is a one-off run and cannot be changed: start another with \"waggle stack run\"";
+    return service.isOneOff()
+        ? Optional.of(Rejection.badParameter(service.name() + why))
+        : Optional.empty();
   }
 
   private Optional<Rejection> notReplicated(Service service) {

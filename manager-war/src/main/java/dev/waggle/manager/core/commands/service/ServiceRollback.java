@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.commands.service;
 
 import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.update.RegistryLogin;
 import dev.waggle.manager.core.deciders.write.Cause;
 import dev.waggle.manager.core.deciders.write.SpecWrite;
@@ -13,6 +14,7 @@ import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.Release;
 import dev.waggle.model.spec.service.Placement;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A rollback request without a spec. The operator role may only undo changes that it could make.
@@ -58,16 +61,43 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
         administrator ? RegistryLogin.forPrevious(service) : service.bookkeeping().registryAuth();
     Verdict<ServiceId> verdict =
         SpecWrite.ofPrevious(Cause.ROLLBACK, draft, context, service, auth).store();
-    return verdict.refusal().map(why -> invalid(why.reason())).orElse(verdict);
+    return verdict
+        .refusal()
+        .map(why -> invalid(why.reason()))
+        .orElse(verdict)
+        .then(id -> administrator ? Verdict.accepted(id) : checkFallback(draft, service));
+  }
+
+  /**
+   * Refuses an operator's release if its failure would bring back a spec that only an administrator
+   * may restore. Call it after the write, which chooses the specs to fall back on.
+   */
+  static Verdict<ServiceId> checkFallback(Draft draft, Service before) {
+    Service after = draft.state().services().get(before.id()).orElseThrow();
+    boolean isAllowed =
+        TaskStaleness.isSameRelease(before, after)
+            || Stream.concat(
+                    after.lastGood().map(Release::spec).stream(), after.previousSpec().stream())
+                .allMatch(fallback -> mayOperatorRestore(fallback, after.spec()));
+    return isAllowed
+        ? Verdict.accepted(after.id())
+        : Verdict.refused(
+            Rejection.forbidden(
+                "an administrator's update of "
+                    + after.name()
+                    + " has not run successfully yet: try again when it has, or ask an administrator"));
   }
 
   /** Whether the previous spec differs only in replicas, restarts, and the tag of the image. */
   public static boolean mayOperatorRollBack(Service service) {
     return service
         .previousSpec()
-        .filter(previous -> isSameRepository(previous, service.spec()))
-        .filter(previous -> isSameOtherwise(previous, service.spec()))
+        .filter(previous -> mayOperatorRestore(previous, service.spec()))
         .isPresent();
+  }
+
+  private static boolean mayOperatorRestore(ServiceSpec old, ServiceSpec current) {
+    return isSameRepository(old, current) && isSameOtherwise(old, current);
   }
 
   private static boolean isSameRepository(ServiceSpec one, ServiceSpec other) {

@@ -54,11 +54,11 @@ class OperatorChangesTest {
   }
 
   private static Command<ServiceId> image(String image) {
-    return new ServiceAdjustment(ANY, Optional.of(image), false, ANY).command("web");
+    return new ServiceAdjustment(ANY, Optional.of(image), false, ANY, false).command("web");
   }
 
   private static Command<ServiceId> scale(long replicas, Optional<Long> version) {
-    return new ServiceAdjustment(Optional.of(replicas), Optional.empty(), false, version)
+    return new ServiceAdjustment(Optional.of(replicas), Optional.empty(), false, version, false)
         .command("web");
   }
 
@@ -71,7 +71,8 @@ class OperatorChangesTest {
     ServiceSpec before = created(spec("web:1" + DIGEST, "A=b")).spec();
 
     runner.done(
-        new ServiceAdjustment(Optional.of(4L), Optional.of("web:2"), true, ANY).command("web"));
+        new ServiceAdjustment(Optional.of(4L), Optional.of("web:2"), true, ANY, false)
+            .command("web"));
 
     TaskSpec task = before.taskTemplateOrEmpty();
     assertThat(web().spec())

@@ -98,7 +98,7 @@ final class WriteScene {
     Command<?> create = ServiceCommands.create(spec, Optional.of("login-3"));
     Command<?> update = update(spec, Optional.empty());
     Command<?> force =
-        new ServiceAdjustment(Optional.empty(), Optional.empty(), true, Optional.empty())
+        new ServiceAdjustment(Optional.empty(), Optional.empty(), true, Optional.empty(), true)
             .command(WEB);
     Command<?> secret = SecretCommands.replace("shop_key", Shop.bytes("new"), Optional.empty());
     Map<String, Command<?>[]> writes = new LinkedHashMap<>();
@@ -137,7 +137,8 @@ final class WriteScene {
   }
 
   static Command<?> scale(long replicas) {
-    return new ServiceAdjustment(Optional.of(replicas), Optional.empty(), false, Optional.empty())
+    return new ServiceAdjustment(
+            Optional.of(replicas), Optional.empty(), false, Optional.empty(), true)
         .command(WEB);
   }
 

@@ -228,7 +228,7 @@ class AutoscalerTest {
             () ->
                 world.submit(
                     new ServiceAdjustment(
-                            Optional.of(3L), Optional.empty(), false, Optional.empty())
+                            Optional.of(3L), Optional.empty(), false, Optional.empty(), true)
                         .command("api")))
         .hasMessageContaining("scale it to 0");
   }

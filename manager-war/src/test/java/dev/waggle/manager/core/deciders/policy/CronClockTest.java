@@ -257,7 +257,8 @@ class CronClockTest {
   @Test
   void an_update_and_a_forced_run_fit_in_one_round() {
     world.deploy(job("cron=manual"));
-    var force = new ServiceAdjustment(Optional.empty(), Optional.empty(), true, Optional.empty());
+    var force =
+        new ServiceAdjustment(Optional.empty(), Optional.empty(), true, Optional.empty(), true);
     var update = world.write(spec(service("job").job(1, 1).image("new"), "cron=manual"));
     world.change(
         draft -> {

@@ -71,11 +71,19 @@ class OneOffTest {
     world.pass(2);
     assertThat(world.nodesOf("once")).containsExactly("n1");
     world.end(world.running("once"), TaskState.FAILED);
-    world.force("once");
+    world.deploy(world.stored("once").spec());
     world.submit(start);
     world.pass(20);
     assertThat(world.starts()).hasSize(2);
     assertThat(world.node("n1").spec()).isEqualTo(pinned.spec());
+  }
+
+  @Test
+  void a_restart_does_not_abort_it() {
+    run(DUMP);
+    assertThatThrownBy(() -> world.force("once")).hasMessageContaining("one-off run");
+    world.pass(5);
+    assertThat(world.running("once")).hasSize(1);
   }
 
   @Test

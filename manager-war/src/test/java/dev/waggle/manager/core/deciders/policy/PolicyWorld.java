@@ -340,7 +340,7 @@ public final class PolicyWorld {
 
   public void force(String name) {
     submit(
-        new ServiceAdjustment(Optional.empty(), Optional.empty(), true, Optional.empty())
+        new ServiceAdjustment(Optional.empty(), Optional.empty(), true, Optional.empty(), true)
             .command(name));
   }
 

@@ -78,12 +78,14 @@ final class Futures {
   }
 
   static Command<?> scale(String service, long replicas) {
-    return new ServiceAdjustment(Optional.of(replicas), Optional.empty(), false, Optional.empty())
+    return new ServiceAdjustment(
+            Optional.of(replicas), Optional.empty(), false, Optional.empty(), true)
         .command(service);
   }
 
   static Command<?> image(String service, String image) {
-    return new ServiceAdjustment(Optional.empty(), Optional.of(image), false, Optional.empty())
+    return new ServiceAdjustment(
+            Optional.empty(), Optional.of(image), false, Optional.empty(), true)
         .command(service);
   }
 

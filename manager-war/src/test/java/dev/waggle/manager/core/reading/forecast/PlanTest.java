@@ -121,7 +121,7 @@ class PlanTest {
   @Test
   void a_restart_of_the_only_task_warns_of_the_gap() {
     Command<?> force =
-        new ServiceAdjustment(Optional.empty(), Optional.empty(), true, Optional.empty())
+        new ServiceAdjustment(Optional.empty(), Optional.empty(), true, Optional.empty(), true)
             .command("db");
     Plan plan = plan(swarm(running(service("db"), 1)), force);
 
