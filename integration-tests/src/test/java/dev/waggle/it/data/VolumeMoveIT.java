@@ -70,6 +70,8 @@ class VolumeMoveIT {
     rows.checkAndWrite("the move");
     assertThat(away.run("docker volume inspect shop_data")).contains("com.docker.stack.namespace");
     assertThat(manager.run(move("shop_data", AWAY))).contains("already on");
+    assertThat(home.run("ls $(docker info -f '{{.DockerRootDir}}')/waggle-old-copies"))
+        .contains("shop_data", kept, "uploads");
 
     for (String item : items) {
       String said = manager.run(move(item, HOME));

@@ -84,6 +84,7 @@ final class MoveDriver {
         takeBack();
         throw e;
       }
+      markOld(plan, estimate.missing());
     }
     return new VolumeMovePlan(
         from,
@@ -168,6 +169,18 @@ final class MoveDriver {
         submit(new MoveChange.Renew(id));
         setAside = staged.install(this::report);
       }
+    }
+  }
+
+  /** The data has moved, so a failure here is none of the move. */
+  private void markOld(MovePlan plan, List<String> missing) {
+    try {
+      transport.markOld(
+          plan.from(),
+          plan.to(),
+          plan.outerFirst().stream().filter(data -> !missing.contains(data.source())).toList());
+    } catch (RejectedException e) {
+      show("Cannot mark the old copy: remove it, or take a new backup of the swarm");
     }
   }
 

@@ -37,6 +37,7 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport {
   final Disks disks = new Disks();
   final List<String> steps = new ArrayList<>();
   final List<String> copied = new ArrayList<>();
+  final List<String> marked = new ArrayList<>();
   int staged;
   boolean hasLeader = true;
 
@@ -212,5 +213,12 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport {
         staged--;
       }
     };
+  }
+
+  @Override
+  public void markOld(Node from, Node to, List<LocalData> items) {
+    assertThat(pinsOf(from.hostname()))
+        .noneMatch(key -> items.stream().anyMatch(data -> data.key().equals(key)));
+    items.forEach(data -> marked.add(data.source() + " on " + from.hostname()));
   }
 }

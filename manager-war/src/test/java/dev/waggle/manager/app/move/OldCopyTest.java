@@ -127,4 +127,11 @@ class OldCopyTest {
         draft -> draft.put(node.withBookkeeping(node.bookkeeping().withPins(Optional.of(marks)))));
     assertThatThrownBy(() -> swarm.plan("data", "n2")).hasMessageContaining("1,000 old copies");
   }
+
+  @Test
+  void the_source_keeps_a_mark_that_outlasts_a_restore() {
+    move("data", "volumes=pinned");
+    swarm.plan("data", "n3");
+    assertThat(swarm.marked).containsExactly("data on n1");
+  }
 }

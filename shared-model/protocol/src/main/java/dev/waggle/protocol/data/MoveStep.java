@@ -1,5 +1,6 @@
 package dev.waggle.protocol.data;
 
+import dev.waggle.model.policy.LocalData;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,6 +17,10 @@ import java.util.Optional;
 public record MoveStep(Kind kind, String name, Optional<String> path, Optional<Source> source) {
   public static final byte CALL_TYPE = 4;
 
+  public LocalData data() {
+    return new LocalData(LocalData.named(name).key(), name, path, "", true);
+  }
+
   public enum Kind {
     /** Source: describes the data, while tasks may use it. */
     MEASURE,
@@ -28,7 +33,9 @@ public record MoveStep(Kind kind, String name, Optional<String> path, Optional<S
     /** Both: reads again what this call has sent or received. */
     DIGEST,
     /** Target: renames the copy into place. */
-    INSTALL
+    INSTALL,
+    /** Source: marks its data as an old copy, after the pin has moved. */
+    MARK
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.move.OldCopies;
 import dev.waggle.agent.adapter.engine.docker.move.VolumeEngine;
 import dev.waggle.agent.adapter.engine.docker.pull.ImageNames;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
@@ -56,6 +57,10 @@ final class EngineDisks implements VolumeEngine {
 
   EnginePaths paths() {
     return new EnginePaths(requests, reads, cachedInfo.get().orElseGet(queries::info));
+  }
+
+  Optional<OldCopies> oldCopies() {
+    return EngineAnswers.dataRoot(cachedInfo.get().orElseGet(queries::info)).map(OldCopies::new);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.move.OldCopies;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.policy.AnonymousVolumes;
@@ -28,8 +29,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Makes a task wait while its pinned data (volumes and paths tied to this node) is missing or in
- * use by Compose. Throws {@link EngineFailure.Unclear}, which is retried and trips no breaker.
+ * Makes a task wait while its pinned data (volumes and paths tied to this node) is missing,
+ * outdated or in use by Compose. Throws {@link EngineFailure.Unclear}, which is retried and trips
+ * no breaker.
  */
 final class GuardedData {
   private final AssignedTask task;
@@ -108,6 +110,21 @@ final class GuardedData {
       if (guard.expected().contains(data.key())) {
         data.path().ifPresentOrElse(path -> requirePath(data, path), () -> requireVolume(data));
       }
+      if (guard.pinned().contains(data.key())
+          || AnonymousVolumes.serviceOf(data.key()).isPresent()) {
+        disks.oldCopies().flatMap(all -> all.markOf(data)).ifPresent(mark -> refuseOld(data, mark));
+      }
+    }
+  }
+
+  /** If the old copy is gone, the task creates new data, which must not inherit the mark. */
+  private void refuseOld(LocalData data, Path mark) {
+    boolean isGone =
+        data.path()
+            .map(path -> disks.paths().inspect(path).content() == Content.MISSING)
+            .orElseGet(() -> queries.volume(data.source()).isEmpty());
+    if (!isGone || !mark.toFile().delete()) {
+      throw EngineFailure.unclear("pinned " + data.shown() + OldCopies.explain(data, mark));
     }
   }
 

@@ -54,6 +54,18 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTr
     }
   }
 
+  @Override
+  public void markOld(Node from, Node to, List<LocalData> items) {
+    try (Relay relay = new Relay(from, to, (phase, bytes) -> {})) {
+      relay.enter(Phase.COPY); // for its time limit
+      relay.dial();
+      for (LocalData item : items) {
+        relay.source.begin(Kind.MARK, item, Optional.empty());
+        relay.resultOf(relay.source);
+      }
+    }
+  }
+
   private final class Relay implements StagedCopy {
     private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
     private final Map<LocalData, Optional<Source>> copied = new LinkedHashMap<>();

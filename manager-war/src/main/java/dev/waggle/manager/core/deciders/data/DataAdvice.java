@@ -156,14 +156,17 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
         .findFirst();
   }
 
-  /** Whether the node refuses to start the task because its data is gone or used by Compose. */
+  /**
+   * Whether the node refuses to start the task because its data is gone, old or used by Compose.
+   */
   public static boolean isBlockedByNode(Task task) {
     return task.state().isBefore(TaskState.RUNNING)
         && task.status()
             .err()
             .filter(
                 err ->
-                    (err.startsWith("pinned ") && err.contains(DataGuard.GONE))
+                    (err.startsWith("pinned ")
+                            && (err.contains(DataGuard.GONE) || err.contains(DataGuard.OLD_COPY)))
                         || err.startsWith(DataGuard.COMPOSE))
             .isPresent();
   }

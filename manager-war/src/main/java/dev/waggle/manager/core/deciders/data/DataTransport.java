@@ -21,6 +21,9 @@ public interface DataTransport {
    */
   StagedCopy copy(Node from, Node to, List<LocalData> items, Progress progress);
 
+  /** Lets the source remember that the items have moved, in case that the swarm forgets it. */
+  void markOld(Node from, Node to, List<LocalData> items);
+
   /**
    * @param bytes the disk usage of all items
    * @param occupied the items of which the target has other data, which it would set aside

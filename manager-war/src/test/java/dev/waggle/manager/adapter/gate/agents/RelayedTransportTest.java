@@ -46,6 +46,13 @@ class RelayedTransportTest {
   }
 
   @Test
+  void only_the_source_marks_its_copy() {
+    transport.markOld(source.node, target.node, List.of(LocalData.volume("db")));
+    assertThat(source.steps).containsExactly(Kind.MARK);
+    assertThat(target.steps).isEmpty();
+  }
+
+  @Test
   void a_copy_that_differs_is_discarded() {
     target.digest = "other";
     assertFails("differs from its copy");

@@ -50,17 +50,29 @@ public final class MoveSession implements AutoCloseable {
   public Result run(MoveStep step) throws IOException {
     DataPlace place = new DataPlace(engine, step, stagings.dataDir());
     return switch (step.kind()) {
-      case MEASURE -> measure(place);
+      case MEASURE -> measure(step.data(), place);
       case CHECK ->
           step.source().isPresent() ? check(place, step.source().get()) : requireEmpty(place);
       case SEND -> send(place);
       case RECEIVE -> receive(step.name(), place);
       case DIGEST -> digest(step.name(), place);
-      case INSTALL -> install(step.name(), place, step.source().orElseThrow());
+      case INSTALL -> install(step, place, step.source().orElseThrow());
+      case MARK -> {
+        oldCopies().mark(step.data());
+        yield Result.NONE;
+      }
     };
   }
 
-  private Result measure(DataPlace place) throws IOException {
+  private OldCopies oldCopies() {
+    return new OldCopies(engine.dataRoot());
+  }
+
+  private Result measure(LocalData data, DataPlace place) throws IOException {
+    Optional<Path> mark = oldCopies().markOf(data);
+    if (mark.isPresent() && place.exists()) {
+      throw EngineFailure.fatal("it" + OldCopies.explain(data, mark.get()));
+    }
     Tools.requireGnuTar();
     place.requireUnused((user, mount) -> mount.writable() && user.task().isEmpty());
     return place.exists() ? Result.of(place.describe(tools.diskUsage(place.path()))) : Result.NONE;
@@ -128,12 +140,14 @@ public final class MoveSession implements AutoCloseable {
     return Result.ofDigest(digest);
   }
 
-  private Result install(String name, DataPlace place, MoveStep.Source source) throws IOException {
-    DataPlace.refuseIf(!synced.contains(name), "the copy was not compared");
+  private Result install(MoveStep step, DataPlace place, MoveStep.Source source)
+      throws IOException {
+    DataPlace.refuseIf(!synced.contains(step.name()), "the copy was not compared");
     place.requireCanTake(source);
     place.requireUnused((user, mount) -> true);
     Optional<String> aside =
-        stagings.install(Objects.requireNonNull(staged.get(name)), place, source);
+        stagings.install(Objects.requireNonNull(staged.get(step.name())), place, source);
+    oldCopies().unmark(step.data());
     // The pin moves next, so the renames must outlast a power cut.
     tools.sync(place.path());
     tools.sync(engine.dataRoot());

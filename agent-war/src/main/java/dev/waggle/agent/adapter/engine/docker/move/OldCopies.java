@@ -1,0 +1,53 @@
+package dev.waggle.agent.adapter.engine.docker.move;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.node.WholeFile;
+import dev.waggle.protocol.data.DataGuard;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The marks of the copies that moves have left on this machine. A restored backup may pin such a
+ * copy again, and knows nothing of the move.
+ *
+ * @param dataRoot the engine's, since a manager's own directory is wiped before a restore
+ */
+public record OldCopies(Path dataRoot) {
+  /** Returns the file that marks the data as an old copy. */
+  public Optional<Path> markOf(LocalData data) {
+    return Optional.of(directory().resolve(data.key())).filter(Files::exists);
+  }
+
+  public void mark(LocalData data) throws IOException {
+    WholeFile.replaceDurably(
+        Files.createDirectories(directory()), Map.of(data.key(), data.location().getBytes(UTF_8)));
+    WholeFile.syncDirectory(dataRoot);
+  }
+
+  /** Removes the marks of the data, and of all that lies within it. */
+  public void unmark(LocalData data) throws IOException {
+    for (String key : Objects.requireNonNullElse(directory().toFile().list(), new String[0])) {
+      Path mark = directory().resolve(key);
+      if (key.equals(data.key()) || LocalData.isWithin(Files.readString(mark), data.location())) {
+        Files.deleteIfExists(mark);
+      }
+    }
+  }
+
+  /** The rest of a sentence about the marked data, with both ways out. */
+  public static String explain(LocalData data, Path mark) {
+    return "%s: scale its services to 0, and move the node label %s to the current copy (see \"waggle volume ls\"). To use this one instead, run \"rm %s\" on its node"
+        .formatted(DataGuard.OLD_COPY, Label.PIN.key() + data.key(), mark);
+  }
+
+  private Path directory() {
+    return dataRoot.resolve("waggle-old-copies");
+  }
+}

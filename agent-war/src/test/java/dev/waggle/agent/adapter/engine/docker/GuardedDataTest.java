@@ -1,0 +1,83 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.move.OldCopies;
+import dev.waggle.agent.core.TestTasks;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountBuilder;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.data.DataGuard;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A restored pin starts no task on the copy that a move has left. */
+class GuardedDataTest {
+  private static final LocalData DATA = LocalData.volume("data");
+  private final AnsweringEngine engine = new AnsweringEngine();
+  private final OldCopies copies;
+
+  GuardedDataTest(@TempDir Path root) throws IOException {
+    engine.answers("GET /info", 200, "{\"NCPU\":1,\"DockerRootDir\":\"" + root + "\"}");
+    copies = new OldCopies(root);
+    copies.mark(DATA);
+  }
+
+  private Optional<AssignedTask> create(String... expected) {
+    Mount mount =
+        MountBuilder.builder()
+            .type(Optional.of("volume"))
+            .source(Optional.of("data"))
+            .target(Optional.of("/db"))
+            .extra(Extra.NONE)
+            .build();
+    EngineQueries queries = new EngineQueries(engine);
+    return new GuardedData(
+            TestTasks.assigned(
+                1, TaskState.RUNNING, ContainerSpec.of("db").withMounts(List.of(mount))),
+            new DataGuard(List.of("data"), List.of(expected), false),
+            queries,
+            new EngineDisks(
+                queries, new NetworkRequests(engine, new ObjectMapper()), Optional::empty))
+        .beforeCreate();
+  }
+
+  @Test
+  void a_task_waits_until_the_mark_is_removed() throws IOException {
+    engine.answers("GET /volumes/data", 200, "{\"Name\":\"data\"}");
+    Path mark = copies.markOf(DATA).orElseThrow();
+    assertThatThrownBy(() -> create("data"))
+        .isInstanceOf(EngineFailure.Unclear.class)
+        .hasMessageContainingAll("pinned volume data is an old copy", "rm " + mark);
+    assertThatThrownBy(this::create, "while the label moves").hasMessageContaining("old copy");
+    Files.delete(mark);
+    assertThat(create("data")).isPresent();
+  }
+
+  @Test
+  void new_data_does_not_inherit_the_mark() {
+    assertThat(create()).isPresent();
+    assertThat(copies.markOf(DATA)).isEmpty();
+  }
+
+  @Test
+  void a_directory_returns_with_all_its_parts() throws IOException {
+    LocalData part = LocalData.path("/srv/shop/files");
+    copies.mark(part);
+    copies.unmark(LocalData.path("/srv/shop"));
+    assertThat(copies.markOf(part)).isEmpty();
+    assertThat(copies.markOf(DATA)).isPresent();
+  }
+}
