@@ -54,8 +54,11 @@ record AutoscaleLabels(ServiceSpec spec, LabelReader reader) {
     BadValue.unless(min >= 1 && max <= MAX_REPLICAS, "the replicas must be from 1 to 1,000");
     BadValue.unless(min <= max, "write the smaller number first");
     BadValue.unless(
-        !reader.has(Label.VOLUMES) || Label.VOLUMES.is(spec.labelsOrEmpty(), VolumeRules.PER_NODE),
-        "a service with pinned volumes cannot autoscale: it would leave data behind");
+        !reader.has(Label.VOLUMES)
+            || Label.VOLUMES.is(spec.labelsOrEmpty(), VolumeRules.PER_NODE)
+            || LocalData.of("service", spec.taskTemplateOrEmpty(), 1)
+                .equals(LocalData.of("service", spec.taskTemplateOrEmpty(), 2)),
+        "a service with pinned volumes for each slot cannot autoscale: it would leave data behind");
     BadValue.unless(
         reader.has(Label.AUTOSCALE_CPU) || reader.has(Label.AUTOSCALE_MEMORY),
         "it needs a target beside it, such as " + Label.AUTOSCALE_CPU.example());

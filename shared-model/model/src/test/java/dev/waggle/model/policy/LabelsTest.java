@@ -48,7 +48,7 @@ class LabelsTest {
           1-4    | .cpu=91%                      | would never grow
           1-4    | .memory=70%                   | --reserve-memory
           1-4    | .cpu=9%;~autoscale.down-after=29s | from 30s
-          1-4    | .cpu=9%;~volumes=pinned       | pinned volumes cannot
+          1-4    | .cpu=9%;~volumes=pinned       | for each slot cannot
                  | .cpu=70%                      | put a range beside it
           """)
   void a_service_autoscales_by_all_its_labels_or_not_at_all(
@@ -57,7 +57,7 @@ class LabelsTest {
         service(
             "Replicated",
             "~autoscale" + more + (range == null ? "" : ";~autoscale=" + range),
-            "\"Mounts\":[{\"Type\":\"volume\",\"Source\":\"d\",\"Target\":\"/d\"}]},\"Resources\":{\"Limits\":{\"NanoCPUs\":1000000000}");
+            "\"Mounts\":[{\"Type\":\"volume\",\"Source\":\"d{{.Task.Slot}}\",\"Target\":\"/d\"}]},\"Resources\":{\"Limits\":{\"NanoCPUs\":1000000000}");
     assertRefused(Labels.faults(spec), reason);
     assertThat(Labels.policies(spec).autoscale()).isEmpty();
   }

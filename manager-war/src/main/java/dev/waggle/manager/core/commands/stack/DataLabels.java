@@ -9,7 +9,6 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
-import dev.waggle.model.policy.Policies;
 import dev.waggle.model.policy.VolumeRules;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.UpdateOrder;
@@ -39,7 +38,7 @@ final class DataLabels {
     writableSources = Specs.writableSources(specs);
     this.specs = specs;
     specs.stream()
-        .filter(DataLabels::mayBePinned)
+        .filter(DataLabels::mayJoinPin)
         .forEach(
             spec ->
                 sources.put(
@@ -50,10 +49,13 @@ final class DataLabels {
   }
 
   static boolean mayBePinned(ServiceSpec spec) {
-    Policies policies = Labels.policies(spec);
+    return mayJoinPin(spec) && Labels.policies(spec).autoscale().isEmpty();
+  }
+
+  /** An autoscaled service spreads, unless its data is pinned or another service mounts it. */
+  private static boolean mayJoinPin(ServiceSpec spec) {
     return (spec.isReplicated() || VolumePins.isSingle(spec))
-        && policies.autoscale().isEmpty()
-        && !policies.volumeRules().perNode();
+        && !Labels.policies(spec).volumeRules().perNode();
   }
 
   /** Adds the label that keeps anonymous volumes, unless several replicas update start-first. */
@@ -79,10 +81,10 @@ final class DataLabels {
     List<LocalData> dataToPin =
         DataClaims.mounted(spec).stream().filter(data -> needsPin(spec, data)).toList();
     boolean canPin =
-        VolumePins.isSingle(spec)
+        (VolumePins.isSingle(spec) && mayBePinned(spec))
             || Labels.policies(spec).pinned()
             || dataToPin.stream().anyMatch(data -> pinsAllReplicas(spec, data));
-    if (dataToPin.isEmpty() || !canPin || !mayBePinned(spec)) {
+    if (dataToPin.isEmpty() || !canPin || !mayJoinPin(spec)) {
       return spec;
     }
     List<String> binds =
@@ -119,7 +121,7 @@ final class DataLabels {
     DataCopies copies =
         DataCopies.of(stack.state(), survey.inventory(), data, DataGroup.allowedFor(List.of(spec)));
     boolean decidedEarlier =
-        running.filter(old -> mayBePinned(old.spec())).isPresent() && stack.memory().keepsData();
+        running.filter(old -> mayJoinPin(old.spec())).isPresent() && stack.memory().keepsData();
     if ((copies.shared() && copies.copies() <= 1) || survey.isOneEngine()) {
       return false;
     }
@@ -176,7 +178,7 @@ final class DataLabels {
                         && Specs.overlaps(other.getValue(), data.source()));
     return Specs.overlaps(writableSources, data.source())
         ? shared
-            || !DataClaims.mounted(spec, 1).contains(data)
+            || (mayBePinned(spec) && !DataClaims.mounted(spec, 1).contains(data))
             || (!runsUnpinned && pins.isPinned(data))
         : !data.isBind() && !runsUnpinned && (shared || pins.isPinned(data));
   }

@@ -86,7 +86,7 @@ public final class PolicyRules {
     return switch (write.cause()) {
       case CREATE, UPDATE, AUTOSCALE -> next;
       case ADJUST, REPLACE_SECRET, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK ->
-          write.before().policies().pinned() || restoresPin(write)
+          !next.policies().pinned() && (write.before().policies().pinned() || restoresPin(write))
               ? next.withPolicyState(policy -> policy.withPolicies(pinned))
               : next;
     };
