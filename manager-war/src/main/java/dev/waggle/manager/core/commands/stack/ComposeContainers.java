@@ -6,9 +6,12 @@ import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.slot.DataGroup;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.AnonymousVolumes;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Handles the containers and volumes that remain when a Compose project becomes a stack. */
 record ComposeContainers(Stack stack, DataSurvey survey) {
@@ -37,19 +41,14 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
    *
    * @param adopted volume names by {@code SERVICE:TARGET}; newly found ones are added
    */
-  ServiceSpec adopt(ServiceSpec spec, Map<String, String> adopted) {
+  ServiceSpec adopt(ServiceSpec spec, Map<String, String> adopted, List<Note> notes) {
     Optional<Boolean> keepAnonymous = Labels.policies(spec).volumeRules().keepsAnonymous();
     if (!keepAnonymous.orElse(true)) {
       return spec;
     }
     String prefix = spec.nameOrEmpty() + ":";
     if (stack.service(spec.nameOrEmpty()).isEmpty()) {
-      adopted
-          .entrySet()
-          .removeIf(
-              old ->
-                  old.getKey().startsWith(prefix)
-                      && survey.of(stack.state(), LocalData.volume(old.getValue())).isNowhere());
+      forgetMissing(prefix, adopted, notes);
       if (keepAnonymous.isPresent()
           && VolumePins.isSingle(spec)
           && survey.keptVolumes(spec.nameOrEmpty(), 1).isEmpty()
@@ -71,9 +70,61 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
                             .extra(Extra.NONE)
                             .build());
         result = Specs.withMount(result, mount.withSource(Optional.of(volume.getValue())));
+        notes.add(
+            Note.info(
+                Printable.line(
+                    "%s is an anonymous volume of Compose. \"docker volume prune\" deletes it while no container has it. So that a new swarm finds it, %s"
+                        .formatted(volume.getKey(), howToName(volume.getValue())))));
       }
     }
     return result;
+  }
+
+  /** Keeps a volume that is pinned to a node that has left: that node was not asked. */
+  private void forgetMissing(String prefix, Map<String, String> adopted, List<Note> notes) {
+    new TreeMap<>(adopted)
+        .forEach(
+            (place, name) -> {
+              if (place.startsWith(prefix)
+                  && survey.of(stack.state(), LocalData.volume(name)).isNowhere()
+                  && stack.state().nodes().stream()
+                      .noneMatch(
+                          node ->
+                              NodePins.has(node, name)
+                                  && NodeStanding.hasLeft(stack.state(), node.id()))) {
+                adopted.remove(place);
+                notes.add(
+                    Note.warning(
+                        Printable.line(
+                            place + " starts empty: no node has its former volume " + name)));
+              }
+            });
+  }
+
+  /** Warns of the anonymous volumes that a new service does not get under the rules 1. */
+  void warnNotAdopted(ServiceSpec spec, List<Note> notes) {
+    if (stack.service(spec.nameOrEmpty()).isEmpty()
+        && !spec.isJob()
+        && !spec.labelsOrEmpty().containsKey(Label.VOLUMES_ANONYMOUS.key())) {
+      containersByMounts(spec)
+          .forEach(
+              (mounts, container) ->
+                  mounts.forEach(
+                      mount ->
+                          notes.add(
+                              Note.warning(
+                                  Printable.line(
+                                      "%s:%s starts empty: the rules 1 do not take over the anonymous volume of %s. To keep its data, %s"
+                                          .formatted(
+                                              spec.nameOrEmpty(),
+                                              mount.target(),
+                                              container,
+                                              howToName(mount.source())))))));
+    }
+  }
+
+  private static String howToName(String volume) {
+    return "mount a volume there that the file declares as {external: true, name: " + volume + "}";
   }
 
   /**
@@ -145,6 +196,17 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
   }
 
   private List<UsedMount> anonymousMounts(ServiceSpec spec) {
+    Map<List<UsedMount>, String> found = containersByMounts(spec);
+    if (found.size() > 1) {
+      throw refusal(
+          "the containers %s each have anonymous volumes of %s: remove those whose data does not count with \"docker rm\""
+              .formatted(
+                  Words.names(List.copyOf(found.values())), stack.shortName(spec.nameOrEmpty())));
+    }
+    return found.keySet().stream().findFirst().orElse(List.of());
+  }
+
+  private Map<List<UsedMount>, String> containersByMounts(ServiceSpec spec) {
     String service = stack.shortName(spec.nameOrEmpty());
     Map<List<UsedMount>, String> found = new LinkedHashMap<>();
     survey
@@ -174,12 +236,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
                                     + " on "
                                     + Locator.names(stack.state(), List.of(node)))));
     found.remove(List.of());
-    if (found.size() > 1) {
-      throw refusal(
-          "the containers %s each have anonymous volumes of %s: remove those whose data does not count with \"docker rm\""
-              .formatted(Words.names(List.copyOf(found.values())), service));
-    }
-    return found.keySet().stream().findFirst().orElse(List.of());
+    return found;
   }
 
   /** Whether {@code docker compose run} created the container. */

@@ -71,6 +71,9 @@ final class DataLines {
             .add(service);
       }
       advice.specWarnings().forEach(text -> notes.note(service, text));
+      before.service(service.name()).stream()
+          .flatMap(old -> advice.droppedMountWarnings(old.spec()))
+          .forEach(text -> notes.warn(service, text));
       addAnonymous(service, advice);
     }
     data.values().stream()
@@ -124,7 +127,15 @@ final class DataLines {
             .toList();
 
     String text;
-    if (holder.isPresent() && !pinnedUsers.isEmpty()) {
+    if (holder.isPresent()
+        && data.target().isEmpty()
+        && users.stream()
+            .allMatch(
+                user ->
+                    DataAdvice.coveredVolumes(user.spec())
+                        .anyMatch(kept -> kept.key().equals(data.key())))) {
+      text = "on " + holder.get().displayName() + "; no longer mounted";
+    } else if (holder.isPresent() && !pinnedUsers.isEmpty()) {
       text =
           describeLocation(data, holder.get(), sightings)
               + "; "

@@ -12,7 +12,7 @@ import dev.waggle.model.stack.Note;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 
-/** A deploy plan's notes about volumes. All are {@code info}, so that {@code --strict} passes. */
+/** A deploy plan's notes about volumes. Most are {@code info}, so that {@code --strict} passes. */
 record DataNotes(Stack after, DesiredStack wanted, List<Note> all) {
   /** Adds a note if a volume that the user probably expects to exist starts empty. */
   void noteMissing(LocalData data, Service user) {
@@ -51,12 +51,21 @@ record DataNotes(Stack after, DesiredStack wanted, List<Note> all) {
     }
   }
 
+  /** Only a note under the rules 1, where {@code --strict} has always passed. */
+  void warn(Service service, String text) {
+    add(wanted.memory().keepsData() ? Note.Level.WARNING : Note.Level.INFO, service, text);
+  }
+
   void note(Service service, String text) {
+    add(Note.Level.INFO, service, text);
+  }
+
+  private void add(Note.Level level, Service service, String text) {
     all.add(
         wanted
             .places()
             .getOrDefault(
                 service.name(), new Note(Note.Level.INFO, "", 0, "service " + service.name(), ""))
-            .withMessage(Note.Level.INFO, Printable.line(text)));
+            .withMessage(level, Printable.line(text)));
   }
 }

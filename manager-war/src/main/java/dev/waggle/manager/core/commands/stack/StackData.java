@@ -3,10 +3,14 @@ package dev.waggle.manager.core.commands.stack;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.ClientDirectory;
+import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackMemory;
@@ -14,6 +18,7 @@ import dev.waggle.model.stack.WrittenBind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Adapts the loaded specs so that services find their data. Runs on the request thread. */
@@ -48,7 +53,11 @@ public record StackData(
       specs.forEach(spec -> compose.checkSilentNodes(spec, notes));
       specs.replaceAll(spec -> DataLabels.addAnonymousLabel(stack, firstSurvey, spec));
     }
-    specs.replaceAll(spec -> compose.adopt(spec, adopted));
+    specs.replaceAll(spec -> compose.adopt(spec, adopted, notes));
+    if (!pinsData && loaded.dialect() == Dialect.COMPOSE) {
+      specs.forEach(spec -> compose.warnNotAdopted(spec, notes));
+      upgradeNote().ifPresent(notes::add);
+    }
     if (!stack.memory().volumes().values().containsAll(adopted.values())) {
       notes.add(
           Note.info(
@@ -90,5 +99,22 @@ public record StackData(
         .memory(memory)
         .survey(survey)
         .build();
+  }
+
+  /** Says why a new stack gets the rules 1. An older node cannot report what Compose has left. */
+  private Optional<Note> upgradeNote() {
+    List<String> older =
+        stack.state().nodes().stream()
+            .filter(node -> !node.supports(Feature.LOCAL_DATA))
+            .map(Node::displayName)
+            .toList();
+    return Optional.of(older)
+        .filter(
+            any -> stack.isNew() && !older.isEmpty() && older.size() < stack.state().nodes().size())
+        .map(
+            names ->
+                Note.info(
+                    "the stack gets the rules 1, which take over no data of Compose. For the rules 2, upgrade %s before the first deploy"
+                        .formatted(Words.names(names))));
   }
 }

@@ -10,9 +10,11 @@ import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.VolumeRules;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.UpdateOrder;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.data.DataGuard;
@@ -46,12 +48,19 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
 
   /** Returns a warning if the last update dropped a mount of pinned data. */
   public Optional<String> droppedMountWarning() {
+    return service.previousSpec().flatMap(before -> droppedMountWarnings(before).findFirst());
+  }
+
+  /** Returns a warning for each item of pinned data that only the earlier spec mounts. */
+  public Stream<String> droppedMountWarnings(ServiceSpec before) {
     Set<String> keys =
         DataClaims.mounted(service.spec(), 1).stream()
             .map(LocalData::key)
             .collect(Collectors.toSet());
-    return service.previousSpec().stream()
-        .flatMap(before -> DataClaims.mounted(before, 1).stream())
+    return Stream.concat(
+            DataClaims.mounted(before, 1).stream(),
+            coveredVolumes(service.spec())
+                .filter(kept -> coveredVolumes(before).noneMatch(kept::equals)))
         .filter(data -> data.writable() && !keys.contains(data.key()))
         .flatMap(
             data ->
@@ -61,8 +70,21 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
                         node ->
                             "it no longer mounts the pinned %s at %s. That data stays on %s, and a rollback mounts it again"
                                 .formatted(data.shown(), data.target(), node.displayName()))
-                    .stream())
-        .findFirst();
+                    .stream());
+  }
+
+  /**
+   * The anonymous volumes that the first slot would keep, if other mounts were not in their place.
+   */
+  public static Stream<LocalData> coveredVolumes(ServiceSpec spec) {
+    return spec.taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
+        .filter(mount -> !AnonymousVolumes.isAnonymous(mount))
+        .flatMap(mount -> mount.target().stream())
+        .map(
+            target -> {
+              String name = AnonymousVolumes.name(spec.nameOrEmpty(), 1, target);
+              return new LocalData(name, name, Optional.empty(), target, true);
+            });
   }
 
   private Optional<String> orderWarning() {
@@ -102,18 +124,20 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
   }
 
   private Optional<String> writersWarning() {
+    boolean autoscaled = service.policies().autoscale().isPresent();
     return pins.tiedData(service, 1).stream()
         .filter(
             data ->
                 data.writable()
-                    && !VolumePins.isSingle(service.spec())
+                    && (!VolumePins.isSingle(service.spec()) || autoscaled)
                     && !service.policies().volumeRules().overlap())
         .filter(pins.tiedData(service, 2)::contains)
         .findFirst()
         .map(
             data ->
                 "its %s replicas run on one node, and all write to %s. If each needs its own, put {{.Task.Slot}} into the name"
-                    .formatted(service.spec().replicas(), data.shown()));
+                    .formatted(
+                        autoscaled ? "autoscaled" : service.spec().replicas(), data.shown()));
   }
 
   private Optional<String> unpinnedWarning() {
@@ -133,7 +157,6 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
                         !data.isBind()
                                 && !VolumePins.followsData(service)
                                 && service.spec().isReplicated()
-                                && service.policies().autoscale().isEmpty()
                             ? "Keep them there with the label " + Label.VOLUMES.key() + "=pinned"
                             : "Keep them there with a constraint",
                         PER_NODE));
