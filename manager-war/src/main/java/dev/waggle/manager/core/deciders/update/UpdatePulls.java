@@ -121,14 +121,13 @@ final class UpdatePulls {
         && state.tasksOn(node).stream().noneMatch(task -> runsImage(state, task));
   }
 
-  /** A stored image never reaches a node that the service's constraints exclude. */
+  /** Neither image nor login reaches a node that the service's constraints exclude. */
   private boolean isForbidden(ClusterState state, NodeId node) {
-    return state.images().contains(imageOf(service))
-        && state
-            .nodes()
-            .get(node)
-            .filter(found -> ImageAdmission.meetsConstraints(found, service.spec()))
-            .isEmpty();
+    return state
+        .nodes()
+        .get(node)
+        .filter(found -> ImageAdmission.meetsConstraints(found, service.spec()))
+        .isEmpty();
   }
 
   /** Whether {@link #await} will have a result for the node. */

@@ -356,4 +356,13 @@ class PullAheadTest {
     world.pass(5);
     assertThat(world.status("web")).startsWith("rollback_completed");
   }
+
+  @Test
+  void a_node_that_the_new_constraints_exclude_gets_no_order_and_so_no_login() {
+    update(
+        spec(web(1, "pause").image("web:1")),
+        spec(web(1, "pause").image("web:2").constraints("node.labels.trusted==yes")));
+
+    assertThat(orders()).isEmpty();
+  }
 }
