@@ -32,10 +32,11 @@ local function with_lbswarm(json)
   return (json:gsub('"traefik%.[^"]*":', '"traefik.' .. provider .. '.lbswarm":"true",%0', 1))
 end
 
--- Traefik's lists. They leave out environments and commands, which may hold passwords.
+-- Traefik's lists. They leave out environments, commands, log options and errors, which may hold passwords.
 local function list(request)
   if not request.path:find("/services$") then
-    local json = without(get(request.path .. "?" .. request.qs), "ContainerSpec")
+    local json = get(request.path .. "?" .. request.qs):gsub('"Err":"[^"]*"', '"Err":""')
+    for _, key in ipairs { "ContainerSpec", "PluginSpec", "LogDriver" } do json = without(json, key) end
     assert(request.path:find("/tasks$") or json:find('"https_control"'), "this manager lists no networks")
     return json
   end
