@@ -8,7 +8,7 @@ import java.util.List;
  * Asks the leader which images may be removed; {@link ManagerMessage.UnusedImages} answers.
  *
  * @param number grows with each question. Heartbeats repeat a question until it is answered
- * @param images the candidates; empty until the leader has confirmed that clean-up is on
+ * @param images the candidates; empty until the leader has told the idle time
  * @param removed the images that the node has removed, for the history
  */
 public record ImageQuestion(long number, List<Image> images, RemovedImages removed) {

@@ -132,7 +132,7 @@ public sealed interface ManagerMessage {
   /**
    * Answers the {@link ImageQuestion} of that number.
    *
-   * @param after how long an image must have been unused; empty while clean-up is off for the node
+   * @param after how long an image must have been unused; empty if the node may remove none
    * @param ids the images of the question that no spec names
    */
   record UnusedImages(Fence fence, long number, Optional<Duration> after, List<String> ids)

@@ -37,7 +37,7 @@ public final class ImageSweeper {
   private final Deque<String> removalQueue = new ArrayDeque<>();
   private Optional<ImageQuestion> question = Optional.empty();
 
-  /** The idle time before removal, from the leader's last answer; empty if clean-up is off. */
+  /** The idle time before removal, from the leader's last answer; empty if nothing may go. */
   private Optional<Duration> maxIdle = Optional.empty();
 
   private RemovedImages removed;

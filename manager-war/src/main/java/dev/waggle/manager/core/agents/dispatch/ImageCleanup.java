@@ -9,6 +9,7 @@ import dev.waggle.manager.core.state.decision.NodeNames;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -52,10 +53,8 @@ public final class ImageCleanup {
         AssignmentPlanner.fence(state, term), question.number(), minIdleTime, unused);
   }
 
-  /** Returns how long an image must be unused; empty if clean-up is off for the node. */
+  /** Returns how long an image must be unused; empty if the node may remove none. */
   private static Optional<Duration> minIdleTime(ClusterState state, NodeId node) {
-    Map<String, String> labels =
-        state.nodes().get(node).map(stored -> stored.spec().labelsOrEmpty()).orElse(Map.of());
     return state
         .cluster()
         .map(Cluster::bookkeeping)
@@ -65,10 +64,29 @@ public final class ImageCleanup {
         .map(Cluster.Bookkeeping::settings)
         .filter(
             settings ->
-                labels.containsKey(Label.CLEANUP.key())
-                    ? Label.CLEANUP.is(labels, "auto")
-                    : settings.cleanup())
+                byLabel(state, node)
+                    .orElse(settings.cleanup() || Features.isEnabled(state, Feature.STORED_IMAGES)))
         .map(Cluster.Settings::cleanupAfter);
+  }
+
+  private static boolean isOn(ClusterState state, NodeId node) {
+    return minIdleTime(state, node).isPresent()
+        && byLabel(state, node).orElse(state.settings().cleanup());
+  }
+
+  private static Optional<Boolean> byLabel(ClusterState state, NodeId node) {
+    return state
+        .nodes()
+        .get(node)
+        .map(stored -> stored.spec().labelsOrEmpty())
+        .filter(labels -> labels.containsKey(Label.CLEANUP.key()))
+        .map(labels -> Label.CLEANUP.is(labels, "auto"));
+  }
+
+  /** Such a copy is Waggle's own, and each release leaves one. So it goes without clean-up, too. */
+  private static boolean hasLeftStore(ClusterState state, ImageQuestion.Image image) {
+    return image.keys().stream().anyMatch(StoredImageName::isReserved)
+        && image.keys().stream().noneMatch(state.images()::contains);
   }
 
   private List<String> unusedImages(ClusterState state, NodeId node, ImageQuestion question) {
@@ -81,8 +99,10 @@ public final class ImageCleanup {
             .flatMap(spec -> spec.taskTemplate().containerOrEmpty().image().stream())
             .map(this::key)
             .collect(Collectors.toSet());
+    boolean on = isOn(state, node);
     return question.images().stream()
         .limit(ImageQuestion.MAX_IMAGES)
+        .filter(image -> on || hasLeftStore(state, image))
         .filter(
             image ->
                 image.keys().stream()
@@ -161,7 +181,7 @@ public final class ImageCleanup {
             .collect(
                 Collectors.groupingBy(
                     node ->
-                        minIdleTime(state, node.id()).isPresent()
+                        isOn(state, node.id())
                             ? "Clean-up removes only unused images that the swarm has pulled: see \"docker system df\" there"
                             : "Free some space, or let the swarm remove unused images: \"docker node update --label-add "
                                 + Label.CLEANUP.key()
@@ -171,7 +191,7 @@ public final class ImageCleanup {
     return byAdvice.entrySet().stream()
         .map(
             nodes ->
-                "WARNING: On %s %s. %s."
+                "WARNING: On %s %s. %s. \"docker builder prune\" and \"docker image prune\" there remove what builds have left."
                     .formatted(
                         NodeNames.of(nodes.getValue()),
                         ImageQuestion.DISK_PRESSURE,

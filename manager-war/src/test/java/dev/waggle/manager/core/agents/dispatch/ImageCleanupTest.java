@@ -11,8 +11,12 @@ import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.node.RemovedImages;
@@ -24,10 +28,12 @@ import dev.waggle.model.task.TaskState;
 import dev.waggle.model.validation.ImageReference;
 import dev.waggle.protocol.Epoch;
 import dev.waggle.protocol.ImageQuestion;
+import dev.waggle.testing.TestImages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +86,30 @@ class ImageCleanupTest {
     set(setting);
     Optional.ofNullable(label).ifPresent(this::label);
     assertThat(unused("app")).hasSize(released);
+  }
+
+  @Test
+  void without_cleanup_only_what_the_store_has_dropped_is_released() {
+    StoredImageName kept = StoredImageName.of("kept", HEX);
+    String dropped = StoredImageName.of("dropped", HEX).toString();
+    String used = StoredImageName.of("used", HEX).toString();
+    Cluster cluster = world.state.cluster().orElseThrow();
+    put(cluster.withBookkeeping(cluster.bookkeeping().withFormat(Feature.STORED_IMAGES.format())));
+    put(
+        new StoredImage(
+            kept,
+            Version.NONE,
+            World.WALL,
+            TestImages.content(1),
+            List.of(),
+            List.of(),
+            OptionalLong.empty()));
+    put(service("app").image(used).build());
+
+    assertThat(unused("app", kept.toString(), dropped, used)).containsExactly(dropped);
+
+    label("never");
+    assertThat(unused(dropped)).isEmpty();
   }
 
   @Test
@@ -189,6 +219,6 @@ class ImageCleanupTest {
     assertThat(ImageCleanup.warnings(world.state, shown))
         .singleElement()
         .asString()
-        .contains("docker system df");
+        .contains("docker system df", "docker builder prune");
   }
 }
