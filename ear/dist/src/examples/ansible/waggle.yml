@@ -60,6 +60,17 @@
   tasks:
     - name: Run the doctor
       ansible.builtin.import_tasks: tasks/doctor.yml
+    - name: Check that the engine rotates logs
+      ansible.builtin.command: grep -Eq 'max-size|"log-driver"\s*:\s*"([^j]|journald)' /etc/docker/daemon.json
+      register: rotation
+      changed_when: false
+      failed_when: false
+    - name: Warn of logs without a limit
+      when: rotation.rc | default(0) != 0
+      ansible.builtin.debug:
+        msg: >-
+          Container logs can fill this disk. Set max-size in log-opts of /etc/docker/daemon.json, and builder.gc.enabled
+          for the build cache. Then restart Docker, one machine at a time. Only new containers get the limit.
     - name: Say how to go on
       when: inventory_hostname == manager.host
       ansible.builtin.debug:

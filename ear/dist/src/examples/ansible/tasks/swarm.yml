@@ -39,6 +39,14 @@
       ansible.builtin.shell: "{{ docker }} swarm init --advertise-addr {{ address | quote }} >/dev/null"
       changed_when: true
 
+    # Only in a new swarm, so that a later choice holds.
+    - name: Let the nodes remove unused images
+      when: inventory_hostname == founders[0]
+      ansible.builtin.command: waggle settings --data-dir {{ waggle_node.socket | dirname | quote }} cleanup=on
+      register: cleanup
+      until: cleanup.rc == 0
+      changed_when: true
+
     - name: Survey the new swarm
       ansible.builtin.import_tasks: survey.yml
 

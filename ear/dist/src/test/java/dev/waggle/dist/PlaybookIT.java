@@ -25,6 +25,7 @@ class PlaybookIT extends Scenes {
     assumeTrue(Shell.OWN_JAVA, "needs JDK 25");
     machines("down");
     machines("up");
+    machine(3).run("rm /etc/docker/daemon.json"); // the others keep the rig's
     laptop.run(
         "cd; cp '%s' waggle.deb; dpkg-deb -R waggle.deb tree; seq -f play%%g 3 >inventory",
         Shell.built("waggle_%s_" + Shell.ARCH + ".deb"));
@@ -60,9 +61,13 @@ class PlaybookIT extends Scenes {
   @Test
   @Order(3)
   void the_first_run_makes_a_swarm_and_the_second_changes_nothing() {
-    assertThat(succeeds("-e autolock=true")).contains("export DOCKER_HOST=ssh://root@play1");
+    assertThat(succeeds("-e autolock=true"))
+        .contains("export DOCKER_HOST=ssh://root@play1", "logs can fill this disk");
 
     assertThreeManagers();
+    assertThat(machine(1).run("waggle settings")).containsPattern("cleanup +on");
+    assertThat(machine(1).run("cat /etc/docker/daemon.json")).doesNotContain("max-size");
+    assertThat(machine(3).run("cat /etc/docker/daemon.json")).contains("max-size");
     onAll("docker node ls; systemctl is-active waggle-backup.timer");
     assertThat(laptop.run("stat -c %a " + KEYS)).isEqualTo("600\n600");
     assertThat(succeeds("-e autolock=true")).doesNotContainPattern("changed=[1-9]");
