@@ -52,6 +52,28 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} warns about its disk, its address, its key or a second swarm"
           description: "See docker info on that machine."
+      # Clean-up hurries from 85 %, so it gets time first. Only the leader reports these figures.
+      - alert: WaggleEngineDiskLow
+        expr: |
+          max by (job, node, node_id) (
+            last_over_time(waggle_node_engine_disk_used_bytes[5m]) / last_over_time(waggle_node_engine_disk_bytes[5m])
+          ) >= 0.85
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The engine's disk on {{ $labels.node }} has reached 85 %"
+          description: >-
+            Run waggle settings cleanup=on, and on that machine docker builder prune and docker image prune.
+            Then look for large volumes with docker system df -v, and for large logs in /var/lib/docker/containers.
+      - alert: WaggleManagerDiskLow
+        expr: waggle_disk_free_bytes < 4e9 and on (job, instance) (waggle_manager == 1)
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Manager {{ $labels.instance }} has less than 4 GB free, and builds stop at 2 GB"
+          description: >-
+            Run waggle settings cleanup=on cleanup-after=1h, and on that machine docker builder prune and docker image prune.
+            Then look for large volumes with docker system df -v, and for large logs in /var/lib/docker/containers.
       - alert: WaggleManagerDiskFull
         expr: waggle_raft_disk_full == 1
         for: 1m

@@ -36,6 +36,36 @@ tests:
         eval_time: 30m
         exp_samples: []
 
+  - name: disks warn before builds stop, across a change of leader, but not if clean-up makes room
+    interval: 1m
+    input_series:
+      - series: 'waggle_node_engine_disk_used_bytes{job="waggle",instance="a",node="full"}'
+        values: 86x20 stale
+      - series: 'waggle_node_engine_disk_bytes{job="waggle",instance="a",node="full"}'
+        values: 100x20 stale
+      - series: 'waggle_node_engine_disk_used_bytes{job="waggle",instance="b",node="full"}'
+        values: _x23 86x20
+      - series: 'waggle_node_engine_disk_bytes{job="waggle",instance="b",node="full"}'
+        values: _x23 100x20
+      - series: 'waggle_node_engine_disk_used_bytes{job="waggle",instance="a",node="cleaned"}'
+        values: 86x15 80x25
+      - series: 'waggle_node_engine_disk_bytes{job="waggle",instance="a",node="cleaned"}'
+        values: 100x40
+      - series: 'waggle_manager{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_disk_free_bytes{job="waggle",instance="a"}'
+        values: 3000000000x40
+      - series: 'waggle_manager{job="waggle",instance="worker"}'
+        values: 0x40
+      - series: 'waggle_disk_free_bytes{job="waggle",instance="worker"}'
+        values: 3000000000x40
+    promql_expr_test:
+      - expr: count by (alertname, node, instance) (ALERTS{alertstate="firing"})
+        eval_time: 35m
+        exp_samples:
+          - {labels: '{alertname="WaggleEngineDiskLow",node="full"}', value: 1}
+          - {labels: '{alertname="WaggleManagerDiskLow",instance="a"}', value: 1}
+
   - name: a lost quorum is one alert, whatever the stale copies say
     interval: 1m
     input_series:

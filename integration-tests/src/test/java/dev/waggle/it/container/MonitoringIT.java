@@ -77,8 +77,8 @@ class MonitoringIT {
         finds("waggle_raft_commit_duration_seconds_bucket{le='+Inf'} > 0");
         finds("waggle_http_requests_total{api='swarm',method='POST',code='201'} == 1");
         finds("ALERTS{alertname='WaggleServiceDown',service='web'}");
-        // A busy machine has slow commits; nothing else is wrong with this node.
-        String others = "ALERTS{service='',alertname!='WaggleSlowCommits'}";
+        // A busy machine has slow commits and little space; nothing else is wrong with this node.
+        String others = "ALERTS{service='',alertname!~'WaggleSlowCommits|.*DiskLow'}";
         await().untilAsserted(() -> assertThat(series(others)).isEmpty());
         assertThat(get(metricsPort, "/health/ready").body())
             .contains("{\"name\":\"waggle-manager\",\"status\":\"UP\"}", "waggle-agent");

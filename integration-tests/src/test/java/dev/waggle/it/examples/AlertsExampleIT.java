@@ -56,7 +56,7 @@ class AlertsExampleIT {
     example.node(3).run(example.node(1).run("docker swarm join-token manager | grep -e --token"));
     example.node(1).await(QUERY + "'query=up == 1'", "alrt1", "alrt2", "alrt3");
     // None is even pending, but a busy machine has slow commits.
-    String alerts = "ALERTS{severity!='none',alertname!='WaggleSlowCommits'}";
+    String alerts = "ALERTS{severity!='none',alertname!~'WaggleSlowCommits|.*DiskLow'}";
     example.node(1).await(QUERY + "\"query=ALERTS unless on () " + alerts + '"', "Heartbeat");
 
     example.node(1).run(FAULTS);

@@ -23,6 +23,13 @@ public final class DiskSpace {
   /** What stored images leave free for the Raft log: 2 GB, and what writers add between checks. */
   public static final long IMAGE_RESERVE_BYTES = 2_010_000_000;
 
+  /** What frees a disk: of old releases, of BuildKit's cache, and of the legacy builder's. */
+  public static final List<String> REMEDIES =
+      List.of("waggle settings cleanup=on", "docker builder prune", "docker image prune");
+
+  public static final String ADVICE =
+      "free some space, for example with \"" + String.join("\", \"", REMEDIES) + "\"";
+
   private static final long LOW_BYTES = 1_000_000_000;
   private static final String NO_SPACE = "no space left on device";
 

@@ -6,6 +6,7 @@ import static dev.waggle.cli.doctor.Finding.quoted;
 import static dev.waggle.cli.doctor.Finding.unknown;
 import static dev.waggle.cli.doctor.Finding.warn;
 
+import dev.waggle.node.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Checks the free space and fsync latency of the data directory's file system. */
 final class Disk {
@@ -68,7 +70,7 @@ final class Disk {
 
   static Finding evaluate(Path directory, String type, long freeMb, long fsyncMillis) {
     String free = directory + " has " + freeMb + " MB free";
-    String[] makeRoom = {"df -h " + quoted(directory), "docker image prune"};
+    String[] makeRoom = makeRoom(directory);
     if (freeMb < FAIL_BELOW_MB) {
       return fail(DISK, free + "; on a full disk the swarm accepts only small changes", makeRoom);
     }
@@ -88,6 +90,11 @@ final class Disk {
             fsync + " in " + directory + ", and each write to the swarm waits for one",
             "iostat -x 2 3")
         : ok(DISK, free + ", " + fsync);
+  }
+
+  static String[] makeRoom(Path directory) {
+    return Stream.concat(Stream.of("df -h " + quoted(directory)), DiskSpace.REMEDIES.stream())
+        .toArray(String[]::new);
   }
 
   /** Returns the median. The file is unlinked on open, so a starting node never sees it. */

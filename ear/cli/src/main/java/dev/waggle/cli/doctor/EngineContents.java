@@ -67,7 +67,7 @@ final class EngineContents {
     String text = "the engine's " + directory + " has " + (free.getAsLong() >> 20) + " MB free";
     return Optional.of(
         DiskSpace.isLow(directory)
-            ? Finding.warn("disk", text, "df -h " + Finding.quoted(directory), "docker image prune")
+            ? Finding.warn("disk", text, Disk.makeRoom(directory))
             : Finding.ok("disk", text));
   }
 }

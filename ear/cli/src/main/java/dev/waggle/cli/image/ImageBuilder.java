@@ -31,6 +31,7 @@ public final class ImageBuilder implements AutoCloseable {
   private final ImageApi api;
   private final BuildTags tags;
   private final boolean quiet;
+  private boolean legacyBuilder;
 
   public ImageBuilder(Invocation call, Connection connection, boolean quiet) {
     this.call = call;
@@ -94,6 +95,11 @@ public final class ImageBuilder implements AutoCloseable {
         stored.put(service, name);
       }
     }
+    if (legacyBuilder) {
+      api.progress()
+          .accept(
+              "The legacy builder leaves earlier stages and failed builds on the manager's disk: install buildx, or run \"docker image prune\" there regularly");
+    }
     return stored;
   }
 
@@ -117,9 +123,11 @@ public final class ImageBuilder implements AutoCloseable {
       try (PrintStream in = new PrintStream(process.getOutputStream(), false, UTF_8)) {
         in.print(dockerfile);
       }
-      process
-          .getInputStream()
-          .transferTo(quiet ? OutputStream.nullOutputStream() : call.terminal().err());
+      long printed =
+          process
+              .getInputStream()
+              .transferTo(quiet ? OutputStream.nullOutputStream() : call.terminal().err());
+      legacyBuilder |= !quiet && printed > 0; // BuildKit prints only to standard error
       return process.onExit().join().exitValue();
     } catch (IOException e) {
       throw Failure.of("cannot build", e);

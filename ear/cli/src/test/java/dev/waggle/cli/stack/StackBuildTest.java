@@ -70,6 +70,16 @@ class StackBuildTest {
   }
 
   @Test
+  void only_the_legacy_builder_gets_a_note_about_what_it_leaves() throws IOException {
+    user.type("plan");
+    assertThat(user.err).contains("install buildx", "docker image prune");
+
+    Files.writeString(home.resolve("docker"), "#!/bin/sh\n");
+    user.type("plan");
+    assertThat(user.err).contains("Stored").doesNotContain("buildx");
+  }
+
+  @Test
   void secrets_and_arguments_reach_neither_command_line_nor_request() throws IOException {
     user.file(
         "compose.yaml",

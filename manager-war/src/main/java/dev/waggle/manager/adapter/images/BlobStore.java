@@ -208,7 +208,9 @@ public final class BlobStore {
       throw new IOException(
           "less than 2 GB would stay free in "
               + directory
-              + ": free some space, or remove unused images with \"waggle image rm\"");
+              + ": "
+              + DiskSpace.ADVICE
+              + " or \"waggle image rm\"");
     }
   }
 

@@ -69,8 +69,7 @@ public final class SpaceWatch {
   }
 
   private void warn(Optional<String> problem) {
-    Optional<String> message =
-        problem.map(text -> text + ". Free some space, for example with \"docker image prune\".");
+    Optional<String> message = problem.map(text -> text + ": " + DiskSpace.ADVICE + ".");
     if (!message.equals(warning)) {
       LOG.log(
           message.isPresent() ? Level.WARNING : Level.INFO,

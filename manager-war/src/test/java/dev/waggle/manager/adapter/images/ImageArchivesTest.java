@@ -166,6 +166,7 @@ class ImageArchivesTest {
   void the_reserve_stays_free() throws IOException {
     free = DiskSpace.IMAGE_RESERVE_BYTES + TOP.length - 1;
     assertRefused("less than 2 GB would stay free");
+    assertRefused("docker builder prune");
   }
 
   @Test
