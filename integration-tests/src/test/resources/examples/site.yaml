@@ -3,6 +3,7 @@ services:
     image: busybox:latest
     command: [sh, -c, "echo release $$RELEASE >/tmp/index.html; exec httpd -f -p 8000 -h /tmp"]
     environment: {RELEASE: "${RELEASE:-1}", PASSWORD: 'hidden"}\'}
+    logging: {driver: json-file, options: {tag: hidden}}
     networks: [default, web]
     healthcheck: {test: "wget -qO- http://127.0.0.1:8000/", interval: 5s}
     stop_grace_period: 2s
