@@ -2,6 +2,9 @@ package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.DockerCli;
 import dev.waggle.cli.command.Invocation;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.Paths;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +23,11 @@ public abstract class DockerStackCommand extends StackCommand {
 
   abstract List<String> stacks(Invocation call);
 
+  /** The options that {@code docker} gets beyond the user's. */
+  List<String> defaults(StackApi api, List<String> stacks) {
+    return List.of();
+  }
+
   @Override
   int run(Invocation call, StackApi api) {
     List<String> docker = new ArrayList<>(List.of(model.name().split(" ")));
@@ -30,8 +38,10 @@ public abstract class DockerStackCommand extends StackCommand {
             .forEach(value -> docker.add(option.longestName() + "=" + value));
       }
     }
-    docker.addAll(stacks(call));
+    List<String> stacks = stacks(call);
     api.call("GET", Paths.SETTINGS, ""); // fails at Docker's own swarm, whose stacks are not meant
+    docker.addAll(defaults(api, stacks));
+    docker.addAll(stacks);
     return new DockerCli(call.caller(), api.connection()).run(docker);
   }
 
@@ -71,11 +81,29 @@ public abstract class DockerStackCommand extends StackCommand {
 
   @Command(name = "stack ps")
   public static final class Ps extends Services {
+    private static final List<TaskState> CURRENT =
+        List.of(TaskState.READY, TaskState.RUNNING, TaskState.COMPLETE);
+
     @Option(names = "--no-trunc")
     boolean noTrunc;
 
     @Option(names = "--no-resolve")
     boolean noResolve;
+
+    @Override
+    List<String> defaults(StackApi api, List<String> stacks) {
+      List<String> options = new ArrayList<>();
+      if (format.isEmpty() && !quiet) {
+        options.add("--format=table {{.Name}}\\t{{.Node}}\\t{{.CurrentState}}\\t{{.Error}}");
+      }
+      // If all tasks have ended, their errors say more than "nothing found in stack".
+      if (filters.isEmpty()
+          && api.list("/tasks", "label", Labels.STACK + "=" + stacks.get(0), Task.class).stream()
+              .anyMatch(task -> CURRENT.contains(task.desiredState()))) {
+        CURRENT.forEach(state -> options.add("--filter=desired-state=" + state.apiName()));
+      }
+      return options;
+    }
   }
 
   @Command(name = "stack rm")

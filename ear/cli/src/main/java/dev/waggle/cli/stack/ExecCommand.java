@@ -59,7 +59,7 @@ public final class ExecCommand extends ContainerCommand {
         .orElseThrow(
             () ->
                 new Failure(
-                    "%s%s is not running: see waggle stack ps, or start a new container with waggle stack run"
+                    "%s%s is not running: see waggle explain, or start a new container with waggle stack run"
                         .formatted(service, index.map(slot -> "." + slot).orElse(""))));
   }
 }

@@ -113,6 +113,23 @@ class DailyCommandsTest {
   }
 
   @Test
+  void ps_lists_old_tasks_only_if_asked_or_if_there_are_no_others() {
+    Path words = home.resolve("docker.words");
+    user.answer("/waggle/v1/settings", json(200, "{}"));
+    user.type("ps");
+    assertThat(words)
+        .content()
+        .contains("state=ready", "state=running", "state=complete", "--format=table {{.Name}}");
+
+    user.type("ps -q -f desired-state=shutdown");
+    assertThat(words).content().doesNotContain("running", "--format");
+
+    user.answer("/tasks", json(200, "[{'ID':'%s','DesiredState':'shutdown'}]".formatted(TASK)));
+    user.type("ps --format json");
+    assertThat(words).content().endsWith("stack ps --format=json shop\n");
+  }
+
+  @Test
   void logs_of_all_services_come_in_the_order_of_time() {
     user.answer("/services/" + WEB + "/logs", log(1, 3));
     user.answer("/services/" + DB + "/logs", log(2));
