@@ -99,11 +99,10 @@ public final class PendingReasons {
 
   private String refusalSummary() {
     int more = byNode.size() - NAMED_NODES;
-    return Texts.cut(
-            refusals().stream()
-                .limit(NAMED_NODES)
-                .map(NodeRefusals.Refusal::withNodeName)
-                .collect(Collectors.joining(" · ")))
+    return refusals().stream()
+            .limit(NAMED_NODES)
+            .map(NodeRefusals.Refusal::withNodeName)
+            .collect(Collectors.joining(" · "))
         + (more > 0 ? " · " + Words.count(more, "more node") : "");
   }
 

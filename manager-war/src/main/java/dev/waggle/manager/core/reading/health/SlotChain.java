@@ -42,7 +42,9 @@ public final class SlotChain {
       return Optional.empty();
     }
     List<String> steps = new ArrayList<>();
-    earlierFailures.stream().limit(MAX_STEPS).forEach(task -> steps.add(0, step(survey, task)));
+    earlierFailures.stream()
+        .limit(MAX_STEPS)
+        .forEach(task -> steps.add(0, step(survey, task, steps.isEmpty())));
     if (tries(attempt, earlierFailures) - 1 > steps.size()) {
       steps.add(0, "…");
     }
@@ -50,14 +52,16 @@ public final class SlotChain {
     return Optional.of("Try " + tries(attempt, earlierFailures) + ": " + String.join(" → ", steps));
   }
 
-  private static String step(HealthSurvey survey, Task task) {
+  /** The newest error is whole: once the successor runs, no other line shows it. */
+  private static String step(HealthSurvey survey, Task task, boolean isNewest) {
     String node = task.nodeId().map(survey::nameOf).orElse("no node");
     return Attempt.hasFailed(task)
         ? task.state().apiName()
             + " on "
             + node
             + Texts.error(survey.state(), task)
-                .map(error -> " (" + Printable.cut(error, MAX_ERROR_LENGTH) + ")")
+                .map(error -> isNewest ? error : Printable.cut(error, MAX_ERROR_LENGTH))
+                .map(error -> " (" + error + ")")
                 .orElse("")
         : node + " went Down";
   }

@@ -35,6 +35,21 @@ import org.junit.jupiter.api.Test;
 /** Tests service views. Only current failures, not past ones, mark a service as unhealthy. */
 class ServiceViewsTest {
   @Test
+  void the_chain_has_the_whole_reason_of_the_last_failure() {
+    String error = "no suitable reason fits into forty characters";
+    ClusterState state =
+        clusterWith(
+            node("n1"),
+            service("web"),
+            failing(task("web", 1).named("a").on("n1"), error),
+            failing(task("web", 1).named("b").on("n1").createdAt(1), error),
+            task("web", 1).named("c").on("n1").createdAt(2));
+
+    assertThat(web(state).rows().get(0).chain().orElseThrow())
+        .endsWith("…) → failed on n1 (" + error + ") → n1");
+  }
+
+  @Test
   void old_failures_are_a_chain_and_no_problem() {
     ClusterState state =
         clusterWith(

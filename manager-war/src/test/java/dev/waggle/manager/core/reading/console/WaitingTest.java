@@ -20,6 +20,21 @@ import org.junit.jupiter.api.Test;
 /** Tests the reasons shown for tasks that the real scheduler left pending. */
 class WaitingTest {
   @Test
+  void long_hostnames_do_not_cut_off_the_last_nodes_reason() {
+    String domain = "productionserver";
+    ClusterState state =
+        decided(
+            node("a" + domain).resources(CPU, MB),
+            node("b" + domain).resources(CPU, MB),
+            node("c" + domain).resources(CPU, MB),
+            service("web").reserve(2 * CPU, 512 * MB));
+
+    assertThat(web(state).rows().get(0).why().orElseThrow())
+        .hasSizeGreaterThan(200)
+        .endsWith("needed");
+  }
+
+  @Test
   void a_lack_of_memory_is_told_with_numbers_and_what_would_help() {
     ClusterState state =
         decided(
