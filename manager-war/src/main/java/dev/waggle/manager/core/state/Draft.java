@@ -4,6 +4,7 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -84,7 +86,11 @@ public final class Draft {
   }
 
   /** Create or replace an object; equal content is no change. */
-  public void put(StoredObject object) {
+  public void put(StoredObject given) {
+    StoredObject object =
+        given instanceof Node node && hasNewSpec(node)
+            ? node.withSpecSince(OptionalLong.empty())
+            : given;
     Optional<StoredObject> before = working.current(object);
     if (before.filter(object::equals).isEmpty()) {
       StateBuilder next = new StateBuilder(working);
@@ -116,6 +122,10 @@ public final class Draft {
               earlier.map(Change::priorVersion).orElseGet(() -> Change.versionOf(before));
           return new Change.Put(after, version, author(earlier));
         });
+  }
+
+  private boolean hasNewSpec(Node node) {
+    return base.nodes().get(node.id()).filter(old -> old.spec().equals(node.spec())).isEmpty();
   }
 
   /** Remove an object; one that does not exist is no change. */
@@ -175,13 +185,14 @@ public final class Draft {
 
   /**
    * Whether a client that read {@code version} may change the object: it is the committed one and
-   * nothing in this round has changed the object yet. Changes by policies, such as autoscaling, are
-   * ignored.
+   * nothing in this round has changed the object yet. Changes by policies, such as autoscaling, and
+   * by a node's reports are ignored.
    */
   public boolean isCurrent(StoredObject object, long version) {
     ObjectRef ref = ObjectRef.of(object);
     return (committedVersion(ref) == version && base.find(ref).equals(working.find(ref)))
-        || (object instanceof Service service && service.hasSpecOfVersion(version));
+        || (object instanceof Service service && service.hasSpecOfVersion(version))
+        || (object instanceof Node node && node.hasSpecOfVersion(version));
   }
 
   private long committedVersion(ObjectRef ref) {

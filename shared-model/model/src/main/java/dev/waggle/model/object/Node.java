@@ -91,6 +91,8 @@ public record Node(
    * @param removedImages empty until the node's clean-up has removed an image
    * @param pins details of the data pinned to the node, by the suffix of each pin's label
    * @param move present while pinned data moves away from the node
+   * @param specSince a version since which the spec is unchanged, if one is known; older versions
+   *     drop it, and then an update needs the newest version
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -112,7 +114,8 @@ public record Node(
       OptionalLong demotedEpoch,
       Optional<RemovedImages> removedImages,
       Optional<Map<String, PinNote>> pins,
-      Optional<DataMove> move)
+      Optional<DataMove> move,
+      OptionalLong specSince)
       implements NodeBookkeepingBuilder.With {
     public static final String PENDING = "pending";
     public static final String ACCEPTED = "accepted";
@@ -138,7 +141,8 @@ public record Node(
             OptionalLong.empty(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            OptionalLong.empty());
 
     public Bookkeeping {
       pins = pins.map(Copies::of);
@@ -177,6 +181,15 @@ public record Node(
     public ProbeTarget answering() {
       return withAnswers(true);
     }
+  }
+
+  /** Whether the spec is known to be unchanged since version {@code seen}. */
+  public boolean hasSpecOfVersion(long seen) {
+    return seen <= version.index() && bookkeeping.specSince().orElse(Long.MAX_VALUE) <= seen;
+  }
+
+  public Node withSpecSince(OptionalLong index) {
+    return withBookkeeping(bookkeeping.withSpecSince(index));
   }
 
   public Optional<DataMove> move() {

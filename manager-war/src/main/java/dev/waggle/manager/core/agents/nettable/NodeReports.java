@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Predicate;
@@ -136,7 +137,11 @@ public final class NodeReports {
       postponed.add(node.id());
       return;
     }
-    draft.put(decision.node());
+    if (!decision.node().equals(node)) {
+      // Reports change whenever tasks stop, and must not put a client's update out of sequence.
+      long since = node.bookkeeping().specSince().orElse(node.version().index());
+      draft.put(decision.node().withSpecSince(OptionalLong.of(since)));
+    }
     for (Node other : decision.displaced()) {
       draft.put(other);
       unwritten.add(other.id()); // so that its status shows the reason

@@ -95,6 +95,7 @@ final class NewObjects {
             OptionalLong.empty(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty()));
+            Optional.empty(),
+            OptionalLong.empty()));
   }
 }

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.CommandRunner;
+import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.NodeFixture;
 import dev.waggle.manager.core.deciders.restart.DelayedStart;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
@@ -20,7 +21,9 @@ import dev.waggle.manager.core.membership.cluster.Promotion;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.membership.cluster.RoleStep;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
@@ -114,6 +117,20 @@ class NodeCommandsTest {
         .isEqualTo("rpc error: code = Unknown desc = update out of sequence");
     assertThat(runner.refused(() -> NodeCommands.update("n1", 77, spec("manager", "drain"), THREE)))
         .isEqualTo("rpc error: code = Unknown desc = update out of sequence");
+  }
+
+  @Test
+  void network_reports_put_no_update_out_of_sequence_but_another_update_does() {
+    NetworkedSwarm swarm = new NetworkedSwarm().with("n1", "n2");
+    long read = swarm.state().nodes().get(nodeId("n2")).orElseThrow().version().index();
+    swarm.reports("n2", report -> report.withMtu(1400));
+    swarm.reports("n2", report -> report.withMtu(1410));
+    swarm.done(NodeCommands.update("n2", read, spec("worker", "drain"), THREE));
+
+    Command<NodeId> stale = NodeCommands.update("n2", read, spec("worker", "pause"), THREE);
+    assertThat(swarm.submit(stale)).contains(Verdict.refused(Rejection.outOfSequence()));
+    swarm.reports("n2", report -> report.withMtu(1420));
+    assertThat(swarm.submit(stale)).contains(Verdict.refused(Rejection.outOfSequence()));
   }
 
   @Test
