@@ -18,6 +18,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -31,6 +32,7 @@ public final class LocalHttpExchange implements AutoCloseable {
 
   private final InputStream in;
   private final CompletableFuture<Boolean> timedOut = new CompletableFuture<>();
+  private Optional<Duration> maxSilence = Optional.empty();
   private int status;
   private boolean moreChunks;
 
@@ -61,6 +63,11 @@ public final class LocalHttpExchange implements AutoCloseable {
       exchange.close();
       throw exchange.translate(e);
     }
+  }
+
+  /** Also times out if one read takes this long. For long answers that report their progress. */
+  public void limitSilence(Duration limit) {
+    maxSilence = Optional.of(limit);
   }
 
   /** Waits for the head of the response. */
@@ -174,11 +181,25 @@ public final class LocalHttpExchange implements AutoCloseable {
     throw truncated();
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored")
   private byte[] bytes(int count) throws IOException {
+    CompletableFuture<Boolean> silence = new CompletableFuture<>();
+    if (maxSilence.isPresent()) {
+      silence
+          .completeOnTimeout(true, maxSilence.get().toNanos(), TimeUnit.NANOSECONDS)
+          .thenAccept(
+              late -> {
+                if (late) {
+                  timedOut.complete(true);
+                }
+              });
+    }
     try {
       return in.readNBytes(count);
     } catch (IOException e) {
       throw translate(e);
+    } finally {
+      silence.complete(false);
     }
   }
 

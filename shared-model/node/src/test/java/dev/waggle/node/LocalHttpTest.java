@@ -91,6 +91,15 @@ class LocalHttpTest {
   }
 
   @Test
+  void silence_ends_an_answer_that_may_take_any_time() throws IOException {
+    try (FakeNode node = new FakeNode(socket(), request -> "");
+        LocalHttpExchange exchange = node.client().send("GET", "/x", "", Duration.ofDays(1))) {
+      exchange.limitSilence(Duration.ofMillis(50));
+      assertThatThrownBy(exchange::read).isInstanceOf(SocketTimeoutException.class);
+    }
+  }
+
+  @Test
   void an_answer_that_is_cut_off_is_no_answer() {
     String cut = "HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\nabc";
     try (FakeNode node = new FakeNode(socket(), request -> cut)) {

@@ -31,6 +31,9 @@ public final class MoveCommand extends SwarmCommand {
   /** A copy takes as long as it takes. The manager ends one that stalls. */
   private static final Duration NO_TIMEOUT = Duration.ofDays(365);
 
+  /** The manager reports each second, but may wait a minute for a leader. */
+  private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
+
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration POLL_PAUSE = Duration.ofMillis(500);
 
@@ -119,6 +122,7 @@ public final class MoveCommand extends SwarmCommand {
         "",
         NO_TIMEOUT,
         exchange -> {
+          exchange.limitSilence(MAX_SILENCE);
           if (exchange.status() != 200) {
             throw connection.refused(DockerClient.error(exchange.answer()), POLL_TIMEOUT);
           }
