@@ -89,6 +89,19 @@ class ScriptInstalledTest {
         .doesNotContain("stdin=", "stdout=");
   }
 
+  @Test
+  void client_gets_a_locale_for_accents() throws Exception {
+    String said =
+        typed(
+            """
+    mkdir waggle/lib/lib; touch waggle/lib/lib/{up,cli}.jar
+    echo 'echo "$LC_ALL"' >>jdk/bin/java
+    LC_ALL=C waggle/bin/waggle client add anna
+    """);
+
+    assertThat(said).endsWith("\nC.UTF-8\n");
+  }
+
   private static String archiveOf(String start) {
     return start.strip().replaceFirst(".* archive=(\\S+) .*", "$1");
   }
