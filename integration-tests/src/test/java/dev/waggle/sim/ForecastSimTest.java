@@ -40,6 +40,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that a plan for an idle swarm predicts what then happens, despite random agent delays and
@@ -67,6 +69,13 @@ class ForecastSimTest {
       assertThat(busy.stream().filter(Plan::nodesExact).count()).isGreaterThan(all * 2 / 3);
       assertThat(busy).anyMatch(plan -> plan.exact() && plan.waitingTotal() > 0);
     }
+  }
+
+  /** A node joins during a stuck update; an update of pending tasks also adds replicas. */
+  @ParameterizedTest
+  @ValueSource(longs = {114, 145})
+  void a_race_with_an_update_is_not_called_exact(long seed) {
+    assertThat(new Story(seed, UnaryOperator.identity()).tell()).anyMatch(plan -> !plan.exact());
   }
 
   @Test

@@ -53,6 +53,8 @@ final class DeterminismCheck {
 
   private int lostNodes;
   private boolean waitsForPull;
+  private boolean replacesIdleSlot;
+  private boolean hasTaskOutsideUpdate;
   private boolean hasNewNode;
   private boolean hasNodeChoice;
   private boolean hasLateDecision;
@@ -105,6 +107,8 @@ final class DeterminismCheck {
     Task.Bookkeeping internal = task.bookkeeping();
     if (internal.trial().isPresent()) {
       recordReplacement(service.get(), task);
+    } else {
+      hasTaskOutsideUpdate = true;
     }
     if (ServiceTrace.isPending(task)) {
       hadPendingTask = true;
@@ -117,7 +121,9 @@ final class DeterminismCheck {
   }
 
   private void recordReplacement(Service service, Task task) {
-    for (Task old : Place.of(service, task).tasks(initial, service.id())) {
+    List<Task> slot = Place.of(service, task).tasks(initial, service.id());
+    replacesIdleSlot |= slot.stream().noneMatch(old -> ServiceTrace.isRunning(initial, old));
+    for (Task old : slot) {
       if (ServiceTrace.isRunning(initial, old)) {
         waitsForPull = true;
         boolean keepsNode = !ServiceTrace.isPending(task) && task.nodeId().equals(old.nodeId());
@@ -166,7 +172,7 @@ final class DeterminismCheck {
 
   /** Whether the numbers of started, stopped and pending tasks are deterministic. */
   boolean areCountsExact() {
-    return isOrderFixed() || !isRoomScarce();
+    return isOrderFixed() || !(isRoomScarce() || dependsOnJoin());
   }
 
   /** Whether the task counts of each node are deterministic, too. */
@@ -186,6 +192,7 @@ final class DeterminismCheck {
   private boolean isOrderFixed() {
     return !dependsOnIds()
         && !dependsOnPulls()
+        && !dependsOnJoin()
         && !(othersFreeResources && reservesResources)
         && lostNodes <= 1 // lost nodes are detected in any order
         && scheduled.keySet().stream().noneMatch(hasFailedLately)
@@ -194,10 +201,18 @@ final class DeterminismCheck {
 
   /**
    * An update takes its slots as the nodes report the image. That order matters if a task loses its
-   * node, or another service is placed meanwhile.
+   * node, or another service is placed meanwhile. A slot without a running task also competes with
+   * new slots.
    */
   private boolean dependsOnPulls() {
-    return !displaced.isEmpty() || (waitsForPull && scheduled.size() > 1);
+    return !displaced.isEmpty()
+        || (waitsForPull && scheduled.size() > 1)
+        || (replacesIdleSlot && hasTaskOutsideUpdate);
+  }
+
+  /** An update may replace a new node's first task before the node is ready to start it. */
+  private boolean dependsOnJoin() {
+    return hasNewNode && replacesIdleSlot;
   }
 
   /** Ids break ties: between nodes, between services, and between tasks made for one node. */
