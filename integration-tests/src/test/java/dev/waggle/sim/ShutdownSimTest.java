@@ -7,6 +7,7 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.service.RestartPolicy;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.volume.Mount;
@@ -102,6 +103,41 @@ class ShutdownSimTest {
     world.pass(Budgets.SESSION + Budgets.ATTEMPTS);
     work.operator().awaitRunning("logs", 4, Budgets.ATTEMPTS);
     assertThat(hostOf("db")).isSameAs(host);
+  }
+
+  /** The time must be that of a {@code Flaw}: the engine ends other jobs at random. */
+  private SimHost shutDownDuringJob(int seconds) {
+    begin(6);
+    work.operator()
+        .create(
+            Mishap.task(task -> task.withContainerSpec(ContainerSpec.of("mail-done" + seconds)))
+                .apply(PolicySpecs.job("mail", 1, 1)));
+    world.await(
+        "the job runs",
+        Budgets.ATTEMPTS,
+        () -> tasks("mail").stream().anyMatch(task -> task.state() == TaskState.RUNNING));
+    SimHost host = hostOf("mail");
+    world.trouble().shutDown(host);
+    return host;
+  }
+
+  @Test
+  void a_running_job_finishes_and_does_not_run_again() {
+    awaitOff(shutDownDuringJob(45), 55_000);
+    world.pass(Budgets.DOWN);
+
+    assertThat(tasks("mail")).extracting(Task::state).containsExactly(TaskState.COMPLETE);
+  }
+
+  @Test
+  void a_job_that_outlasts_the_handover_runs_again_elsewhere() {
+    SimHost host = shutDownDuringJob(9_999);
+    awaitOff(host, Handover.LIMIT_MILLIS + 1_000);
+    world.await(
+        host + " is Down", 2 * Budgets.DOWN, () -> NodeStanding.isLost(world.state(), host.id()));
+    world.pass(Budgets.ATTEMPTS);
+
+    assertThat(hostOf("mail")).isNotSameAs(host);
   }
 
   @Test

@@ -57,7 +57,8 @@ final class MachineShutdown {
       case DONE -> LOG.log(Level.INFO, "the tasks are handed over");
       case NO_LEADER -> warnIncomplete("no leader answers");
       case TASKS_STILL_STOP ->
-          warnIncomplete("some tasks have not stopped, or their cluster volumes are still mounted");
+          warnIncomplete(
+              "some tasks have not stopped or finished, or their cluster volumes are still mounted");
     }
     finished.countDown();
   }

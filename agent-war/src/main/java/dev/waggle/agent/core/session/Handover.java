@@ -4,6 +4,7 @@ import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.volume.NodeVolumes;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.NetworkTable;
 import java.util.HashSet;
@@ -59,7 +60,10 @@ public final class Handover {
             .filter(task -> task.mustStop() && !task.state().isTerminal())
             .toList();
     stopping.forEach(task -> task.assigned().task().serviceId().ifPresent(movedServices::add));
-    boolean stillStopping = !stopping.isEmpty() || volumes.hasPendingUnmount();
+    boolean stillStopping =
+        !stopping.isEmpty()
+            || volumes.hasPendingUnmount()
+            || tasks.tasks().values().stream().anyMatch(Handover::isRunningJob);
     if ((stillStopping && engineAnswers) || (reporter.hasAnnounced() && !announced)) {
       lastBusyMillis = nowMillis;
     }
@@ -76,6 +80,12 @@ public final class Handover {
       return Optional.of(End.TASKS_STILL_STOP);
     }
     return Optional.of(reported ? End.DONE : End.NO_LEADER);
+  }
+
+  /** The leader lets such a task finish. */
+  private static boolean isRunningJob(LocalTask task) {
+    return task.assigned().desiredState() == TaskState.COMPLETE
+        && (task.state() == TaskState.STARTING || task.state() == TaskState.RUNNING);
   }
 
   private boolean isReplacementStarting(NetworkTable table) {

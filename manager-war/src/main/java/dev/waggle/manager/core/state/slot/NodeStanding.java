@@ -9,6 +9,7 @@ import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.task.TaskState;
 import java.util.Optional;
 
 /**
@@ -109,7 +110,8 @@ public final class NodeStanding {
   /**
    * Whether the task moves because its machine shuts down. A task with local data stays, pinned or
    * not: the machine may return before it is marked Down, as a sole manager does. A task that would
-   * not be restarted stays, too.
+   * not be restarted stays, too. So does a job that has begun, since a successor would repeat its
+   * work.
    */
   public static boolean movesForShutdown(ClusterState state, Task task) {
     if (task.nodeId().filter(node -> isShuttingDown(state, node)).isEmpty()) {
@@ -119,6 +121,7 @@ public final class NodeStanding {
     TaskSpec spec = state.templateOf(task);
     return data.service().filter(Place::isGlobal).isEmpty()
         && spec.restartOrDefault().conditionOrDefault() != RestartCondition.NONE
+        && (task.jobIteration().isEmpty() || task.state().isBefore(TaskState.STARTING))
         && !data.staysThroughShutdown();
   }
 }
