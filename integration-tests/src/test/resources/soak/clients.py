@@ -1,5 +1,8 @@
 """The clients of `make soak`: one for each address, which writes a row a second and never retries.
 
+    clients.py NAME ROOT_CERTIFICATE ADDRESS...
+
+Every other row goes by HTTPS. The rest goes to the published port, where no Traefik retries.
 Each request prints: START END MACHINE ROW ok|failed TEXT, with times in milliseconds since 1970.
 The input line `surge` adds requests that cost CPU time and have the row 0; `calm` ends them.
 The program ends with its input.
@@ -7,11 +10,14 @@ The program ends with its input.
 
 import http.client
 import itertools
+import socket
+import ssl
 import sys
 import threading
 import time
 
-ADDRESSES = sys.argv[1:]
+NAME, ROOT, *ADDRESSES = sys.argv[1:]
+TLS = ssl.create_default_context(cafile=ROOT)
 SURGE = threading.Event()
 PRINTING = threading.Lock()
 
@@ -20,7 +26,10 @@ def request(machine: int, row: int) -> None:
     start = time.time()
     connection = http.client.HTTPConnection(ADDRESSES[machine - 1], timeout=30)
     try:
-        connection.request("POST", f"/write/{row}" if row else "/work")
+        if row // len(ADDRESSES) % 2:
+            plain = socket.create_connection((connection.host, 443), connection.timeout)
+            connection.sock = TLS.wrap_socket(plain, server_hostname=NAME)
+        connection.request("POST", f"/write/{row}" if row else "/work", headers={"Host": NAME})
         response = connection.getresponse()
         body = " ".join(response.read().decode().split())
         if response.status == 200:

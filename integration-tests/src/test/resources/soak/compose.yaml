@@ -1,4 +1,4 @@
-# The stack of `make soak`: proxy -> app -> cache and db.
+# The project of `make soak`: proxy -> app -> cache and db. Docker Compose runs it first, then Waggle.
 x-health: &health {interval: 30s, timeout: 30s, start_period: 3m, start_interval: 2s}
 x-rolling: &rolling {order: start-first, parallelism: 3}
 x-sql: &sql
@@ -15,14 +15,18 @@ services:
     stop_signal: SIGQUIT
     ports: ["8080:8080"]
     configs: [{source: proxy, target: /etc/shop.conf}]
-    networks: [front]
+    networks: [front, web]
     healthcheck: {<<: *health, test: [CMD, wget, -qO-, "http://127.0.0.1:8080/health"]}
-    deploy: {mode: global, update_config: *rolling}
+    deploy:
+      mode: global
+      update_config: *rolling
+      labels:
+        traefik.http.routers.shop.rule: Host(`shop.test`)
+        traefik.http.services.shop.loadbalancer.server.port: 8080
 
   app:
-    image: ${REGISTRY}/app:${BUILD}
+    build: {context: app, network: none, args: {BUILD: "${BUILD}"}}
     command: gunicorn --bind :8000 --threads 4 --timeout 120 --chdir /srv ${MODULE:-app}:serve
-    volumes: ["./app.py:/srv/app.py:ro"]
     secrets: [password, token]
     networks: [front, back]
     depends_on:
@@ -53,15 +57,14 @@ services:
     secrets: [password]
     networks: [back]
     healthcheck: {<<: *health, test: [CMD, pg_isready, -h, 127.0.0.1, -d, postgres]}
-    deploy:
-      labels: {dev.waggle.volumes: pinned}
 
   migrate:
     <<: *sql
     command:
       - create table if not exists numbered (n bigint primary key);
         create table if not exists ticks (at timestamptz default now())
-    depends_on: [db]
+    depends_on:
+      db: {condition: service_healthy}
     deploy:
       mode: replicated-job
       restart_policy: {condition: on-failure, max_attempts: 3}
@@ -76,6 +79,7 @@ services:
 networks:
   front:
   back:
+  web: {external: true}
 volumes:
   data:
 

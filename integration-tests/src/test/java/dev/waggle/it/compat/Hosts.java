@@ -237,6 +237,10 @@ public final class Hosts {
     tool("disk", name(host), directory.toString());
   }
 
+  public void addDisk(int host, Path directory, int gigabytes) {
+    tool("disk", name(host), directory.toString(), String.valueOf(gigabytes));
+  }
+
   /**
    * Cuts the power of all machines at once, then starts them with their engines but no nodes. Their
    * disks lose the data that the kernel had not yet written.

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A swarm for an example. Its machines have no route out, so they get stand-ins for images. */
-record ExampleSwarm(FaultSwarm swarm) implements AutoCloseable {
+public record ExampleSwarm(FaultSwarm swarm) implements AutoCloseable {
   static final Path EXAMPLES = Path.of("../ear/dist/src/examples").toAbsolutePath().normalize();
 
   /** The first use of a stand-in downloads its programs. */
@@ -38,12 +38,17 @@ record ExampleSwarm(FaultSwarm swarm) implements AutoCloseable {
     }
   }
 
+  /** Loads the images of the example {@code https} on all machines. */
+  public void loadHttps() {
+    load(swarm.machines(), "traefik:v3.7.14", "goacme/lego:v4.35.2", "haproxy:3.2.26-alpine");
+  }
+
   Hosts hosts() {
     return swarm.hosts();
   }
 
   /** Returns a shell on the machine whose commands speak to its node. */
-  Terminal node(int host) {
+  public Terminal node(int host) {
     return new Terminal(hosts(), host, swarm.nodes().socket(host));
   }
 

@@ -10,8 +10,6 @@ import dev.waggle.it.compat.Swarms;
 import dev.waggle.it.compat.WaggleSwarm;
 import dev.waggle.it.data.Terminal;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -44,16 +42,20 @@ class HttpsExampleIT {
   static void setUp(@TempDir Path directory) throws IOException {
     Hosts.require("micromamba", "curl", "openssl", "dnsmasq", "wg");
     WaggleSwarm nodes = Swarms.ofWaggle(Swarms.hosts("tls", "10.55.71"));
-    nodes.beforeLaunch(host -> useOutsideDns(nodes.hosts(), host));
+    nodes.beforeLaunch(
+        host -> {
+          Pebble.useNameServer(nodes.hosts(), host);
+          return Map.of();
+        });
     example = new ExampleSwarm(FaultSwarm.of(nodes, ALL.size(), 0));
-    example.load(ALL, "traefik:v3.7.14", "goacme/lego:v4.35.2", "haproxy:3.2.26-alpine");
+    example.loadHttps();
     example.load(ALL, "prom/prometheus:v3.5.3", "prom/alertmanager:v0.33.1");
     ca = Pebble.start(example.hosts(), directory, LIFETIME);
     webhook = Webhook.start(example.hosts(), directory);
     first = example.node(1);
-    String untrusted = setup("me@shop.test").replace("api.crt", "root.crt");
+    String untrusted = ca.setup("me@shop.test").replace("api.crt", "root.crt");
     assertThat(first.run(1, untrusted)).contains("unknown authority", "cannot talk to");
-    assertThat(first.run(setup(""))).contains("HTTPS is ready");
+    assertThat(first.run(ca.setup(""))).contains("HTTPS is ready");
   }
 
   @Test
@@ -125,7 +127,7 @@ class HttpsExampleIT {
   void a_release_and_a_second_setup_lose_no_request() {
     CompletableFuture<String> changes =
         CompletableFuture.supplyAsync(
-            () -> first.run("RELEASE=2 " + DEPLOY + "site.yaml shop; " + setup("")));
+            () -> first.run("RELEASE=2 " + DEPLOY + "site.yaml shop; " + ca.setup("")));
     while (!changes.isDone()) {
       ALL.forEach(host -> ca.visit("shop.test", host).required());
     }
@@ -171,24 +173,9 @@ class HttpsExampleIT {
                         "The certificate of www.shop.test expires"));
   }
 
-  private static String setup(String email) {
-    return "%s %s/https/setup %s".formatted(ca.variables(), ExampleSwarm.EXAMPLES, email);
-  }
-
   private static String awaitTrusted(String name, int host) {
     return eventually(name + " at machine " + host)
         .until(() -> ca.visit(name, host), Command.Answer::ok)
         .output();
-  }
-
-  private static Map<String, String> useOutsideDns(Hosts hosts, int host) {
-    try {
-      Files.writeString(
-          hosts.directory(host).resolve("resolv.conf"),
-          "nameserver " + hosts.address(Pebble.OUTSIDE) + "\n");
-      return Map.of();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -4,16 +4,17 @@ import dev.waggle.it.chaos.FaultSwarm;
 import dev.waggle.it.compat.Command;
 import dev.waggle.it.compat.Hosts;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 /** The CA and name server of {@code tools/pebble}. They run outside the machines. */
-record Pebble(Hosts hosts, Path directory, Process process) implements AutoCloseable {
+public record Pebble(Hosts hosts, Path directory, Process process) implements AutoCloseable {
   static final int OUTSIDE = 254;
 
-  static Pebble start(Hosts hosts, Path directory, Duration lifetime) throws IOException {
+  public static Pebble start(Hosts hosts, Path directory, Duration lifetime) throws IOException {
     Command.of("../.ci/unpack-debian", directory.toString(), "forky", "pebble").run().required();
     List<String> line =
         List.of(
@@ -28,13 +29,24 @@ record Pebble(Hosts hosts, Path directory, Process process) implements AutoClose
     return new Pebble(hosts, directory, process);
   }
 
-  /** The variables that make {@code https/setup} use this CA. */
-  String variables() {
-    return "ACME=https://%s/dir ACME_CA_FILE=%s/api.crt"
-        .formatted(hosts.address(OUTSIDE, 14000), directory);
+  /** Makes the machine use this name server. Call it before its node starts. */
+  public static void useNameServer(Hosts hosts, int host) {
+    try {
+      Files.writeString(
+          hosts.directory(host).resolve("resolv.conf"),
+          "nameserver " + hosts.address(OUTSIDE) + "\n");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
-  void point(String name, int host) throws IOException {
+  /** Returns the command that sets up the example {@code https} with this CA. */
+  public String setup(String email) {
+    return "ACME=https://%s/dir ACME_CA_FILE=%s/api.crt %s/https/setup %s"
+        .formatted(hosts.address(OUTSIDE, 14000), directory, ExampleSwarm.EXAMPLES, email);
+  }
+
+  public void point(String name, int host) throws IOException {
     write("names", name, host);
   }
 
@@ -48,7 +60,7 @@ record Pebble(Hosts hosts, Path directory, Process process) implements AutoClose
   }
 
   /** Asks a machine for a site, as a client that trusts only this CA. Prints page and chain. */
-  Command.Answer visit(String name, int host) {
+  public Command.Answer visit(String name, int host) {
     String curl =
         "curl -fsS -m 20 --noproxy '*' -w '%%{certs}' --cacert %s/root.crt --connect-to ::%s: https://%s/"
             .formatted(directory, hosts.address(host), name);

@@ -13,20 +13,32 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The soak events during which no request may fail. Each checks and describes its effect. */
-record Changes(Site site, Shop shop, Images images, Clients clients) {
+record Changes(Site site, Shop shop, Clients clients) {
   private static final int ROLLOUT_FAILED = 3;
+
+  /** A stack keeps this many revisions, and the managers keep their images. */
+  private static final int REVISIONS = 10;
 
   /** Deploys a new image and a new proxy config. */
   String deploy() {
     Release old = shop.release();
-    shop.deploy(new Release(images.nextBuild(), old.token(), old.page() + 1));
+    shop.deploy(new Release(shop.nextBuild(), old.token(), old.page() + 1));
     return served();
+  }
+
+  /** Deploys builds that overtake each other, until the stack drops its oldest revision. */
+  String fillRevisions() {
+    Release old = shop.release();
+    for (int revision = 1; revision < REVISIONS; revision++) {
+      shop.deployDetached(new Release(shop.nextBuild(), old.token(), old.page()));
+    }
+    return deploy();
   }
 
   /** Deploys a new image with a new secret, and rolls back. */
   String rollback() {
     Release old = shop.release();
-    shop.deploy(new Release(images.nextBuild(), old.token() + 1, old.page()));
+    shop.deploy(new Release(shop.nextBuild(), old.token() + 1, old.page()));
     String there = served();
     shop.rollBack(old);
     return there + ", then " + served();

@@ -29,10 +29,11 @@ final class Clients implements AutoCloseable {
   private final Thread reader;
   private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
 
-  Clients(Site site) throws IOException {
+  Clients(Site site, Https https) throws IOException {
     hosts = site.hosts();
     List<String> line =
         new ArrayList<>(List.of("python3", "-I", Site.FILES.resolve("clients.py").toString()));
+    line.addAll(List.of(Https.NAME, https.rootCertificate()));
     site.swarm().machines().forEach(host -> line.add(hosts.address(host, PORT)));
     ProcessBuilder builder = new ProcessBuilder(hosts.outside(line));
     builder.environment().putAll(hosts.environment());

@@ -10,6 +10,8 @@ import java.util.List;
 record Event(Kind kind, int chance) {
   enum Kind {
     ROTATE_CA,
+    FILL_REVISIONS,
+    MOVE_DATABASE,
     BLACKOUT,
     RENEW_CERTIFICATES,
     DEPLOY,

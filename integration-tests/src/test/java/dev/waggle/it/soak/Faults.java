@@ -19,7 +19,7 @@ final class Faults {
   private final Shop shop;
   private final HostRegistries registry;
   private final Clients clients;
-  private final int database;
+  private int database;
   private Optional<Outage> outage = Optional.empty();
 
   Faults(Site site, Shop shop, HostRegistries registry, Clients clients) {
@@ -44,6 +44,19 @@ final class Faults {
 
   private void healed(int host, Instant struck) {
     outage = Optional.of(new Outage(host, host == database, struck, Instant.now()));
+  }
+
+  /** Moves the database to a worker. The old copy stays, and must never be used again. */
+  String moveDatabase() {
+    int target = site.swarm().workers().get(0);
+    Instant struck = Instant.now();
+    try {
+      site.waggle("", "volume move --yes shop_data " + site.name(target)).required();
+      database = target;
+    } finally {
+      healed(database, struck);
+    }
+    return "it runs on " + site.name(target);
   }
 
   /** Cuts the power of all machines at once. Their disks lose unsynced writes. */
@@ -144,8 +157,8 @@ final class Faults {
     Path filler = site.disk(host).resolve("filler");
     Instant struck = Instant.now();
     try {
-      // fallocate takes the room without writing 2 GB, and cat takes the rest.
-      String fill = "fallocate -l 2G \"$0\"; LC_ALL=C cat /dev/zero >>\"$0\"";
+      // fallocate takes the room without writing it, and cat takes the rest.
+      String fill = "fallocate -l " + Site.DISK_GB + "G \"$0\"; LC_ALL=C cat /dev/zero >>\"$0\"";
       assertThat(Command.of("sh", "-c", fill, filler.toString()).run().errors())
           .contains("write error: No space left on device");
       soon("a warning of the disk", () -> assertThat(status(host)).contains("the disk of"));

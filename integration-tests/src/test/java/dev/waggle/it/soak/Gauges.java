@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ record Gauges(Site site) {
   private static final int SAMPLES = 4;
 
   private static final Duration APART = Duration.ofSeconds(10);
+  private static final List<String> GROWING_PARTS = List.of("raft", "history", "images");
 
   /** Scripts that print one line per item. They get the JVM's process id. */
   private static final Map<Figure, String> LISTS =
@@ -59,6 +61,17 @@ record Gauges(Site site) {
         .filter(won -> !won.getValue().equals(elections.get(won.getKey())))
         .forEach(won -> leaders.add(won.getKey()));
     return new Measurement(figures, leaders, elections, cache);
+  }
+
+  /** Adds the sizes of the managers' data directories, part by part. */
+  void sampleManagers(Plateau plateau) throws IOException {
+    for (int host : site.swarm().managers()) {
+      Path data = site.nodes().dataDirectory(host).toRealPath();
+      for (String part : GROWING_PARTS) {
+        plateau.add(site.name(host) + "/" + part, disk(data.resolve(part), List.of()).value());
+      }
+      plateau.add(site.name(host) + ", the rest", disk(data, GROWING_PARTS).value());
+    }
   }
 
   /** Counts each machine's won elections in its log. Polling could miss a short term. */
@@ -101,8 +114,8 @@ record Gauges(Site site) {
   private Reading read(int host, Figure figure) throws IOException, InterruptedException {
     return switch (figure) {
       case HEAP -> heap(host);
-      case NODE_DISK -> disk(site.nodes().dataDirectory(host).toRealPath());
-      case ENGINE_DISK -> disk(site.hosts().directory(host).resolve("data"));
+      case NODE_DISK -> disk(site.nodes().dataDirectory(host).toRealPath(), List.of("images"));
+      case ENGINE_DISK -> disk(site.hosts().directory(host).resolve("data"), List.of());
       default -> count(host, LISTS.getOrDefault(figure, "false"));
     };
   }
@@ -120,8 +133,10 @@ record Gauges(Site site) {
    * Volumes and the node's logs are behind links, and do not count. A file may vanish while du
    * runs.
    */
-  private static Reading disk(Path directory) {
-    String said = Command.of("du", "-xkad2", directory.toString()).run().output();
+  private static Reading disk(Path directory, List<String> without) {
+    List<String> du = new ArrayList<>(List.of("du", "-xkad2", directory.toString()));
+    without.forEach(name -> du.add("--exclude=" + directory.resolve(name)));
+    String said = new Command(du, Map.of()).run().output();
     String total = said.lines().reduce("", (first, last) -> last);
     assertThat(total).endsWith("\t" + directory);
     return new Reading(Long.parseLong(total.substring(0, total.indexOf('\t'))), said);

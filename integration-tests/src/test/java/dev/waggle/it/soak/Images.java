@@ -1,7 +1,6 @@
 package dev.waggle.it.soak;
 
 import dev.waggle.it.chaos.HostRegistries;
-import dev.waggle.it.compat.Client;
 import dev.waggle.it.compat.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,14 +8,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Builds the stack's images on the first machine, and leaves them only in the registry. */
+/** Makes the project's ready-made images, and the base image of its build. */
 final class Images {
   private static final Path TREE = Site.RESULTS.resolve("tree.tar");
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
-  private final Client engine;
-  private final HostRegistries registry;
-  private int builds;
+  private Images() {}
 
   /** Fetches Debian's programs, unless an earlier run has. */
   static void fetch() throws IOException {
@@ -27,32 +24,16 @@ final class Images {
     }
   }
 
-  Images(Site site, HostRegistries registry) {
-    this.engine = new Client(site.hosts().engineSocket(1), TIMEOUT);
-    this.registry = registry;
-    engine
-        .docker(
-            "import -c 'USER shop' -c 'ENV PATH=/usr/lib/postgresql/15/bin:/usr/sbin:/usr/bin:/bin' %s tree"
-                .formatted(TREE))
-        .required();
-    List.of("db", "cache", "proxy").forEach(name -> push(name, 1));
-  }
-
-  /** Returns the tag of a new image of the application. */
-  int nextBuild() {
-    push("app", ++builds);
-    return builds;
-  }
-
-  /** Pushes an image with a unique 1 MB layer, so that leaked images show on the disk. */
-  private void push(String name, int build) {
-    engine
-        .shell(
-            ("docker run --name build --network none tree sh -c 'head -c 1M /dev/urandom >/tmp/build'"
-                    + " && docker commit -c 'ENV BUILD=%1$d' build %2$s && docker rm build"
-                    + " && docker --config %3$s push %2$s && docker rmi %2$s")
-                .formatted(
-                    build, registry.name() + "/" + name + ":" + build, registry.configuration()))
-        .required();
+  /** The base image stays on the first machine. The others are left only in the registry. */
+  static void publish(Site site, HostRegistries registry) {
+    site.onEngine(
+        "docker import -c 'USER shop' -c 'ENV PATH=/usr/lib/postgresql/15/bin:/usr/sbin:/usr/bin:/bin' %s tree"
+            .formatted(TREE));
+    for (String name : List.of("db", "cache", "proxy")) {
+      site.onEngine(
+          ("docker create --name base tree true && docker commit base %1$s && docker rm base"
+                  + " && docker --config %2$s push %1$s && docker rmi %1$s")
+              .formatted(registry.name() + "/" + name + ":1", registry.configuration()));
+    }
   }
 }

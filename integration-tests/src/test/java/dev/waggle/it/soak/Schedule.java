@@ -9,8 +9,12 @@ import java.util.stream.Stream;
 
 /** The events of a seed: an opening, rounds for as long as there is time, and a closing. */
 final class Schedule {
-  /** A blackout restarts every node, so a later one would hide what has leaked. */
-  static final List<Event> OPENING = fixed(Kind.ROTATE_CA, Kind.BLACKOUT);
+  /**
+   * A blackout restarts every node, so a later one would hide what has leaked. It follows the move,
+   * whose copy must be fsynced by then.
+   */
+  static final List<Event> OPENING =
+      fixed(Kind.ROTATE_CA, Kind.FILL_REVISIONS, Kind.MOVE_DATABASE, Kind.BLACKOUT);
 
   /** Before each measurement: a node's first renewal loads 4 MB of classes and their manifest. */
   static final List<Event> LEVELLING = fixed(Kind.ROTATE_CA);

@@ -16,17 +16,38 @@ final class Shop {
   /** The application's autoscaling minimum: one replica for each machine. */
   static final int REPLICAS = 5;
 
-  private final Site site;
-  private final String variables;
-  private Release release;
+  /** The row that is written while Docker Compose runs the project. */
+  static final long COMPOSE_ROW = -1;
 
-  Shop(Site site, HostRegistries registry, Release first) {
+  private final Site site;
+  private final HostRegistries registry;
+  private final String variables;
+  private Release release = new Release(1, 1, 1);
+  private int builds = 1;
+
+  Shop(Site site, HostRegistries registry) {
+    this.registry = registry;
     this.site = site;
     variables =
         "REGISTRY=%s LOGIN=%s PASSWORD=%s"
             .formatted(registry.name(), registry.login(), UUID.randomUUID());
-    release = first;
-    deploy(first);
+  }
+
+  /** Runs the project with Docker Compose on the first machine. Only its volume stays. */
+  void runByCompose() {
+    site.onEngine(
+        """
+   export %s %s DOCKER_CONFIG=%s COMPOSE_PROJECT_NAME=shop &&
+     docker network create web && docker-compose up -d --wait proxy app &&
+     docker-compose exec -T proxy wget -qO- http://127.0.0.1:8080/write/%d </dev/null &&
+     docker-compose down --rmi local && docker network rm web
+   """
+            .formatted(variables, release.variables(), registry.configuration(), COMPOSE_ROW));
+  }
+
+  /** Returns a value of the build's argument that gives a new image. */
+  int nextBuild() {
+    return ++builds;
   }
 
   /** Returns the release that must be serving the clients. */
@@ -37,6 +58,11 @@ final class Shop {
   void deploy(Release next) {
     release = next;
     stack(next.variables(), "deploy --yes shop").required();
+  }
+
+  /** Builds and deploys, and does not wait for the rollout. */
+  void deployDetached(Release next) {
+    stack(next.variables(), "deploy --yes --detach shop").required();
   }
 
   void rollBack(Release to) {
@@ -91,6 +117,8 @@ final class Shop {
           assertThat(machinesOf("app")).as("app").hasSizeGreaterThanOrEqualTo(REPLICAS);
           assertThat(machinesOf("cache")).as("cache").hasSize(1);
           assertThat(machinesOf("db")).as("db").hasSize(1);
+          assertThat(site.docker("stack services --format {{.Replicas}} https").lines())
+              .containsExactlyInAnyOrder("5/5", "3/3", "1/1");
         });
   }
 

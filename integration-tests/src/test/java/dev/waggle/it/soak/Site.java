@@ -7,6 +7,7 @@ import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
 import dev.waggle.it.compat.WaggleBuild;
 import dev.waggle.it.compat.WaggleSwarm;
+import dev.waggle.it.examples.Pebble;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,6 +20,9 @@ import org.awaitility.core.ThrowingRunnable;
 final class Site implements AutoCloseable {
   static final Path FILES = Path.of("src/test/resources/soak").toAbsolutePath();
   static final Path RESULTS = Path.of("target/soak").toAbsolutePath();
+
+  /** The image store leaves 2 GB free. */
+  static final int DISK_GB = 3;
 
   private static final String DISK = "mounted";
 
@@ -36,6 +40,7 @@ final class Site implements AutoCloseable {
           if (!Files.exists(nodes.dataDirectory(host))) {
             addDisk(hosts, host);
           }
+          Pebble.useNameServer(hosts, host);
           return Map.of("WAGGLE_HISTORY_ROWS", "500");
         });
     swarm = FaultSwarm.of(nodes, 3, 2);
@@ -46,7 +51,7 @@ final class Site implements AutoCloseable {
    * because the engine does not fsync them. So do the logs, to keep their last lines.
    */
   private static void addDisk(Hosts hosts, int host) {
-    hosts.addDisk(host, hosts.directory(host).resolve(DISK));
+    hosts.addDisk(host, hosts.directory(host).resolve(DISK), DISK_GB);
     stopEngine(hosts, host);
     String move =
         """
@@ -105,6 +110,13 @@ final class Site implements AutoCloseable {
         .shell(
             "cd %s && WAGGLE_HOME=%s %s %s %s"
                 .formatted(FILES, build.node(), variables, build.script(), words));
+  }
+
+  /** Runs a shell line in the project's directory, against the first machine's engine. */
+  void onEngine(String line) {
+    new Client(hosts().engineSocket(1), TIMEOUT)
+        .shell("cd %s && %s".formatted(FILES, line))
+        .required();
   }
 
   private Client manager() {

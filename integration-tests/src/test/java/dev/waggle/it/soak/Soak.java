@@ -36,6 +36,7 @@ final class Soak {
   private final Map<Integer, Long> witnesses = new TreeMap<>();
 
   private final List<Measurement> measurements = new ArrayList<>();
+  private final Plateau plateau = new Plateau();
   private long minuteOfBaseline;
 
   Soak(Changes changes, HostRegistries registry, Report report) {
@@ -94,6 +95,8 @@ final class Soak {
     switch (kind) {
       case ROTATE_CA -> episode(name, certificates::rotate);
       case RENEW_CERTIFICATES -> episode(name, certificates::assertRenewed);
+      case FILL_REVISIONS -> episode(name, changes::fillRevisions);
+      case MOVE_DATABASE -> episode(name, faults::moveDatabase);
       case BLACKOUT -> episode(name, faults::blackout);
       case DEPLOY -> episode(name, changes::deploy);
       case ROLLBACK -> episode(name, changes::rollback);
@@ -128,6 +131,10 @@ final class Soak {
     String seen = attempt(name, action);
     attempt("recovery from " + name, this::recover);
     episodes.add(new Episode(name, began, Instant.now(), faults.takeOutage()));
+    // The peaks of the opening's ten builds would hide a slow growth.
+    if (!witnesses.isEmpty()) {
+      attempt("sizes after " + name, this::sample);
+    }
     List<Request> requests =
         clients.requests().stream().filter(request -> !request.end().isBefore(began)).toList();
     report.progress(
@@ -142,6 +149,12 @@ final class Soak {
     if (!unexpected.isEmpty()) {
       report.violation(name + ": requests failed outside its bound: " + some(unexpected));
     }
+  }
+
+  private String sample() throws IOException {
+    new Gauges(site).sampleManagers(plateau);
+    Files.write(Site.RESULTS.resolve("sizes.txt"), plateau.allSamples());
+    return "sampled";
   }
 
   private String recover() {
@@ -184,6 +197,8 @@ final class Soak {
         "Failed requests. At the struck machine (there) and elsewhere: the last one/the bound",
         failures.table());
     attempt("resources", this::judgeDrift);
+    report.table("The managers' data directories: the peak of each third, KB", plateau.table());
+    plateau.violations().forEach(report::violation);
     report.table(
         "After " + minutes() + " minutes",
         List.of(attempt("rows", () -> judgeRows(failures)), attempt("cron", this::judgeCron)));
@@ -203,6 +218,7 @@ final class Soak {
 
   private String judgeRows(Failures failures) {
     Set<Long> stored = clients.get("/rows").lines().map(Long::valueOf).collect(Collectors.toSet());
+    assertThat(stored.contains(Shop.COMPOSE_ROW)).as("the row written under Compose").isTrue();
     List<Long> lost = failures.lost(stored);
     if (!lost.isEmpty()) {
       report.violation("acknowledged rows are lost: " + some(lost));

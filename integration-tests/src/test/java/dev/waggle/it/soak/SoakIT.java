@@ -20,6 +20,9 @@ class SoakIT {
   void no_row_is_lost_no_request_fails_outside_a_bound_and_nothing_leaks() throws IOException {
     Hosts.require(
         "docker-registry",
+        "docker-compose",
+        "micromamba",
+        "wg",
         "mmdebstrap",
         "mkfs.ext4",
         "losetup",
@@ -33,14 +36,20 @@ class SoakIT {
     report.progress("fetching Debian's programs, and forming the swarm");
     Images.fetch();
     try (Site site = new Site(SET);
-        HostRegistries registry = new HostRegistries(site.swarm())) {
+        HostRegistries registry = new HostRegistries(site.swarm());
+        Https https = new Https(site)) {
       site.shortenLimits();
-      report.progress("pushing the images, and deploying the stack");
-      Images images = new Images(site, registry);
-      Shop shop = new Shop(site, registry, new Release(images.nextBuild(), 1, 1));
-      try (Clients clients = new Clients(site)) {
+      report.progress("pushing the images, and running the project with Docker Compose");
+      Images.publish(site, registry);
+      Shop shop = new Shop(site, registry);
+      shop.runByCompose();
+      report.progress("setting up HTTPS, and deploying the same project");
+      https.setUp();
+      shop.deploy(shop.release());
+      https.awaitCertificate();
+      try (Clients clients = new Clients(site, https)) {
         report.progress("the clients write");
-        Soak soak = new Soak(new Changes(site, shop, images, clients), registry, report);
+        Soak soak = new Soak(new Changes(site, shop, clients), registry, report);
         try {
           soak.play(new Schedule(SEED), Duration.ofMinutes(MINUTES));
         } finally {

@@ -1,0 +1,51 @@
+package dev.waggle.it.soak;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Checks that directories level off. Logs and databases grow and shrink by turns, so two
+ * measurements cannot tell. It compares the peaks of the run's thirds.
+ */
+final class Plateau {
+  /** Less than the layer of one build. */
+  private static final long TOLERANCE_KB = 512;
+
+  private final Map<String, List<Long>> samples = new TreeMap<>();
+
+  void add(String directory, long kilobytes) {
+    samples.computeIfAbsent(directory, any -> new ArrayList<>()).add(kilobytes);
+  }
+
+  List<String> violations() {
+    return samples.entrySet().stream()
+        .filter(directory -> grows(directory.getValue()))
+        .map(directory -> "does not level off: " + row(directory))
+        .toList();
+  }
+
+  List<String> table() {
+    return samples.entrySet().stream().map(Plateau::row).toList();
+  }
+
+  List<String> allSamples() {
+    return samples.entrySet().stream().map(Object::toString).toList();
+  }
+
+  private static boolean grows(List<Long> sizes) {
+    return peak(sizes, 2) > Math.max(peak(sizes, 0), peak(sizes, 1)) + TOLERANCE_KB;
+  }
+
+  private static String row(Map.Entry<String, List<Long>> directory) {
+    List<Long> sizes = directory.getValue();
+    return "%-16s %8d %8d %8d"
+        .formatted(directory.getKey(), peak(sizes, 0), peak(sizes, 1), peak(sizes, 2));
+  }
+
+  private static long peak(List<Long> sizes, int third) {
+    return sizes.subList(sizes.size() * third / 3, sizes.size() * (third + 1) / 3).stream()
+        .reduce(0L, Math::max);
+  }
+}
