@@ -81,6 +81,8 @@ class VolumeMoveIT {
           "ssh() { [ $1 = root@%s ] && sh -c \"$2\"; };".formatted(hosts.address(AWAY))
               + said.lines().filter(line -> line.startsWith("  ssh ")).findFirst().orElseThrow());
     }
+    assertThat(away.run("ls $(docker info -f '{{.DockerRootDir}}')/waggle-old-copies"))
+        .doesNotContain("shop_data", kept, "uploads");
     rows.moveTo(home);
     rows.checkAndWrite("the move back");
     assertThat(home.run("cat " + UPLOADS + ".before-move-*/rows").lines()).isEqualTo(before);

@@ -3,6 +3,7 @@ package dev.waggle.cli.volume;
 import dev.waggle.cli.command.ShellWord;
 import dev.waggle.model.api.VolumeMovePlan;
 import dev.waggle.model.meta.Words;
+import dev.waggle.model.policy.LocalData;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -53,7 +54,8 @@ final class MoveText {
     moved.setAside().forEach(aside -> lines.add("Set aside on " + moved.to() + ": " + aside));
     if (!copied.isEmpty()) {
       lines.add("The old copy stays on " + moved.from() + ". Once all works, remove it:");
-      copied.forEach(item -> lines.add("  " + onSource(moved, removal(item))));
+      copied.forEach(
+          item -> lines.add("  " + onSource(moved, removal(item) + " && " + markRemoval(item))));
     }
     if (!moved.services().isEmpty()) {
       lines.add("Starting " + String.join(", ", moved.services()));
@@ -70,10 +72,21 @@ final class MoveText {
         + ShellWord.quoted(command);
   }
 
-  /** The containers of ended tasks keep their volumes in use. */
+  /**
+   * The containers of ended tasks keep their volumes in use. A path may have gone with its parent.
+   */
   private static String removal(String item) {
     return item.startsWith("/")
-        ? "rm -r " + ShellWord.quoted(item)
+        ? "rm -rf " + ShellWord.quoted(item)
         : "docker ps -aqf volume=%1$s | xargs -r docker rm; docker volume rm %1$s".formatted(item);
+  }
+
+  /**
+   * A mark holds its data's location. So a volume that binds a directory keeps its mark, as it
+   * keeps its files.
+   */
+  private static String markRemoval(String item) {
+    return "grep -rlsxFZ %s \"$(docker info -f {{.DockerRootDir}})\"/%s | xargs -0r rm"
+        .formatted(ShellWord.quoted(item), LocalData.OLD_COPY_MARKS);
   }
 }

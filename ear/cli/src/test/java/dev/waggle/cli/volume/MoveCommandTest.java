@@ -25,8 +25,9 @@ class MoveCommandTest {
             "data (b has another copy",
             "during the move: db",
             "ssh root@192.0.2.1 'docker ps",
-            "docker volume rm data'",
-            "ssh root@192.0.2.1 'rm -r '\\''/it'\\''\\'\\'''\\''s'\\'''",
+            "docker volume rm data && grep -rlsxFZ data ",
+            "/waggle-old-copies",
+            "ssh root@192.0.2.1 'rm -rf '\\''/it'\\''\\'\\'''\\''s'\\'' && grep",
             "db is running");
   }
 

@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
  */
 public record LocalData(
     String key, String source, Optional<String> path, String target, boolean writable) {
+  /** The directory in an engine's data root whose files mark the copies that moves have left. */
+  public static final String OLD_COPY_MARKS = "waggle-old-copies";
+
   private static final String PATH = "path.";
   private static final Pattern PATH_KEY = Pattern.compile("path\\.[\\w-]*-\\p{XDigit}{12}");
   private static final int MAX_STEM = 40;

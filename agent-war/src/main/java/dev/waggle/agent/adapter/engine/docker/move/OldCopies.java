@@ -48,6 +48,6 @@ public record OldCopies(Path dataRoot) {
   }
 
   private Path directory() {
-    return dataRoot.resolve("waggle-old-copies");
+    return dataRoot.resolve(LocalData.OLD_COPY_MARKS);
   }
 }
