@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -34,6 +35,9 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTr
   private static final int MAX_STALLED_TICKS = 600;
   private static final int MAX_MEASURE_TICKS = 3_600;
   private static final int SLOW_DISK_BYTES_PER_TICK = 1 << 20;
+
+  /** For all marks together: the client hears nothing meanwhile, and waits two minutes. */
+  private static final int MAX_MARK_TICKS = 45;
 
   @Override
   public Estimate measure(Node from, Node to, List<LocalData> items, Progress progress) {
@@ -56,8 +60,14 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTr
 
   @Override
   public void markOld(Node from, Node to, List<LocalData> items) {
-    try (Relay relay = new Relay(from, to, (phase, bytes) -> {})) {
-      relay.enter(Phase.COPY); // for its time limit
+    AtomicInteger ticks = new AtomicInteger();
+    Progress limit =
+        (phase, bytes) -> {
+          if (ticks.incrementAndGet() > MAX_MARK_TICKS) {
+            throw new RejectedException(Rejection.unavailable("marking takes too long"));
+          }
+        };
+    try (Relay relay = new Relay(from, to, limit)) {
       relay.dial();
       for (LocalData item : items) {
         relay.source.begin(Kind.MARK, item, Optional.empty());

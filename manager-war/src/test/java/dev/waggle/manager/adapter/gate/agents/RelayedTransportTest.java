@@ -53,6 +53,14 @@ class RelayedTransportTest {
   }
 
   @Test
+  void a_mark_that_stalls_ends_before_the_client_gives_up() {
+    IntStream.range(0, 50).forEach(second -> source.queue(ExecFrame.ALIVE.encodeEmpty()));
+    assertThatThrownBy(
+            () -> transport.markOld(source.node, target.node, List.of(LocalData.volume("db"))))
+        .hasMessageContaining("too long");
+  }
+
+  @Test
   void a_copy_that_differs_is_discarded() {
     target.digest = "other";
     assertFails("differs from its copy");
