@@ -158,7 +158,7 @@ class ImageArchivesTest {
 
   @Test
   void headers_are_limited() throws IOException {
-    image.files.put("x".repeat(100_000), TOP);
+    image.paxHeaders.put("comment", "x".repeat(100_000));
     assertRefused("header");
   }
 

@@ -26,6 +26,7 @@ public final class SavedImage {
   }
 
   final Map<String, byte[]> files = new LinkedHashMap<>();
+  final Map<String, String> paxHeaders = new LinkedHashMap<>();
   final List<String> layerNames = new ArrayList<>();
   private final byte[] config;
 
@@ -89,6 +90,7 @@ public final class SavedImage {
       tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
       TarArchiveEntry link = new TarArchiveEntry("again/layer.tar", TarArchiveEntry.LF_SYMLINK);
       link.setLinkName("../" + layerNames.get(0));
+      paxHeaders.forEach(link::addPaxHeader);
       put(tar, link, new byte[0]);
       for (Map.Entry<String, byte[]> file : files.entrySet()) {
         put(tar, new TarArchiveEntry(file.getKey()), file.getValue());
