@@ -13,7 +13,7 @@ services:
       labels:
         dev.waggle.timeout: 2h
 
-  # The volume at /data.
+  # The volume or bind at /data.
   files:
     extends: {service: job}
     environment:
@@ -24,6 +24,7 @@ services:
         # Else a stack under the rules 1 would save an empty volume on another node.
         # For data on a file server, set per-node in your service.
         dev.waggle.volumes: pinned
+        dev.waggle.volumes.binds: all
 
   # The database of the service `db`.
   postgres:

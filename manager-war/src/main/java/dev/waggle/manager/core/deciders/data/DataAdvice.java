@@ -135,9 +135,13 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
         .findFirst()
         .map(
             data ->
-                "its %s replicas run on one node, and all write to %s. If each needs its own, put {{.Task.Slot}} into the name"
+                "its %s replicas run on one node, and all write to %s. %s"
                     .formatted(
-                        autoscaled ? "autoscaled" : service.spec().replicas(), data.shown()));
+                        autoscaled ? "autoscaled" : service.spec().replicas(),
+                        data.shown(),
+                        autoscaled
+                            ? "If each node may have its own copy, set the label " + PER_NODE
+                            : "If each needs its own, put {{.Task.Slot}} into the name"));
   }
 
   private Optional<String> unpinnedWarning() {

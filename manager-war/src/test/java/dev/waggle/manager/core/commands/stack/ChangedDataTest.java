@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** No deploy parts a service from its data in silence. */
 class ChangedDataTest extends MovedProject {
@@ -33,19 +35,22 @@ class ChangedDataTest extends MovedProject {
         .collect(Collectors.joining("\n"));
   }
 
-  @Test
-  void the_backup_example_finds_the_volume_under_the_rules_1() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"data,shop_data", "./uploads,/srv/shop/uploads"})
+  void the_backup_example_finds_the_data_under_the_rules_1(String source, String name)
+      throws IOException {
     shop.rules = Optional.of(1);
-    disks.fill("shop_data", "n3");
-    deploy(DB);
+    disks.fill(name, "n3");
+    String db = DB.replace("data:", source + ":");
+    deploy(db);
     String example =
         Files.readString(Path.of("../ear/dist/src/examples/backup/compose.yaml"))
             .split("\nservices:\n  ", 2)[1]
             .replace("build: .", "image: b")
             .replace("secrets: [backup]", "")
-            .replace("  files:\n", "  files:\n    volumes: ['data:/data']\n");
-    assertThat(data(deploy(DB, example)))
-        .containsExactly("shop_data: found on n3; db and files stay there");
+            .replace("  files:\n", "  files:\n    volumes: ['" + source + ":/data:ro']\n");
+    assertThat(data(deploy(db, example)))
+        .containsExactly(name + ": found on n3; db and files stay there");
   }
 
   @Test
@@ -74,7 +79,9 @@ class ChangedDataTest extends MovedProject {
     deploy(DB);
     StackPlan plan = deploy(AUTOSCALED);
     assertThat(nodesOf("db")).containsExactly("n2", "n2", "n2");
-    assertThat(plan.notes().toString()).contains("replicas run on one node");
+    assertThat(plan.notes().toString())
+        .contains("replicas run on one node", "=per-node")
+        .doesNotContain("Task.Slot");
     assertThat(deploy(AUTOSCALED).changes()).isEmpty();
     deploy(AUTOSCALED.replace("db:1", "db:2"));
     shop.rollBack();
