@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.ToIntFunction;
@@ -44,14 +45,16 @@ final class DirectoryReader {
       Pattern.compile(".*\\.(py|[jt]sx?|vue|go|rb|php|java|rs|cs|ex)");
   private static final int CODE_DEPTH = 4;
 
+  private final Path project;
   private final Path root;
   private final DirectoryUse use;
   private final DirectoryArchive archive;
   private final List<String> privateFiles = new ArrayList<>();
   private int bytesLeft = DirectoryArchive.MAX_BYTES;
 
-  private DirectoryReader(Path root, String path, DirectoryUse use) {
-    this.root = root;
+  private DirectoryReader(Project project, String path, DirectoryUse use) {
+    this.project = project.onDisk(".");
+    root = Target.realPath(project.onDisk(path));
     this.use = use;
     archive = new DirectoryArchive(path, new TreeMap<>());
   }
@@ -72,10 +75,7 @@ final class DirectoryReader {
     uses.forEach(
         (path, use) -> {
           if (path.indexOf(0) < 0 && Files.isDirectory(project.onDisk(path))) {
-            found.put(
-                path,
-                new DirectoryReader(Target.realPath(project.onDisk(path)), path, use)
-                    .read(project.isOutside(path)));
+            found.put(path, new DirectoryReader(project, path, use).read(project.isOutside(path)));
           } else if (path.indexOf(0) < 0 && Files.isRegularFile(project.onDisk(path))) {
             found.put(path, describeFile(project.onDisk(path), project.isOutside(path)));
           }
@@ -162,8 +162,9 @@ final class DirectoryReader {
   private Entry entry(Path file, String name) throws IOException {
     PosixFileAttributes attributes = attributes(file);
     require(!attributes.isOther(), "has the socket, pipe or device " + name);
+    // The project's directory shows what the umask alone takes away.
     if (!attributes.isSymbolicLink()
-        && !attributes.permissions().contains(PosixFilePermission.OTHERS_READ)) {
+        && readers(attributes.permissions()) < readers(Files.getPosixFilePermissions(project))) {
       privateFiles.add(name);
     }
     if (attributes.isDirectory()) {
@@ -187,6 +188,13 @@ final class DirectoryReader {
           "");
       return entry;
     }
+  }
+
+  /** Ranks who may read: only the owner, the group too, or all. */
+  private static int readers(Set<PosixFilePermission> mode) {
+    return mode.contains(PosixFilePermission.OTHERS_READ)
+        ? 2
+        : mode.contains(PosixFilePermission.GROUP_READ) ? 1 : 0;
   }
 
   /** Finds a file of a build's code. Any file shows a whole context. */

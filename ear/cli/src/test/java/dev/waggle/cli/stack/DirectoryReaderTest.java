@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DirectoryReaderTest {
   private final Session session;
@@ -94,13 +96,17 @@ class DirectoryReaderTest {
     assertThat(session.sent("deploy").get(0)).doesNotContain("Directories");
   }
 
-  @Test
-  void files_that_others_cannot_read_are_reported() throws IOException {
-    Files.setAttribute(session.project.resolve("conf/sub"), "unix:mode", 0755);
-    Files.setAttribute(session.project.resolve("conf/a"), "unix:mode", 0640);
+  @ParameterizedTest
+  @CsvSource({"0755,0640,1", "0755,0604,0", "0750,0640,0", "0750,0600,1", "0700,0600,0"})
+  void files_more_private_than_the_project_are_reported(int project, int file, int count)
+      throws IOException {
+    Files.setAttribute(session.project, "unix:mode", project);
+    Files.setAttribute(session.project.resolve("conf/sub"), "unix:mode", project);
+    Files.setAttribute(session.project.resolve("conf/a"), "unix:mode", file);
     assertThat(deploy("./conf:/c:ro").values())
         .flatMap(ClientDirectory::privateFiles)
-        .containsExactly("a");
+        .hasSize(count)
+        .isSubsetOf("a");
   }
 
   @Test

@@ -105,7 +105,21 @@ final class DirectoryUses {
             use ->
                 byPath
                     .computeIfAbsent(path, any -> judge(path, use.source()))
+                    .withReadsSettings(readsSettings(use))
                     .withCode(isOutput(use) ? Code.NONE : use.code()));
+  }
+
+  /** A backup job reads such names too, but outside {@code /etc}, and it writes no part of them. */
+  private boolean readsSettings(Use use) {
+    List<Use> writers =
+        uses.stream()
+            .filter(other -> other.writes() && ProjectPaths.contains(use.source(), other.source()))
+            .toList();
+    return isSettings(use)
+        && writers.stream().noneMatch(other -> other.source().equals(use.source()))
+        && (isEtcOrInit(use.target())
+            || writers.stream()
+                .anyMatch(other -> other.service().node().equals(use.service().node())));
   }
 
   /** A part of the context that another image mounts too, such as collected scripts, is shared. */
@@ -145,7 +159,7 @@ final class DirectoryUses {
       }
     }
     return new DirectoryUse(
-        role, writers, saysRw, Code.NONE, covered, payloads.configName(path + ".dir"));
+        role, writers, saysRw, Code.NONE, covered, payloads.configName(path + ".dir"), false);
   }
 
   private boolean isCovered(Use use, String below) {

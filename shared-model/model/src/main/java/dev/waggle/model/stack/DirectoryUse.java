@@ -11,10 +11,17 @@ import java.util.List;
  * @param saysRw whether one of these has an explicit {@code :rw}: the directory may start empty
  * @param covered the paths in the directory that other mounts hide. They are never read
  * @param config the name of the config that would hold it
+ * @param readsSettings whether this mount only reads settings, so edits are meant to arrive
  */
 @RecordBuilder
 public record DirectoryUse(
-    Role role, List<Note> writers, boolean saysRw, Code code, List<String> covered, String config)
+    Role role,
+    List<Note> writers,
+    boolean saysRw,
+    Code code,
+    List<String> covered,
+    String config,
+    boolean readsSettings)
     implements DirectoryUseBuilder.With {
   /** From the surest to the least sure that no task writes the directory. */
   public enum Role {

@@ -170,6 +170,15 @@ record DirectoryChoice(
             stays
                 + ". Tasks run the code there, not yours. Write :rw to confirm that, or remove this mount");
       }
+      if (use.readsSettings()
+          && use.role() == Role.DATA
+          && !use.writers().isEmpty()
+          && !isClientsOwnCopy()) {
+        return bind(
+            Note.Level.WARNING,
+            "%s, because the writable mount%s overlaps it. Your edits do not reach the tasks. Keep that data apart from this directory, or write the absolute path to confirm the bind"
+                .formatted(stays, writer()));
+      }
       return bind(Note.Level.INFO, use.role() == Role.DATA && isClientsOwnCopy() ? "" : stays);
     }
     return isClientsOwnCopy()

@@ -5,11 +5,14 @@ import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Locator;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.ClientDirectory;
@@ -48,10 +51,31 @@ record MissingFiles(
         nodes.stream()
             .filter(node -> !holders.contains(node) && !copies.silent().containsKey(node))
             .filter(node -> !NodeStanding.losesTasks(state, node))
+            .filter(besideItsData(spec))
             .toList();
     if (!pinned && !lacking.isEmpty()) {
       throw refusal(data, Locator.names(state, lacking) + ", where tasks may run", copies);
     }
+  }
+
+  /** The nodes on which the pinned data of some slot lets its task run. */
+  private Predicate<NodeId> besideItsData(ServiceSpec spec) {
+    VolumePins pins = VolumePins.of(state);
+    List<List<LocalData>> slots =
+        DataClaims.slots(spec)
+            .map(slot -> DataClaims.of(spec, Labels.policies(spec), slot))
+            .toList();
+    return node ->
+        slots.stream()
+            .anyMatch(claims -> claims.stream().allMatch(data -> mayBeOn(pins, data, node)));
+  }
+
+  private boolean mayBeOn(VolumePins pins, LocalData data, NodeId node) {
+    Set<NodeId> known =
+        pins.holder(data)
+            .map(holder -> Set.of(holder.id()))
+            .orElseGet(() -> survey.of(state, data).filled().keySet());
+    return known.isEmpty() || known.contains(node);
   }
 
   private RejectedException refusal(LocalData data, String where, DataCopies copies) {

@@ -84,4 +84,22 @@ class MissingFilesTest extends MovedProject {
     deploy(web);
     assertThat(nodesOf("web")).containsExactly("n3");
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void only_the_node_of_its_other_data_needs_the_files(boolean isDeployed) {
+    disks.fill("shop_data", "n1");
+    if (isDeployed) {
+      deploy(DB);
+    }
+    directories.put("big", ClientDirectory.UNREAD.withProblem("is too large"));
+    disks.fill("/srv/shop/big", "n2");
+    disks.fill("/srv/shop/big", "n3");
+    String db = DB.replace("]}", ", './big:/b:ro']}");
+    assertThatThrownBy(() -> deploy(db)).hasMessageContaining("on n1, where");
+    disks.of("n3").remove("/srv/shop/big");
+    disks.fill("/srv/shop/big", "n1");
+    deploy(db);
+    assertThat(nodesOf("db")).containsExactly("n1");
+  }
 }

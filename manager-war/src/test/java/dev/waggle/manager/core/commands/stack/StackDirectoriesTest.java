@@ -287,4 +287,18 @@ class StackDirectoriesTest extends MovedProject {
     directories.replaceAll((path, found) -> found.withPrivateFiles(List.of("key")));
     assertThat(deploy(READER).notes().toString()).contains("WARNING", "private files: key");
   }
+
+  @ParameterizedTest
+  @CsvSource({"laptop,/etc/traefik,1", "laptop,/conf,1", "n2,/etc/traefik,0"})
+  void settings_that_a_writer_keeps_from_being_sent_warn(String client, String target, int count) {
+    disks.fill("/srv/shop/conf", "n2");
+    disks.fill("/srv/shop/conf/acme.json", "n2");
+    shop.files.put("conf/acme.json", "key");
+    directories.put("conf", ClientDirectory.UNREAD.withIdentity(client));
+    String web = web("./conf:" + target + ":ro', './conf/acme.json:/acme.json");
+    assertThat(deploy(web, "backup: {image: b, volumes: ['./conf:/backup/conf:ro']}").notes())
+        .filteredOn(note -> note.level() == Note.Level.WARNING)
+        .hasSize(count)
+        .allMatch(note -> note.text().matches(".*writable mount at \\S+:2 .*"));
+  }
 }
