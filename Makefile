@@ -67,7 +67,7 @@ chaos: ## check histories of API calls to three and five managers under faults f
 	  $(if $(MANAGERS),-Dwaggle.chaos.managers=$(MANAGERS)) $(if $(FAULTS),-Dwaggle.chaos.faults=$(FAULTS)) \
 	  $(if $(READS),-Dwaggle.chaos.reads=$(READS))
 
-soak: ## keep three managers and two workers busy with PostgreSQL, Redis, nginx and Gunicorn under changes and faults for an hour; then check rows, failed requests and leaks. Takes MINUTES=60 and SEED=7 (needs dockerd, docker-registry, mmdebstrap, Debian's mirror and root)
+soak: ## keep three managers and two workers busy with PostgreSQL, Redis, nginx and Gunicorn under changes and faults for an hour; then check rows, failed requests and leaks. Takes MINUTES=60 and SEED=7 (needs dockerd, docker-registry, docker-compose, mmdebstrap, micromamba, Debian's mirror and root)
 	$(ITS) -Dit.test=SoakIT $(if $(SEED),-Dwaggle.soak.seed=$(SEED)) $(if $(MINUTES),-Dwaggle.soak.minutes=$(MINUTES))
 
 upgrade: $(RELEASED_DIR)/built ## build the released version once, and upgrade a swarm of it node by node under load. RELEASED=268f6a9 starts from 0.2, 3bd6566 from 0.1, 1c6774b from 0.0 (needs dockerd and root)
@@ -117,5 +117,5 @@ reproducible: ## build twice and compare the checksums of the jars, the WARs, th
 	.ci/reproducible
 
 .PHONY: release-check
-release-check: ## run every suite on a clone of HEAD, in parts of up to 90 minutes, and print one table. A second call goes on with the parts that have not passed. PARTS='golden faults-1' runs only those; PARTS=--table runs none (needs root, JDK 17 and 25, and up to 13 hours)
+release-check: ## run every suite on a clone of HEAD, in parts of up to two hours, and print one table. A second call goes on with the parts that have not passed. PARTS='golden faults-1' runs only those; PARTS=--table runs none (needs root, JDK 17 and 25, and up to 13 hours)
 	@.ci/release-check $(PARTS)
