@@ -8,6 +8,7 @@ import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
 import dev.waggle.protocol.Paths;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * The nodes of a swarm of the released version are replaced one after the other while clients write
- * through all managers. {@code make upgrade} builds that version and runs this.
+ * through all managers. {@code make upgrade} builds that version and runs this. From 0.3, the swarm
+ * with engines also has a stack, and goes back to 0.3 at the end.
  */
 @Timeout(3600)
 class RollingUpgradeIT {
@@ -41,6 +43,7 @@ class RollingUpgradeIT {
   private final boolean fromFirst = Swarms.releasedCommit().startsWith("1c6774b");
   private final boolean hadConsole = !fromFirst && !Swarms.releasedCommit().startsWith("3bd6566");
   private final Set<Integer> replaced = new TreeSet<>();
+  private Optional<ReleasedStack> stack = Optional.empty();
 
   @Test
   void nothing_is_lost_and_no_process_is_touched() throws IOException {
@@ -62,6 +65,9 @@ class RollingUpgradeIT {
           fromFirst ? Optional.empty() : Optional.of(Running.of(swarm, "ported", 2));
       Map<Integer, Map<String, String>> portedBefore =
           ported.map(tasks -> tasks.processes(swarm.machines())).orElse(Map.of());
+      if (engines && Swarms.releasedCommit().startsWith("1ff6247")) {
+        stack = Optional.of(new ReleasedStack(swarm));
+      }
       Writers writers = Writers.start(swarm, "upgrade");
       try (writers) {
         swarm.withLongGrace(
@@ -78,6 +84,15 @@ class RollingUpgradeIT {
       running.awaitOnly(swarm.machines(), 1);
       running.assertUntouched(before, 1);
       ported.ifPresent(tasks -> tasks.assertUntouched(portedBefore, 1));
+      if (stack.isPresent()) {
+        stack.get().checkUpgraded();
+        Downgrade.toCopies(swarm);
+        running.awaitOnly(swarm.machines(), 1);
+        stack.get().checkDowngraded();
+        swarm.awaitSameEverywhere("/services");
+      }
+    } finally {
+      stack.ifPresent(ReleasedStack::close);
     }
   }
 
@@ -99,7 +114,15 @@ class RollingUpgradeIT {
 
   private void replaceAll(FaultSwarm swarm, Writers writers) {
     for (int host : swarm.machines()) {
+      if (stack.isPresent() && swarm.workers().contains(host)) {
+        // As when the last manager led at its upgrade: only the worker's copy has the new term.
+        deposeLeader(swarm);
+        worksUnder(swarm, writers, "next-" + host);
+      }
       swarm.nodes().end(host, "TERM");
+      if (stack.isPresent()) {
+        Downgrade.takeCopy(swarm, host);
+      }
       if (fromFirst) {
         // That version's gate forwards the 408 of a paused leader as a refusal.
         writers.tolerateTimeouts(host);
@@ -112,9 +135,11 @@ class RollingUpgradeIT {
       for (boolean present : List.of(false, true)) {
         if (swarm.managers().stream().anyMatch(manager -> replaced.contains(manager) == present)) {
           letLead(swarm, present);
+          Instant elected = Instant.now();
           worksUnder(swarm, writers, (present ? "present-" : "released-") + host);
           checkNetworks(swarm);
           checkConsole(swarm);
+          stack.ifPresent(deployed -> deployed.checkUntouched(elected));
         }
       }
     }
@@ -161,20 +186,24 @@ class RollingUpgradeIT {
     eventually(present ? "the present version leads" : "the released version leads")
         .until(
             () -> {
-              int leader = swarm.leader();
-              if (replaced.contains(leader) == present) {
+              if (replaced.contains(swarm.leader()) == present) {
                 return true;
               }
-              int other = swarm.follower();
-              swarm.nodes().signal(leader, "STOP");
-              try {
-                eventually("another leader").until(() -> swarm.leaderAt(other) != leader);
-              } finally {
-                swarm.nodes().signal(leader, "CONT");
-              }
-              swarm.awaitHealthy();
+              deposeLeader(swarm);
               return false;
             });
+  }
+
+  private static void deposeLeader(FaultSwarm swarm) {
+    int leader = swarm.leader();
+    int other = swarm.follower();
+    swarm.nodes().signal(leader, "STOP");
+    try {
+      eventually("another leader").until(() -> swarm.leaderAt(other) != leader);
+    } finally {
+      swarm.nodes().signal(leader, "CONT");
+    }
+    swarm.awaitHealthy();
   }
 
   /** Every manager takes writes, and every machine starts and stops tasks. */

@@ -9,8 +9,12 @@ import dev.waggle.it.compat.WaggleBuild;
 import java.nio.file.Path;
 
 /** Runs {@code waggle stack} in {@code resources/stacks}, at the manager of one machine. */
-record StackCommand(FaultSwarm swarm, int host) {
+record StackCommand(FaultSwarm swarm, int host, WaggleBuild build) {
   static final Path FILES = Path.of("src/test/resources/stacks").toAbsolutePath();
+
+  StackCommand(FaultSwarm swarm, int host) {
+    this(swarm, host, Swarms.present());
+  }
 
   /** Runs the command, asserts its exit code and returns stdout and stderr. */
   String run(int exit, String variables, String words) {
@@ -29,7 +33,6 @@ record StackCommand(FaultSwarm swarm, int host) {
   }
 
   private String line(String variables, String words) {
-    WaggleBuild build = Swarms.present();
     return "cd %s && exec env DOCKER_HOST=unix://%s WAGGLE_HOME=%s %s %s stack %s"
         .formatted(FILES, client().socket(), build.node(), variables, build.script(), words);
   }
