@@ -50,10 +50,11 @@ public final class DockerClient {
       return message.equals("page not found");
     }
 
-    /** Whether a retry may succeed. As in Docker, only its text marks a 500 as an election. */
+    /** Whether a retry may succeed. As in Docker, only its text marks a 500 as temporary. */
     public boolean isTemporary() {
       return isUnavailable()
-          || message.matches("(?s).*(does not have a leader|lost leader status).*");
+          || message.matches(
+              "(?s).*(does not have a leader|lost leader status|deadline exceeded).*");
     }
 
     /** Returns whether the status is 503, as without a leader. A write may still be applied. */

@@ -174,8 +174,13 @@ final class SwarmSetup {
   /** Removes the demo service, and waits until its tasks have ended. */
   void removeService() throws InterruptedException {
     SwarmApi api = nodes.get(0).api();
-    api.removeService(SERVICE);
-    waiter.until(() -> api.tasks().isEmpty() ? "" : "the tasks of service " + SERVICE + " to stop");
+    waiter.until(
+        () -> {
+          if (api.hasService(SERVICE)) {
+            api.removeService(SERVICE);
+          }
+          return api.tasks().isEmpty() ? "" : "the tasks of service " + SERVICE + " to stop";
+        });
   }
 
   private record Count(long actual, long wanted, String text) {}

@@ -25,6 +25,7 @@ final class FakeSwarm implements AutoCloseable {
   final List<String> told = new CopyOnWriteArrayList<>();
   private final Map<Integer, Integer> slowness = new ConcurrentHashMap<>();
   private final AtomicInteger leaderless = new AtomicInteger();
+  private final AtomicInteger timeouts = new AtomicInteger();
   private volatile int services;
   private volatile int replicas;
   private volatile int asked;
@@ -113,7 +114,22 @@ final class FakeSwarm implements AutoCloseable {
     return manager(path);
   }
 
+  /** So many creations or removals of the service time out. */
+  void timesOut(int writes) {
+    timeouts.set(writes);
+  }
+
   private String manager(String path) {
+    if (path.startsWith("/services/") && timeouts.getAndDecrement() > 0) {
+      return FakeNode.json(500, "{\"message\":\"context deadline exceeded\"}");
+    }
+    if (path.equals("/services/hello")) {
+      services = 0;
+      return FakeNode.json(200, "{}");
+    }
+    if (path.equals("/tasks") && services == 0) {
+      return FakeNode.json(200, "[]");
+    }
     if (path.equals("/swarm")) {
       return FakeNode.json(
           200, "{\"JoinTokens\":{\"Worker\":\"w\",\"Manager\":\"" + TOKEN + "\"}}");

@@ -125,6 +125,19 @@ class SwarmSetupTest {
   }
 
   @Test
+  void a_write_that_times_out_is_tried_again() throws Exception {
+    SwarmApi api = swarm.nodes().get(0).api();
+    setup.formSwarm();
+    swarm.timesOut(1);
+    setup.runService();
+    assertThat(api.hasService("hello")).isTrue();
+
+    swarm.timesOut(1);
+    setup.removeService();
+    assertThat(api.hasService("hello")).isFalse();
+  }
+
+  @Test
   void all_tasks_of_a_service_that_was_scaled_count() throws Exception {
     setup.formSwarm();
     setup.runService();
