@@ -1,7 +1,6 @@
 package dev.waggle.it.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.waggle.it.compat.Client;
 import dev.waggle.it.compat.Command;
@@ -73,16 +72,8 @@ final class StackUser implements AutoCloseable {
     tryDeploy(file, variables, false).required();
   }
 
-  /**
-   * Updates a node and retries on a version conflict. The node's reports of stopped tasks may
-   * change its version between the command's two requests.
-   */
   void update(int host, String options) {
-    String command = "node update " + options + " " + swarm.hosts().name(host);
-    await()
-        .until(
-            () -> client().docker(command), answer -> !answer.errors().contains("out of sequence"))
-        .required();
+    docker("node update " + options + " " + swarm.hosts().name(host));
   }
 
   List<String> tasks(String services, String format) {
