@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /**
  * Checks that directories level off. Logs and databases grow and shrink by turns, so two
- * measurements cannot tell. It compares the peaks of the run's thirds.
+ * measurements cannot tell. It compares the medians of the run's thirds.
  */
 final class Plateau {
   /** Less than the layer of one build. */
@@ -35,17 +35,20 @@ final class Plateau {
   }
 
   private static boolean grows(List<Long> sizes) {
-    return peak(sizes, 2) > Math.max(peak(sizes, 0), peak(sizes, 1)) + TOLERANCE_KB;
+    return median(sizes, 2) > Math.max(median(sizes, 0), median(sizes, 1)) + TOLERANCE_KB;
   }
 
   private static String row(Map.Entry<String, List<Long>> directory) {
     List<Long> sizes = directory.getValue();
     return "%-16s %8d %8d %8d"
-        .formatted(directory.getKey(), peak(sizes, 0), peak(sizes, 1), peak(sizes, 2));
+        .formatted(directory.getKey(), median(sizes, 0), median(sizes, 1), median(sizes, 2));
   }
 
-  private static long peak(List<Long> sizes, int third) {
-    return sizes.subList(sizes.size() * third / 3, sizes.size() * (third + 1) / 3).stream()
-        .reduce(0L, Math::max);
+  private static long median(List<Long> sizes, int third) {
+    List<Long> sorted =
+        sizes.subList(sizes.size() * third / 3, sizes.size() * (third + 1) / 3).stream()
+            .sorted()
+            .toList();
+    return sorted.isEmpty() ? 0 : sorted.get((sorted.size() - 1) / 2);
   }
 }

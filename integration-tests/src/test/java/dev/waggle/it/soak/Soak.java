@@ -131,7 +131,7 @@ final class Soak {
     String seen = attempt(name, action);
     attempt("recovery from " + name, this::recover);
     episodes.add(new Episode(name, began, Instant.now(), faults.takeOutage()));
-    // The peaks of the opening's ten builds would hide a slow growth.
+    // The opening's ten builds would hide a slow growth.
     if (!witnesses.isEmpty()) {
       attempt("sizes after " + name, this::sample);
     }
@@ -197,7 +197,7 @@ final class Soak {
         "Failed requests. At the struck machine (there) and elsewhere: the last one/the bound",
         failures.table());
     attempt("resources", this::judgeDrift);
-    report.table("The managers' data directories: the peak of each third, KB", plateau.table());
+    report.table("The managers' data directories: the median of each third, KB", plateau.table());
     plateau.violations().forEach(report::violation);
     report.table(
         "After " + minutes() + " minutes",
