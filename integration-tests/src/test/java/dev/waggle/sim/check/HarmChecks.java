@@ -79,8 +79,9 @@ public final class HarmChecks implements PolicyCheck {
   private void replaced(Step step, Service service, Task old, Task next) {
     String image = image(step.after(), next);
     Flaw flaw = Flaw.of(image);
+    // A task without a node may get the old one, unless its constraints exclude that.
     next.nodeId()
-        .or(old::nodeId)
+        .or(() -> old.nodeId().filter(node -> flaw != Flaw.NOWHERE))
         .flatMap(world::hostOf)
         .ifPresent(
             host ->
