@@ -107,7 +107,12 @@ class MovedMachineIT {
         .atMost(TIMEOUT)
         .until(() -> moved.identity().orElseThrow().listeners().advertise().equals(here));
     awaitLeads(moved);
-    assertThat(inState(moved)).isEqualTo(before);
+    // The founder may have reported the rewritten address before it stopped. A later poll corrects
+    // it. Meanwhile the manager restarts, and has no state.
+    await()
+        .atMost(TIMEOUT)
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(inState(moved)).isEqualTo(before));
 
     int raftPort = Addressing.port(before.raftAddr().orElseThrow());
     moved.close();
