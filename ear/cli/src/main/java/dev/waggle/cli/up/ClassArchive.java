@@ -83,7 +83,7 @@ public final class ClassArchive {
       setup.awaitAnswer(node);
     }
     setup.formSwarm();
-    setup.runService();
+    setup.runServiceWhileExists(home);
     setup.removeService();
     deployStack();
     stop();

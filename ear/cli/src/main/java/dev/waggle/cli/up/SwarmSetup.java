@@ -3,6 +3,7 @@ package dev.waggle.cli.up;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.up.SwarmApi.Membership;
 import dev.waggle.cli.up.SwarmApi.StatusHolder;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,6 @@ import java.util.function.Supplier;
 final class SwarmSetup {
   static final String SERVICE = "hello";
   private static final String IMAGE = "alpine";
-  private static final List<String> COMMAND =
-      List.of("sh", "-c", "while :; do date; sleep 1; done");
 
   /** After this time without progress, the setup continues with the nodes that are ready. */
   private static final Duration READY_TIMEOUT = Duration.ofSeconds(30);
@@ -152,10 +151,20 @@ final class SwarmSetup {
 
   /** Creates the demo service if it is missing, and waits until its tasks run. */
   void runService() throws InterruptedException {
+    run(List.of("sh", "-c", "while :; do date; sleep 1; done"));
+  }
+
+  /** For a temporary swarm: tasks outlive their nodes, so these end when the directory is gone. */
+  void runServiceWhileExists(Path directory) throws InterruptedException {
+    String loop = "while [ -d \"$0\" ]; do date; sleep 1; done";
+    run(List.of("sh", "-c", loop, directory.toAbsolutePath().toString()));
+  }
+
+  private void run(List<String> command) throws InterruptedException {
     SwarmApi api = nodes.get(0).api();
     try {
       await(READY_TIMEOUT, () -> readyNodes(api));
-      waiter.until(() -> createService(api));
+      waiter.until(() -> createService(api, command));
       await(NodeWait.STALL_TIMEOUT, () -> runningTasks(api));
     } catch (Failure e) {
       throw new Failure("service " + SERVICE + ": " + e.getMessage());
@@ -163,9 +172,9 @@ final class SwarmSetup {
   }
 
   /** Checks first, because an earlier request without an answer may have created it. */
-  private String createService(SwarmApi api) {
+  private String createService(SwarmApi api, List<String> command) {
     if (!api.hasService(SERVICE)) {
-      api.createService(SERVICE, IMAGE, COMMAND, nodes.size());
+      api.createService(SERVICE, IMAGE, command, nodes.size());
       progress.accept("created service " + SERVICE);
     }
     return "";

@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.cli.command.Failure;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +55,27 @@ class SwarmSetupTest {
   void no_line_of_progress_shows_a_token() throws Exception {
     setup.formSwarm();
     assertThat(progress).noneMatch(line -> line.contains("SWMTKN"));
+  }
+
+  @Test
+  void a_task_of_a_temporary_swarm_ends_when_its_directory_is_removed() throws Exception {
+    Path home = Files.createDirectory(directory.resolve("a home"));
+    setup.formSwarm();
+    swarm.told.clear();
+    setup.runServiceWhileExists(home);
+    String request = swarm.told.get(0);
+    ServiceSpec spec =
+        EngineJson.api().fromJson(request.substring(request.indexOf('{')), ServiceSpec.class);
+    ContainerSpec container = spec.taskTemplate().orElseThrow().containerSpec().orElseThrow();
+
+    Process task = new ProcessBuilder(container.args().orElseThrow()).start();
+    try {
+      assertThat(task.inputReader().readLine()).isNotEmpty();
+      Files.delete(home);
+      assertThat(task.waitFor(30, TimeUnit.SECONDS)).isTrue();
+    } finally {
+      task.destroyForcibly();
+    }
   }
 
   @Test
