@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm.State;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.object.Node;
@@ -69,26 +70,25 @@ class MovedMachineIT {
         .until(() -> manager.local().state() == State.ACTIVE && manager.current().thisNodeLeads());
   }
 
-  /** Rewrites the node's stored addresses, as if its machine used to have {@code host}. */
-  private static void haveBeenAt(String host, LoopbackNode self) {
-    NodeIdentity identity = self.identity().orElseThrow();
+  /** Rewrites a stopped node's stored addresses, as if its machine used to have {@code host}. */
+  private static void haveBeenAt(String host, NodeHome home) {
+    NodeIdentity identity = home.identity().orElseThrow();
     Listeners listeners = identity.listeners();
     String advertise = Addressing.withHost(listeners.advertise(), host);
     String raft = Addressing.withHost(listeners.raft(), host);
     RaftSeat seat = identity.seat().orElseThrow();
-    self.home()
-        .save(
-            identity
-                .withManagers(List.of(new ManagerAddress(self.id(), advertise)))
-                .withSeat(seat.withVoters(List.of(new RaftSeat.Voter(seat.raftId(), raft))))
-                .withListeners(
-                    new Listeners(
-                        listeners.listen(),
-                        advertise,
-                        raft,
-                        Optional.empty(),
-                        listeners.asked(),
-                        false)));
+    home.save(
+        identity
+            .withManagers(List.of(new ManagerAddress(identity.nodeId(), advertise)))
+            .withSeat(seat.withVoters(List.of(new RaftSeat.Voter(seat.raftId(), raft))))
+            .withListeners(
+                new Listeners(
+                    listeners.listen(),
+                    advertise,
+                    raft,
+                    Optional.empty(),
+                    listeners.asked(),
+                    false)));
   }
 
   @Test
@@ -97,7 +97,10 @@ class MovedMachineIT {
     node = Optional.of(founder);
     founder.init(false);
     Node.Bookkeeping before = inState(founder);
-    haveBeenAt(GONE, founder);
+    founder.close();
+    try (NodeHome home = NodeHome.open(founder.directory(), false)) {
+      haveBeenAt(GONE, home);
+    }
 
     LoopbackNode moved = restarted(founder);
 
@@ -107,12 +110,7 @@ class MovedMachineIT {
         .atMost(TIMEOUT)
         .until(() -> moved.identity().orElseThrow().listeners().advertise().equals(here));
     awaitLeads(moved);
-    // The founder may have reported the rewritten address before it stopped. A later poll corrects
-    // it. Meanwhile the manager restarts, and has no state.
-    await()
-        .atMost(TIMEOUT)
-        .ignoreExceptions()
-        .untilAsserted(() -> assertThat(inState(moved)).isEqualTo(before));
+    assertThat(inState(moved)).isEqualTo(before);
 
     int raftPort = Addressing.port(before.raftAddr().orElseThrow());
     moved.close();

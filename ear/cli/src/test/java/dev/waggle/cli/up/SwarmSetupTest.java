@@ -66,7 +66,7 @@ class SwarmSetupTest {
     String request = swarm.told.get(0);
     ServiceSpec spec =
         EngineJson.api().fromJson(request.substring(request.indexOf('{')), ServiceSpec.class);
-    ContainerSpec container = spec.taskTemplate().orElseThrow().containerSpec().orElseThrow();
+    ContainerSpec container = spec.taskTemplateOrEmpty().containerOrEmpty();
 
     Process task = new ProcessBuilder(container.args().orElseThrow()).start();
     try {
