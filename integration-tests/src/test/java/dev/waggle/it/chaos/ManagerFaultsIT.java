@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -154,31 +153,31 @@ class ManagerFaultsIT {
         });
   }
 
-  @Test
-  void all_managers_are_killed_at_once_and_started_in_any_order(FaultSwarm swarm) {
-    allAreKilled(ALL ? orders(10) : orders(2), swarm);
+  @ParameterizedTest
+  @MethodSource("orders")
+  void all_managers_are_killed_at_once_and_started_in_any_order(
+      List<Integer> order, FaultSwarm swarm) {
+    allAreKilled(order, swarm);
   }
 
-  /** Kills all managers and restarts them, once for each given order. */
-  static void allAreKilled(List<List<Integer>> orders, FaultSwarm swarm) {
+  /** Kills all managers and restarts them in this order. */
+  static void allAreKilled(List<Integer> order, FaultSwarm swarm) {
     Running running = Running.steady(swarm);
     Map<Integer, Map<String, String>> before = running.processes(swarm.machines());
     Writers writers = Writers.start(swarm, "all" + System.nanoTime());
     try (writers) {
-      for (List<Integer> order : orders) {
-        swarm.managers().forEach(host -> swarm.nodes().signal(host, "KILL"));
-        swarm.managers().forEach(host -> swarm.nodes().end(host, "KILL"));
-        order.forEach(swarm.nodes()::launch);
-        swarm.awaitHealthy();
-        swarm.managers().forEach(host -> writers.awaitMore(host, 5));
-      }
+      swarm.managers().forEach(host -> swarm.nodes().signal(host, "KILL"));
+      swarm.managers().forEach(host -> swarm.nodes().end(host, "KILL"));
+      order.forEach(swarm.nodes()::launch);
+      swarm.awaitHealthy();
+      swarm.managers().forEach(host -> writers.awaitMore(host, 5));
     }
     writers.assertConsistent();
     running.awaitAll(1);
     running.assertUntouched(before, 1);
   }
 
-  private static List<List<Integer>> orders(int rounds) {
+  static Stream<List<Integer>> orders() {
     List<List<Integer>> orders =
         List.of(
             List.of(2, 3, 1),
@@ -187,9 +186,7 @@ class ManagerFaultsIT {
             List.of(3, 2, 1),
             List.of(1, 3, 2),
             List.of(2, 1, 3));
-    return IntStream.range(0, rounds)
-        .mapToObj(round -> orders.get(round % orders.size()))
-        .collect(Collectors.toList());
+    return orders.stream().limit(ALL ? orders.size() : 2);
   }
 
   @Test

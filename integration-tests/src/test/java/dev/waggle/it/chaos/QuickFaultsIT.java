@@ -57,7 +57,7 @@ class QuickFaultsIT {
 
   @Test
   void everything_is_there_after_all_managers_were_killed() {
-    ManagerFaultsIT.allAreKilled(List.of(List.of(2, 3, 1)), swarm);
+    ManagerFaultsIT.allAreKilled(List.of(2, 3, 1), swarm);
   }
 
   @Test
