@@ -30,7 +30,7 @@ class DetectionFaultsIT {
     Map<Integer, Map<String, String>> before = running.processes(swarm.machines());
     int worker = swarm.workers().get(0);
     int leader = swarm.leader();
-    int other = swarm.follower();
+    int other = swarm.follower(leader);
     List.of(worker, leader).forEach(host -> swarm.nodes().signal(host, "STOP"));
     try {
       Thread.sleep(PAUSE.toMillis());

@@ -196,7 +196,7 @@ class RollingUpgradeIT {
 
   private static void deposeLeader(FaultSwarm swarm) {
     int leader = swarm.leader();
-    int other = swarm.follower();
+    int other = swarm.follower(leader);
     swarm.nodes().signal(leader, "STOP");
     try {
       eventually("another leader").until(() -> swarm.leaderAt(other) != leader);
