@@ -28,6 +28,9 @@ final class EngineCalls {
 
   private long trialUntilMillis = Long.MIN_VALUE;
 
+  /** Payara starts a timer for each late failure, and each timer half-opens the breaker. */
+  private long nextTrialMillis = Long.MIN_VALUE;
+
   /** Mirrors the breaker's count, because Fault Tolerance does not expose its state. */
   private int failuresInARow;
 
@@ -43,7 +46,7 @@ final class EngineCalls {
     synchronized (this) {
       trial = isOpen();
       if (trial) {
-        if (startMillis < trialUntilMillis) {
+        if (startMillis < trialUntilMillis || startMillis < nextTrialMillis) {
           return StepOutcome.temporary(lastError);
         }
         trialUntilMillis = startMillis + TRIAL_MILLIS;
@@ -93,6 +96,9 @@ final class EngineCalls {
       failuresInARow++;
       failedMillis = millis.getAsLong();
       lastError = error;
+    }
+    if (trial) {
+      nextTrialMillis = failedMillis + Breaker.DELAY_MILLIS;
     }
   }
 

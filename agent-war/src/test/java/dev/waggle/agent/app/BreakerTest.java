@@ -16,14 +16,16 @@ import org.junit.jupiter.api.Test;
 /** The breaker as a shared server applies it. A nested call stands for a concurrent one. */
 class BreakerTest {
   private long now = -1_000_000;
-  private final EngineCalls calls = calls(() -> now);
+  private long breakerAhead;
+  private final EngineCalls calls = calls(() -> now + breakerAhead, () -> now);
 
   static EngineCalls calls() {
-    return calls(Guards::nowMillis);
+    return calls(Guards::nowMillis, Guards::nowMillis);
   }
 
-  private static EngineCalls calls(LongSupplier millis) {
-    return new EngineCalls(Guards.around(Breaker.class, new EngineBreaker(), millis), millis);
+  private static EngineCalls calls(LongSupplier breakerMillis, LongSupplier millis) {
+    return new EngineCalls(
+        Guards.around(Breaker.class, new EngineBreaker(), breakerMillis), millis);
   }
 
   @Test
@@ -99,6 +101,18 @@ class BreakerTest {
     fail(1, "still none");
     assertRejected("still none");
     now += DELAY_MILLIS;
+    succeed();
+  }
+
+  @Test
+  void the_delay_after_a_failed_trial_holds_if_the_breaker_half_opens_early() {
+    open();
+    now += DELAY_MILLIS;
+    fail(1, "still none");
+    breakerAhead = DELAY_MILLIS;
+    now += DELAY_MILLIS - 1;
+    assertRejected("still none");
+    now++;
     succeed();
   }
 
