@@ -47,9 +47,9 @@ class DriftTest {
   void a_role_allows_more_only_to_a_machine_that_did_not_have_it() {
     assertThat(violations(Figure.DEVICES, 1, OTHER, HOST)).isEmpty();
     assertThat(violations(Figure.DEVICES, 1, HOST, OTHER)).hasSize(1);
-    assertThat(violations(Figure.FILES, 40, HOST, OTHER)).isEmpty();
+    assertThat(violations(Figure.FILES, 60, HOST, OTHER)).isEmpty();
     assertThat(
-            new Drift(grown(Figure.FILES, 0, HOST, HOST), grown(Figure.FILES, 40, HOST, HOST))
+            new Drift(grown(Figure.FILES, 0, HOST, HOST), grown(Figure.FILES, 60, HOST, HOST))
                 .violations())
         .hasSize(1);
   }
@@ -59,13 +59,13 @@ class DriftTest {
     Measurement before = grown(Figure.HEAP, 0, OTHER, OTHER);
     assertThat(new Drift(before, grown(Figure.HEAP, 10_000, Set.of(OTHER), 1, OTHER)).violations())
         .isEmpty();
-    assertThat(new Drift(before, grown(Figure.FILES, 40, Set.of(OTHER), 1, OTHER)).violations())
+    assertThat(new Drift(before, grown(Figure.FILES, 60, Set.of(OTHER), 1, OTHER)).violations())
         .hasSize(1);
   }
 
   @Test
   void a_leader_that_the_measurement_has_deposed_counts_as_a_leader() {
-    Measurement deposed = grown(Figure.FILES, 40, Set.of(HOST, OTHER), 1, OTHER);
+    Measurement deposed = grown(Figure.FILES, 60, Set.of(HOST, OTHER), 1, OTHER);
     assertThat(new Drift(grown(Figure.FILES, 0, OTHER, OTHER), deposed).violations()).isEmpty();
   }
 
