@@ -101,6 +101,9 @@ class BreakerTest {
     fail(1, "still none");
     assertRejected("still none");
     now += DELAY_MILLIS;
+    breakerAhead = -1; // now only the breaker itself can reject
+    assertRejected("still none");
+    now++;
     succeed();
   }
 
