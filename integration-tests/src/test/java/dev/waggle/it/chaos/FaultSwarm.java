@@ -306,6 +306,14 @@ public final class FaultSwarm implements AutoCloseable {
         .orElseThrow();
   }
 
+  /** Kills the nodes at once, and starts them in this order with their data. */
+  void killAndRestart(List<Integer> order) {
+    order.forEach(host -> nodes.signal(host, "KILL"));
+    order.forEach(host -> nodes.end(host, "KILL"));
+    order.forEach(nodes::launch);
+    awaitHealthy();
+  }
+
   /** Waits until every manager lists all nodes ready and reachable. Asserts a single leader. */
   public void awaitHealthy() {
     for (int asked : managers()) {

@@ -64,7 +64,7 @@ class ManagerFaultsIT {
             List.of(leader(Fault.UNPLUG), follower(Fault.KILL)));
   }
 
-  private static Stream<List<Blow>> part(List<List<Blow>> all) {
+  private static <T> Stream<T> part(List<T> all) {
     String[] numbers = PART.split("/", 2);
     int which = Integer.parseInt(numbers[0]) - 1;
     int parts = Integer.parseInt(numbers[1]);
@@ -166,10 +166,7 @@ class ManagerFaultsIT {
     Map<Integer, Map<String, String>> before = running.processes(swarm.machines());
     Writers writers = Writers.start(swarm, "all" + System.nanoTime());
     try (writers) {
-      swarm.managers().forEach(host -> swarm.nodes().signal(host, "KILL"));
-      swarm.managers().forEach(host -> swarm.nodes().end(host, "KILL"));
-      order.forEach(swarm.nodes()::launch);
-      swarm.awaitHealthy();
+      swarm.killAndRestart(order);
       swarm.managers().forEach(host -> writers.awaitMore(host, 5));
     }
     writers.assertConsistent();
@@ -186,7 +183,7 @@ class ManagerFaultsIT {
             List.of(3, 2, 1),
             List.of(1, 3, 2),
             List.of(2, 1, 3));
-    return orders.stream().limit(ALL ? orders.size() : 2);
+    return ALL ? part(orders) : orders.stream().limit(2);
   }
 
   @Test

@@ -74,7 +74,7 @@ class RollingUpgradeIT {
             () -> {
               losingNoConnection(swarm, () -> replaceAll(swarm, writers));
               JsonNode given = swarm.get(1, "/services/ported").path("Endpoint");
-              restartAll(swarm);
+              swarm.killAndRestart(swarm.machines());
               assertThat(swarm.get(1, "/services/ported").path("Endpoint")).isEqualTo(given);
               checkNetworks(swarm);
             });
@@ -213,13 +213,5 @@ class RollingUpgradeIT {
     fresh.awaitOnly(swarm.machines(), 1);
     fresh.scale(0);
     fresh.awaitOnly(swarm.machines(), 1);
-  }
-
-  /** Kills and restarts all nodes, keeping their data. */
-  private static void restartAll(FaultSwarm swarm) {
-    swarm.machines().forEach(host -> swarm.nodes().signal(host, "KILL"));
-    swarm.machines().forEach(host -> swarm.nodes().end(host, "KILL"));
-    swarm.machines().forEach(swarm.nodes()::launch);
-    swarm.awaitHealthy();
   }
 }
