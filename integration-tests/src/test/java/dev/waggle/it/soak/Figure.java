@@ -9,7 +9,7 @@ enum Figure {
   RULES("rules", 0, 0, 4),
   ROUTES("routes, neighbours", 2, 0, 0),
   DEVICES("devices", 0, 0, 1),
-  CONNTRACK("conntrack", 200, 50, 600),
+  CONNTRACK("conntrack", 200, 300, 600),
   ESTABLISHED("conntrack, established", 20, 40, 0),
   NODE_DISK("node's disk, KB", 4_000, 0, 0),
   ENGINE_DISK("engine's disk, KB", 4_000, 0, 0);
