@@ -75,6 +75,21 @@ class ScriptInstalledTest {
   }
 
   @Test
+  void a_slow_start_under_systemd_reports_no_broken_pipe() throws Exception {
+    // systemd ignores SIGPIPE. cat waits for writers that outlive the script.
+    String said =
+        typed(
+            """
+    echo 'MICRO_OPENS="--add-opens=a --add-opens=b"' >waggle/lib/server/.env; %s
+    sed() { command sed "$@"; sleep 0.2; }; export -f sed
+    trap '' PIPE; %s 2>&1 | cat
+    """
+                .formatted(SUM, NODE));
+
+    assertThat(said).contains(" --add-opens=a --add-opens=b ").doesNotContain("Broken pipe");
+  }
+
+  @Test
   void stack_gets_the_callers_variables_and_a_locale_for_accents() throws Exception {
     String said =
         typed(
