@@ -77,6 +77,8 @@ final class Guest implements AutoCloseable {
 
   void awaitBoot() {
     tool("wait").required();
+    // ssh answers minutes before an emulated node has started. A degraded system will do.
+    attempt("systemctl is-system-running --wait");
   }
 
   void keepEvidence(Path to) throws IOException {
