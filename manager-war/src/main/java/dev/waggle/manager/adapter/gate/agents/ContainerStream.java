@@ -3,7 +3,6 @@ package dev.waggle.manager.adapter.gate.agents;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.adapter.gate.http.EngineDialect;
-import dev.waggle.manager.adapter.gate.http.KeepAlive;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.upstream.BackHandler;
 import dev.waggle.manager.adapter.gate.upstream.HalfClose;
@@ -18,7 +17,6 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.epoll.AbstractEpollStreamChannel;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpRequest;
@@ -81,9 +79,6 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
 
   @Override
   public void handlerAdded(ChannelHandlerContext ctx) {
-    if (client instanceof EpollSocketChannel) {
-      KeepAlive.enable(client);
-    }
     Future<?> ticks =
         ctx.executor().scheduleWithFixedDelay(() -> tick(ctx), 1, 1, TimeUnit.SECONDS);
     ctx.channel().closeFuture().addListener(closed -> ticks.cancel(false));

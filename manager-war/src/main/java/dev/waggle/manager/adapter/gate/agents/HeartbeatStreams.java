@@ -6,7 +6,6 @@ import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
-import dev.waggle.manager.adapter.gate.http.KeepAlive;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.HeartbeatCodec;
@@ -72,7 +71,6 @@ public final class HeartbeatStreams implements Handler {
         previous.channel.eventLoop().execute(previous::reset);
       }
       ConnectionLimit.release(channel);
-      KeepAlive.enable(channel);
       agent.upgrade(this);
       channel.config().setAutoRead(true);
     }

@@ -2,7 +2,6 @@ package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.manager.adapter.gate.access.ConnectionLimit;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
-import dev.waggle.manager.adapter.gate.http.KeepAlive;
 import dev.waggle.manager.core.agents.logs.Calls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -41,7 +40,6 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
     // Calls have their own limits, so log readers use up none of a node's session connections.
     ConnectionLimit.release(channel);
 
-    KeepAlive.enable(channel);
     channel.read();
     return call;
   }

@@ -4,7 +4,6 @@ import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.ClientGuard;
 import dev.waggle.manager.adapter.gate.access.PersonGuard;
 import dev.waggle.manager.adapter.gate.access.SharedPool;
-import dev.waggle.manager.adapter.gate.http.KeepAlive;
 import dev.waggle.manager.adapter.gate.proxy.FrontHandler;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
 import dev.waggle.protocol.Headers;
@@ -112,7 +111,6 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
     }
     channel.closeFuture().addListener(closed -> permits.leave(user));
     unauthenticated.leave(channel);
-    KeepAlive.enable(channel);
     // Poll, because no event signals that a session has expired.
     cancelOnClose(
         channel

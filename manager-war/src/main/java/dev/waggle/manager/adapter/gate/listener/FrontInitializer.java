@@ -7,7 +7,6 @@ import dev.waggle.manager.adapter.gate.access.ConnectionLimit;
 import dev.waggle.manager.adapter.gate.access.KeyGuard;
 import dev.waggle.manager.adapter.gate.http.Deadline;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
-import dev.waggle.manager.adapter.gate.http.KeepAlive;
 import dev.waggle.manager.adapter.gate.proxy.FrontHandler;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
 import dev.waggle.node.Threads;
@@ -117,7 +116,6 @@ final class FrontInitializer {
       return;
     }
     if (caller instanceof Caller.Client client) {
-      KeepAlive.enable(channel);
       ClientGuard.watch(channel, client, context.trust().clients());
       admitLimited(channel, caller, peer, clients, client.name());
     } else {

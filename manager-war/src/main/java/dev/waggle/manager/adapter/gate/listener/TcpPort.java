@@ -8,6 +8,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -72,7 +73,10 @@ final class TcpPort {
             .childOption(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.RCVBUF_ALLOCATOR, GateLimits.clusterReadSizes())
             .childOption(ChannelOption.TCP_NODELAY, true)
+            // A peer that loses power closes nothing, and the kernel's default is two hours.
             .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .childOption(EpollChannelOption.TCP_KEEPIDLE, 30)
+            .childOption(EpollChannelOption.TCP_KEEPINTVL, 5)
             .childHandler(
                 new ChannelInitializer<>() {
                   @Override
