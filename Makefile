@@ -57,8 +57,10 @@ golden: ## replay the 661 recorded calls of a real swarm on five hosts, in 15 mi
 	$(ITS) -Dit.test=GoldenIT $(if $(SEED),-Dwaggle.golden.seed=$(SEED)) \
 	  $(if $(SECTIONS),-Dwaggle.golden.sections=$(SECTIONS)) $(if $(TRANSCRIPT),-Dwaggle.golden.transcript='$(abspath $(TRANSCRIPT))')
 
-faults: ## inject every fault and pairs of faults on real hosts, in an hour. FAULTS=KILL,CUT runs only those and their pairs; PART=2/3 runs the second third of the managers' faults, and PART=1/3 also all others (needs dockerd and root)
-	$(ITS) -Dit.test='$(if $(filter-out 1/%,$(PART)),Manager,*)FaultsIT' -Dwaggle.faults=$(or $(FAULTS),all) $(if $(PART),-Dwaggle.faults.part=$(PART))
+FAULT_ITS. = *FaultsIT
+FAULT_ITS.rest = *FaultsIT,!ManagerFaultsIT
+faults: ## inject every fault and pairs of faults on real hosts, in an hour. FAULTS=KILL,CUT runs only those and their pairs; PART=2/3 runs the second third of the managers' faults, and PART=rest all other faults (needs dockerd and root)
+	$(ITS) -Dit.test='$(or $(FAULT_ITS.$(PART)),ManagerFaultsIT)' -Dwaggle.faults=$(or $(FAULTS),all) $(if $(PART),-Dwaggle.faults.part=$(PART))
 
 chaos: ## check histories of API calls to three and five managers under faults for linearizability, in ten minutes. Takes MINUTES=2, MANAGERS=3, SEED=7 and FAULTS=PAUSE,KILL; READS=stale must fail. SCENE=power-cuts CUTS=20 cuts the power of all managers instead (needs root and faketime)
 	$(if $(filter-out histories power-cuts,$(SCENE)),$(error SCENE must be histories or power-cuts))

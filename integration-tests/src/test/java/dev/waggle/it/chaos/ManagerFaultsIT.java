@@ -153,7 +153,7 @@ class ManagerFaultsIT {
         });
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(allowZeroInvocations = true) // There may be more shards than orders.
   @MethodSource("orders")
   void all_managers_are_killed_at_once_and_started_in_any_order(
       List<Integer> order, FaultSwarm swarm) {
