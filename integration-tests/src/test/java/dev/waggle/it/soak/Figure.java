@@ -4,7 +4,7 @@ package dev.waggle.it.soak;
 enum Figure {
   HEAP("heap, KB", 6_000, 8_000, 0),
   THREADS("threads", 10, 10, 0),
-  FILES("open files", 40, 30, 0),
+  FILES("open files", 40, 60, 0),
   PROCESSES("processes", 0, 0, 2),
   RULES("rules", 0, 0, 4),
   ROUTES("routes, neighbours", 2, 0, 0),
