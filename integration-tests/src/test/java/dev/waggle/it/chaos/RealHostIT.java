@@ -209,14 +209,17 @@ class RealHostIT {
       // The engine rewrites its rules some time after firewalld has answered.
       forbidden.awaitMoreLines(40);
       swarm.awaitServing();
-      String doctor = guest.attempt("waggle doctor").output();
+      // The engine leaves its jumps out of order, and the node's next pass sorts them.
+      soon(
+          () ->
+              assertThat(guest.attempt("waggle doctor").output())
+                  .contains("the rules in DOCKER-USER are in effect"));
       assertNamesResolve();
 
       System.out.println(count(forbidden) + " at the closed port");
       assertThat(forbidden.printed().lines().map(Reply::of).filter(reply -> !reply.lost()).count())
-          .as("served at the closed port%n%s", doctor)
+          .as("served at the closed port")
           .isZero();
-      assertThat(doctor).contains("the rules in DOCKER-USER are in effect");
     }
   }
 
