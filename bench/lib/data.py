@@ -53,7 +53,8 @@ def measure(swarm: WaggleSwarm, results: Results) -> None:
     results.add("unchanged and without mounts: no node is asked", swarm.label, plain)
     results.add("new, each with a volume, a bind and an image", swarm.label, looking)
     results.add("the difference", swarm.label, looking - plain, goal="≤ 0.5 s")
-    results.add("the difference in a swarm's first plan", swarm.label, pairs[0][1] - pairs[0][0])
+    first = pairs[0][1] - pairs[0][0]
+    results.add("the difference in a swarm's first plan", swarm.label, first, goal="≤ 0.5 s")
 
 
 def run(rounds: int) -> Results:

@@ -4,7 +4,8 @@ import glob
 import os
 import time
 from collections.abc import Callable
-from contextlib import suppress
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from api import service
@@ -130,7 +131,7 @@ def require_figures(swarm: WaggleSwarm, wanted: int) -> None:
     """Measuring nothing would be cheap."""
     measured = swarm.api(1).get("/waggle/v1/usage")["Services"][0].get("Measured", 0)
     if measured != wanted:
-        raise CannotRun(f"only {measured} of {wanted} tasks have figures")
+        raise CannotRun(f"{measured} tasks have figures, not {wanted}")
 
 
 def tasks(results: Results, seconds: int) -> None:
@@ -153,19 +154,25 @@ def tasks(results: Results, seconds: int) -> None:
         results.add("… the engine without a node", SIDE, alone, "ms")
         swarm.wrapper = WITHOUT_CGROUPS
         swarm.boot(1)
-        results.add("… usage if the node sees no cgroups", SIDE, measured()[0] - alone, "ms")
+        by_engine, _ = measured()
+        results.add("… usage if the node sees no cgroups", SIDE, by_engine - alone, "ms", "< 30 ms")
 
 
-def idle(results: Results, seconds: int, baseline: str) -> None:
+def idle(results: Results, seconds: int, baseline: str | None) -> None:
     """Both at once, because the machine's speed varies more than they differ."""
-    former = WaggleSwarm(3, 1, "wbb", "10.65.0")
-    former.wrapper = ("env", "WAGGLE_HOME=" + os.path.abspath(baseline))
-    with former, WaggleSwarm(3, 1) as swarm:
-        for each in (former, swarm):
+    other, swarm = WaggleSwarm(3, 1, "wbb", "10.65.0"), WaggleSwarm(3, 1)
+    setting = "WAGGLE_HOME=" + os.path.abspath(baseline) if baseline else "WAGGLE_USAGE=off"
+    other.wrapper = ("env", setting)
+    with ExitStack() as swarms, ThreadPoolExecutor() as threads:
+        # They start together, because a younger JVM has more left to compile.
+        list(threads.map(swarms.enter_context, (other, swarm)))
+        for each in (other, swarm):
             start(each, sleepers(9))
         time.sleep(seconds)
-        before, now = cost(seconds, lambda: all_seconds(former), lambda: all_seconds(swarm))
+        before, now = cost(seconds, lambda: all_seconds(other), lambda: all_seconds(swarm))
         require_figures(swarm, 9)
+        if not baseline:
+            require_figures(other, 0)
     results.add("three idle nodes with 9 tasks: CPU time per second", SIDE, now, "ms")
     results.add("… of the baseline", SIDE, before, "ms")
     results.add("… compared", SIDE, now / before, "times", "≤ 1.10")
@@ -179,8 +186,6 @@ def run(rounds: int, cases: list[str], seconds: int, baseline: str | None) -> Re
             load(results)
         if "tasks" in cases:
             tasks(results, seconds)
-        if "idle" in cases and baseline:
+        if "idle" in cases:
             idle(results, seconds, baseline)
-        elif "idle" in cases:
-            say("leaving out the case idle: it needs --baseline")
     return results
