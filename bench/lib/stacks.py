@@ -87,21 +87,21 @@ def measure(swarm: Swarm, directory: str, results: Results) -> None:
         eventually("no tasks", lambda: not api.get("/tasks"), every=1)
         return cost
 
-    def add(title: str, goal: str, costs: list[tuple[float, float]]) -> None:
+    def add(title: str, goals: list[str], costs: list[tuple[float, float]]) -> None:
         for part, (what, unit) in enumerate((("time", "s"), ("the command's memory", "MB"))):
             small, large = (cost[part] for cost in costs)
             row = f"{title}, {what}: "
-            results.add(row + f"{SMALL} services", label, small, unit, "" if part else goal)
-            results.add(row + f"{LARGE} services", label, large, unit)
+            results.add(row + f"{SMALL} services", label, small, unit, "" if part else goals[0])
+            results.add(row + f"{LARGE} services", label, large, unit, "" if part else goals[1])
             results.add(row + "growth", label, large / small, "times", GROWTH)
 
     sizes = (SMALL, LARGE)
     first, _ = deploy(SMALL, "first")
     results.add(f"a new swarm's first `deploy --detach`: {SMALL} services", label, first)
-    add("`deploy --detach`", "less than Docker's", [deploy(n, f"s{n}") for n in sizes])
+    add("`deploy --detach`", ["as Docker"] * 2, [deploy(n, f"s{n}") for n in sizes])
     add(
         "`config`",
-        "≤ 1.5 s",
+        ["≤ 1.5 s", ""],
         [stack(swarm, label, directory, f"config -c {n}.yaml") for n in sizes],
     )
 
