@@ -15,7 +15,7 @@ class ConsoleTimesIT {
   private static final int ROUNDS = 5;
 
   private final List<String> table =
-      new ArrayList<>(List.of("| from → to | promised | measured |", "|---|---|---|"));
+      new ArrayList<>(List.of("| from → to | goal | measured |", "|---|---|---|"));
 
   @Test
   void measure() throws IOException {
@@ -91,7 +91,7 @@ class ConsoleTimesIT {
   }
 
   /** Adds the median of the rounds. */
-  private void time(String what, int promisedSeconds, int rounds, IntConsumer round) {
+  private void time(String what, int goalSeconds, int rounds, IntConsumer round) {
     long[] nanos =
         IntStream.range(0, rounds)
             .mapToLong(
@@ -104,10 +104,6 @@ class ConsoleTimesIT {
             .toArray();
     table.add(
         String.format(
-            Locale.ROOT,
-            "| %s | < %d s | %.2f s |",
-            what,
-            promisedSeconds,
-            nanos[rounds / 2] / 1e9));
+            Locale.ROOT, "| %s | < %d s | %.2f s |", what, goalSeconds, nanos[rounds / 2] / 1e9));
   }
 }

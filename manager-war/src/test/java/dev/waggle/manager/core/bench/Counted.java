@@ -6,6 +6,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /** Counts operations per CPU second, which unlike wall time is stable on a busy machine. */
 @State(Scope.Thread)
@@ -14,10 +15,11 @@ public class Counted {
   private long done;
   private long began;
   private long took;
+  private int iterations;
 
-  /** Returns the operations per CPU second. JMH prints it. */
+  /** Returns this iteration's share of the mean, because JMH's summary adds the iterations up. */
   public long perSecond() {
-    return took == 0 ? 0 : done * 1_000_000 / took;
+    return took == 0 ? 0 : done * 1_000_000 / took / iterations;
   }
 
   void add(long more) {
@@ -25,7 +27,8 @@ public class Counted {
   }
 
   @Setup(Level.Iteration)
-  public void begin() {
+  public void begin(BenchmarkParams run) {
+    iterations = run.getMeasurement().getCount() * Math.max(1, run.getForks());
     done = 0;
     began = ProcessorTime.micros();
   }
