@@ -91,6 +91,8 @@
               <target>
                 <delete dir="${stage}"/>
                 <mkdir dir="${dist.dir}"/>
+                <!-- The index links to the manual, so it ships there. -->
+                <fileset id="examples" dir="${waggle.root}" includes="examples/" excludes="examples/README.md"/>
                 <copy todir="${stage}/tree/bin">
                   <fileset dir="${waggle.root}/bin"/>
                 </copy>
@@ -98,13 +100,14 @@
                   <fileset dir="${waggle.root}/ear/target/node" includes="*.war commands.md logging.properties version lib/ prometheus/ server/"/>
                 </copy>
                 <copy todir="${stage}/tree/share/doc/waggle">
-                  <fileset dir="${waggle.root}" includes="README.md docs/"/>
+                  <fileset dir="${waggle.root}" includes="README.md docs/ examples/README.md"/>
                 </copy>
                 <copy todir="${stage}/tree/share/waggle">
-                  <fileset dir="src" includes="*.service *.timer waggle.default needrestart.conf examples/"/>
+                  <fileset dir="src" includes="*.service *.timer waggle.default needrestart.conf"/>
+                  <fileset refid="examples"/>
                 </copy>
                 <copy todir="${stage}/client/share/waggle">
-                  <fileset dir="src" includes="examples/"/>
+                  <fileset refid="examples"/>
                 </copy>
                 <copy file="src/client/waggle" todir="${stage}/client/bin"/>
                 <copy todir="${stage}/client/lib" flatten="true">

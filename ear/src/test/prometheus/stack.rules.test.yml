@@ -1,6 +1,6 @@
 # For promtool test rules.
 rule_files:
-  - ../../../dist/src/examples/alerts/stack.rules.yml
+  - ../../../../examples/alerts/stack.rules.yml
 tests:
   - name: a swarm without HTTPS has only the heartbeat, until it loses its leader and then its targets
     interval: 1m

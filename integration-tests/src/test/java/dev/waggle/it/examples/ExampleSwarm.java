@@ -13,7 +13,7 @@ import java.util.Map;
 
 /** A swarm for an example. Its machines have no route out, so they get stand-ins for images. */
 public record ExampleSwarm(FaultSwarm swarm) implements AutoCloseable {
-  static final Path EXAMPLES = Path.of("../ear/dist/src/examples").toAbsolutePath().normalize();
+  static final Path EXAMPLES = Path.of("../examples").toAbsolutePath().normalize();
 
   /** The first use of a stand-in downloads its programs. */
   private static final Duration LOAD_TIMEOUT = Duration.ofMinutes(15);

@@ -102,6 +102,7 @@ class DocumentationTest {
   static void reads_pages_and_sources() throws IOException {
     PAGES.addAll(files(ROOT.resolve("docs"), ".md"));
     PAGES.add(ROOT.resolve("README.md"));
+    PAGES.add(ROOT.resolve("examples/README.md"));
     readModulesIn(ROOT);
     readModulesIn(ROOT.resolve("ear"));
     readModulesIn(ROOT.resolve("shared-model"));

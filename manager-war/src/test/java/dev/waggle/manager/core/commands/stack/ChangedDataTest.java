@@ -44,7 +44,7 @@ class ChangedDataTest extends MovedProject {
     String db = DB.replace("data:", source + ":");
     deploy(db);
     String example =
-        Files.readString(Path.of("../ear/dist/src/examples/backup/compose.yaml"))
+        Files.readString(Path.of("../examples/backup/compose.yaml"))
             .split("\nservices:\n  ", 2)[1]
             .replace("build: .", "image: b")
             .replace("secrets: [backup]", "")

@@ -1,1 +1,0 @@
-../../../../src/node/prometheus/waggle.rules.yml

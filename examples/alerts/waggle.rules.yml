@@ -1,0 +1,1 @@
+../../ear/src/node/prometheus/waggle.rules.yml
