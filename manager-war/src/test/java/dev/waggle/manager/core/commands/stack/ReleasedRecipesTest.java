@@ -1,0 +1,124 @@
+package dev.waggle.manager.core.commands.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.commands.network.NetworkCommands;
+import dev.waggle.manager.core.commands.payload.SecretCommands;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.model.spec.network.NetworkSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Users have copied the recipes of 0.4, so they must give the same plans and specs as then. Never
+ * change these copies, which have the files that a deploy reads.
+ */
+class ReleasedRecipesTest {
+  private static final Path RECIPES = Checkout.RELEASED.resolve("2d70465-recipes");
+
+  /** The lines of the guide to backups, in a project that was deployed under the rules 1. */
+  private static final String WITH_BACKUPS =
+      """
+      services:
+        db: {image: postgres, volumes: ["uploads:/uploads"]}
+        backup:
+          extends: {file: backup/compose.yaml, service: postgres}
+          environment: {POSTGRES_PASSWORD_FILE: /run/secrets/db_password}
+          secrets: [db_password]
+        backup-uploads:
+          extends: {file: backup/compose.yaml, service: files}
+          volumes: ["uploads:/data"]
+      volumes: {uploads: {}}
+      secrets:
+        db_password: {environment: DB_PASSWORD}
+        backup: {file: backup.env}
+      """;
+
+  private final Checkout checkout = new Checkout();
+  private final List<String> lines = new ArrayList<>();
+
+  @Test
+  void the_recipes_of_0_4_are_deployed_as_then() throws IOException {
+    installWireGuard();
+    doWhatTheSetUpsDo();
+    copy("https", "");
+    record("https", 2);
+    copy("alerts", "");
+    record("alerts", 2);
+
+    copy("backup", "backup/");
+    checkout.files.put("backup.env", "RESTIC_PASSWORD=x");
+    copy("shop", "");
+    record("shop", 2);
+    checkout.files.put("compose.yaml", WITH_BACKUPS);
+    record("old", 1);
+    record("new", 2);
+
+    Checkout.assertAsReleased("recipes.txt", lines);
+  }
+
+  private void installWireGuard() {
+    String json = "{\"Reported\":{\"Carries\":true,\"TunnelKey\":\"key\"}}";
+    Optional<NodeNetwork> network = Optional.of(EngineJson.log().fromJson(json, NodeNetwork.class));
+    checkout.world.change(
+        draft -> {
+          for (Node node : draft.state().nodes()) {
+            draft.put(node.withBookkeeping(node.bookkeeping().withNetwork(network)));
+          }
+        });
+  }
+
+  private void doWhatTheSetUpsDo() {
+    Stream.of("ingress", "web", "metrics")
+        .map(
+            name ->
+                "{\"Name\":\"%s\",\"Driver\":\"overlay\",\"Ingress\":%s}"
+                    .formatted(name, name.equals("ingress")))
+        .map(json -> NetworkCommands.create(EngineJson.api().fromJson(json, NetworkSpec.class)))
+        .forEach(checkout.world::submit);
+    Stream.of("https_state", "https_token")
+        .map("{\"Name\":\"%s\",\"Data\":\"YQ==\"}"::formatted)
+        .map(json -> SecretCommands.create(EngineJson.api().fromJson(json, SecretSpec.class)))
+        .forEach(checkout.world::submit);
+    checkout.variables.putAll(
+        Map.of(
+            "EMAIL", "anna@shop.test",
+            "ACME", "https://ca.test/directory",
+            "ALERTS_CONFIG", "route: {receiver: you}",
+            "ALERTS_RECEIVER", "webhook_configs: []",
+            "HEARTBEAT", "off",
+            "SITE", "shop.test",
+            "DB_PASSWORD", "a password"));
+  }
+
+  private void copy(String recipe, String to) throws IOException {
+    try (Stream<Path> files = Files.list(RECIPES.resolve(recipe))) {
+      for (Path file : files.toList()) {
+        checkout.files.put(to + file.getFileName(), Files.readString(file));
+      }
+    }
+  }
+
+  private void record(String stack, int rules) {
+    lines.add("# %s; rules %d".formatted(stack, rules));
+    List<String> outcome = checkout.deploy(stack, rules);
+    assertThat(outcome).noneMatch(line -> line.startsWith("refused"));
+    lines.addAll(outcome);
+    new Stack(checkout.world.state(), stack)
+        .content().services().stream()
+            .map(spec -> EngineJson.api().toJson(spec).replaceAll("ID\":\"\\w+", "ID\":\""))
+            .forEach(lines::add);
+    lines.add("");
+  }
+}
