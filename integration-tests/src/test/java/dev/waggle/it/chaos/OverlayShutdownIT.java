@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
 import dev.waggle.it.compat.WaggleSwarm;
-import dev.waggle.model.task.ExitMessages;
+import dev.waggle.model.meta.FrozenText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,7 +124,7 @@ class OverlayShutdownIT {
 
     assertThat(lost).filteredOn(reply -> reply.began().isAfter(noticed.get())).isEmpty();
     if (held) { // else the node may be Down first
-      assertThat(swarm.docker("service ps --no-trunc web")).contains(ExitMessages.SHUT_DOWN);
+      assertThat(swarm.docker("service ps --no-trunc web")).contains(FrozenText.SHUT_DOWN.text());
     }
   }
 

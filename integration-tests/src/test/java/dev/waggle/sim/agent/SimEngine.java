@@ -8,10 +8,10 @@ import dev.waggle.agent.core.task.TaskAction;
 import dev.waggle.manager.core.deciders.image.ImageAccess;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Task;
 import dev.waggle.protocol.PullOrder;
 import dev.waggle.protocol.PullReport;
-import dev.waggle.protocol.data.DataGuard;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
 import dev.waggle.sim.world.Bug;
@@ -325,7 +325,7 @@ public final class SimEngine {
     }
     Optional<String> gone = host.volumes().gone(local.assigned());
     if (gone.isPresent()) {
-      return StepOutcome.temporary("volume " + gone.get() + DataGuard.GONE);
+      return StepOutcome.temporary("volume " + gone.get() + FrozenText.DATA_GONE.text());
     }
     host.volumes().prepared(local.assigned());
     programs.computeIfAbsent(local.id(), id -> new SimProgram(local));

@@ -3,6 +3,7 @@ package dev.waggle.json;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.waggle.model.meta.OpenEnum;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.HashMap;
@@ -51,6 +52,9 @@ final class EnumForm implements Form {
 
   Object constantOf(String name) {
     @Nullable Object constant = constants.get(name.toLowerCase(Locale.ROOT));
+    if (constant == null && first instanceof OpenEnum) {
+      return first;
+    }
     if (constant == null) {
       throw new MalformedJsonException("invalid " + type.getSimpleName() + ": \"" + name + "\"");
     }

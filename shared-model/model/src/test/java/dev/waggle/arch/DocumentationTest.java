@@ -25,6 +25,7 @@ class DocumentationTest {
   /** Names that look like our classes but are not: API fields and values, and JVM settings. */
   private static final Set<String> OTHER_NAMES =
       Set.of(
+          "Awaited",
           "Cleanup",
           "CleanupAfter",
           "FailedTask",
@@ -61,6 +62,7 @@ class DocumentationTest {
           "Reachable",
           "ReadOnlyForceRecursive",
           "ReadOnlyNonRecursive",
+          "Reasons",
           "RegistryAuth",
           "Replicas",
           "Revision",

@@ -39,9 +39,6 @@ public final class AgentDirectory {
   /** Holds this node's id from when a manager refuses its key until its next session. */
   public static final String UNLISTED = "unlisted";
 
-  /** The message by which the agent recognizes that refusal. */
-  public static final String UNLISTED_REFUSAL = "this manager does not list this node's key";
-
   private final Path directory;
 
   /** The stored form of the highest fence. */

@@ -14,9 +14,6 @@ import java.util.List;
 public record ImageQuestion(long number, List<Image> images, RemovedImages removed) {
   public static final int MAX_IMAGES = 50;
 
-  /** The text for disk pressure in a heartbeat's remark. Managers search for it. */
-  public static final String DISK_PRESSURE = "the engine's disk has reached 85 %";
-
   public ImageQuestion {
     images = Copies.of(images);
   }

@@ -17,9 +17,4 @@ public record NodeFaults(boolean engineAway, boolean engineGone, List<NetworkId>
   public NodeFaults {
     broken = Copies.of(broken);
   }
-
-  /** The error prefix of a task that waits for this network. The leader matches on it. */
-  public static String waitingFor(String network) {
-    return "network " + network + ": ";
-  }
 }

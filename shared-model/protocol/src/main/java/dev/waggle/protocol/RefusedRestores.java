@@ -2,6 +2,7 @@ package dev.waggle.protocol;
 
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
+import dev.waggle.model.meta.FrozenText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,8 +18,6 @@ import java.util.stream.Stream;
  * @param refusals the oldest first
  */
 public record RefusedRestores(int format, NodeId node, List<Refusal> refusals) {
-  /** The prefix of {@link #remark}, which the leader matches on. */
-  public static final String REMARK = "refused to follow a restore at ";
 
   private static final int FORMAT = 2;
   private static final int MAX_REFUSALS = 64;
@@ -67,6 +66,9 @@ public record RefusedRestores(int format, NodeId node, List<Refusal> refusals) {
     return refusals.stream()
         .filter(one -> one.back.isEmpty() && now.isBefore(one.at.plus(WARN_FOR)))
         .reduce((earlier, later) -> later)
-        .map(last -> REMARK + last.addr + " (" + last.at.truncatedTo(ChronoUnit.SECONDS) + ")");
+        .map(
+            last ->
+                FrozenText.REFUSED_RESTORE.text(
+                    last.addr, last.at.truncatedTo(ChronoUnit.SECONDS)));
   }
 }

@@ -82,14 +82,16 @@ public final class ImageDownloads implements ImageRelay.Opener {
     for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
       // Sorted and in fixed words, because each new text in a task's status costs a log entry.
       Set<String> reasons = new TreeSet<>();
+      boolean lost = false;
       for (ManagerAddress manager : managers()) {
         Optional<String> failure = request(manager, file, receiver);
         if (failure.isEmpty()) {
           return;
         }
         reasons.add(manager.addr() + " " + failure.get());
+        lost |= failure.get().equals(LOST);
       }
-      if (reasons.stream().anyMatch(reason -> reason.endsWith(LOST))) {
+      if (lost) {
         throw new ImageRelay.Lost();
       }
       onWait.accept(reasons.isEmpty() ? "this node has no session" : String.join(", ", reasons));

@@ -6,7 +6,7 @@ import dev.waggle.agent.core.session.SessionAction;
 import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.agent.core.session.SessionStepper.Ending;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.node.AgentDirectory;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.node.Threads;
 import dev.waggle.protocol.AgentMessage;
 import dev.waggle.protocol.Farewell;
@@ -258,7 +258,7 @@ public final class ManagerSession implements AutoCloseable {
       throttledLog.log("the managers refuse this node: " + e.getMessage(), Level.ERROR);
     } catch (Exception e) {
       String why = String.valueOf(e.getMessage());
-      boolean unlisted = why.contains(AgentDirectory.UNLISTED_REFUSAL);
+      boolean unlisted = FrozenText.UNLISTED_KEY.isIn(why);
       if (unlisted) {
         events.onKeyUnlisted();
       }

@@ -8,10 +8,10 @@ import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.net.HostAndPort;
 import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.protocol.ManagerMessage;
-import dev.waggle.protocol.NodeFaults;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.MemberRow.Duty;
@@ -357,10 +357,9 @@ public final class NetworkCoordinator {
     synchronized (this) {
       changed = !applied.flatMap(AppliedState::report).equals(state.report());
       applied = Optional.of(state);
-      state
-          .site()
-          .filter(any -> state.fault().or(state::unsupported).isEmpty())
-          .ifPresent(failedNetworks::clearWorking);
+      if (state.fault().isEmpty() && state.unsupported().isEmpty()) {
+        state.site().ifPresent(failedNetworks::clearWorking);
+      }
       notifyAll();
     }
     if (changed) {
@@ -383,7 +382,8 @@ public final class NetworkCoordinator {
         .filter(network -> !waitReason(network).equals(DataPlane.IN_PROGRESS))
         .ifPresent(network -> failedNetworks.recordFailure(network, System.nanoTime()));
     return missing.map(
-        network -> NodeFaults.waitingFor(networks.getOrDefault(network, "")) + waitReason(network));
+        network ->
+            FrozenText.NETWORK_WAIT.text(networks.getOrDefault(network, ""), waitReason(network)));
   }
 
   /**

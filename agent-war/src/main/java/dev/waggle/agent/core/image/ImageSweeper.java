@@ -5,6 +5,7 @@ import dev.waggle.agent.core.assign.AssignmentReducer;
 import dev.waggle.agent.core.image.PulledImages.Image;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.node.RemovedImages;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.protocol.ImageQuestion;
@@ -75,7 +76,7 @@ public final class ImageSweeper {
   /** Returns a disk pressure warning for the node's status, unless it has pulled no image. */
   public Optional<String> warning() {
     return diskPressure && !images.all().isEmpty()
-        ? Optional.of(ImageQuestion.DISK_PRESSURE + ": free some space")
+        ? Optional.of(FrozenText.DISK_PRESSURE.text() + ": free some space")
         : Optional.empty();
   }
 

@@ -2,9 +2,9 @@ package dev.waggle.agent.core.task;
 
 import dev.waggle.agent.core.task.ContainerView.Health;
 import dev.waggle.agent.core.task.ContainerView.Phase;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.task.ExitMessages;
 import dev.waggle.model.task.TaskState;
-import dev.waggle.model.task.TaskStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -136,7 +136,8 @@ public final class TaskStepper {
 
   /** Reports a warning as the error, because {@code docker service ps} hides the message. */
   private static TaskAction started(ContainerView container) {
-    String message = container.health() == Health.PROVISIONAL ? TaskStatus.PROVISIONAL : "started";
+    String message =
+        container.health() == Health.PROVISIONAL ? FrozenText.PROVISIONAL.text() : "started";
     return new TaskAction.Advance(TaskState.RUNNING, Optional.of(message), container.warning());
   }
 
@@ -150,14 +151,14 @@ public final class TaskStepper {
     }
     List<String> reasons = new ArrayList<>();
     if (container.exitCode() != 0) {
-      reasons.add(ExitMessages.exit(container.exitCode()));
+      reasons.add(FrozenText.EXIT.text(container.exitCode()));
     }
     container.error().ifPresent(reasons::add);
     if (unhealthy) {
       reasons.add(ExitMessages.UNHEALTHY);
       container.failedCheck().ifPresent(reasons::add); // last, so that CheckOutput can find it
     } else if (container.stoppedByShutdown()) {
-      reasons.add(ExitMessages.SHUT_DOWN);
+      reasons.add(FrozenText.SHUT_DOWN.text());
     }
     return TaskAction.Advance.failed(String.join(": ", reasons));
   }

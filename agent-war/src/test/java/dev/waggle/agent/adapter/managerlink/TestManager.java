@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.node.AgentDirectory;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.protocol.AgentMessage;
 import dev.waggle.protocol.AgentMessage.Heartbeat;
 import dev.waggle.protocol.AgentMessage.Hello;
@@ -117,7 +117,7 @@ public final class TestManager implements AutoCloseable {
   private void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
       if (refusingKey) {
-        byte[] why = AgentDirectory.UNLISTED_REFUSAL.getBytes(StandardCharsets.UTF_8);
+        byte[] why = FrozenText.UNLISTED_KEY.text().getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(503, why.length);
         exchange.getResponseBody().write(why);
         return;

@@ -10,6 +10,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.waggle.cli.command.DockerClient;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
@@ -182,7 +183,9 @@ final class RunningNode {
       String name = node.description().hostname().orElse(node.id());
       String inspect = docker("node inspect --pretty " + quoted(node.id()));
       Optional<String> message =
-          node.status().message().filter(text -> !text.matches("|networks are in local mode[^;]*"));
+          node.status()
+              .message()
+              .filter(text -> !text.isEmpty() && !FrozenText.LOCAL_MODE.is(text));
       if (!node.status().state().equals("ready")) {
         String state = "is " + node.status().state();
         findings.add(fail(name, message.map(why -> state + ": " + why).orElse(state), inspect));

@@ -9,6 +9,7 @@ import dev.waggle.cli.command.ProgressLines;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.image.ImageAdded;
 import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.node.LocalHttpExchange;
 import dev.waggle.protocol.Paths;
@@ -73,7 +74,7 @@ record ImageApi(Connection connection, Consumer<String> progress) {
       return new Failure(connection.notWaggle());
     }
     // An older manager forwards the request, and a newer leader serves it to no other node.
-    return error.isUnknownRoute() || error.getMessage().contains("not served over the network")
+    return error.isUnknownRoute() || FrozenText.LOCAL_ROUTE.isIn(error.getMessage())
         ? new Failure(
             "this manager is too old to store images: upgrade all managers, or push the image to a registry")
         : Failure.of(error);

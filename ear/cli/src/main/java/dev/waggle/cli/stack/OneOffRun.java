@@ -5,9 +5,9 @@ import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.command.Tty;
 import dev.waggle.json.EngineJson;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.stack.RunRequest;
-import dev.waggle.model.task.ExitMessages;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.Threads;
@@ -214,10 +214,9 @@ final class OneOffRun {
       blocked = problem.isPresent() ? blocked + 1 : 0;
       if (blocked > MAX_BLOCKED_POLLS
           || task.filter(one -> one.state().isTerminal() || isStopped(one)).isPresent()) {
-        throw problem
-            .filter(any -> state != TaskState.COMPLETE)
-            .map(this::cannotStart)
-            .orElseGet(this::lost);
+        throw problem.isEmpty() || state == TaskState.COMPLETE
+            ? lost()
+            : cannotStart(problem.get());
       }
       String doing = problem.or(() -> task.flatMap(one -> one.status().message())).orElse("");
       if (polls % POLLS_PER_REPORT == 0 && started.isEmpty() && !doing.equals(said)) {
@@ -229,15 +228,12 @@ final class OneOffRun {
   }
 
   private static boolean hasExited(Task task) {
+    Optional<String> code =
+        task.status().err().flatMap(FrozenText.EXIT::parse).map(exit -> exit.group(1));
     return task.state() == TaskState.COMPLETE
         || task.status()
             .containerStatus()
-            .filter(
-                container ->
-                    task.status()
-                        .err()
-                        .orElse("")
-                        .startsWith(ExitMessages.exit(container.exitCode())))
+            .filter(container -> code.equals(Optional.of(String.valueOf(container.exitCode()))))
             .isPresent();
   }
 

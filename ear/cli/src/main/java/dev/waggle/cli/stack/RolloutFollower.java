@@ -6,6 +6,7 @@ import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.stack.Reason;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackStatus;
 import dev.waggle.model.task.CheckOutput;
@@ -63,8 +64,7 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
       if (System.nanoTime() - began > PATIENCE.toNanos()) {
         advice(stack, pending).filter(advised::add).forEach(progress);
       }
-      if (!pending.isEmpty()
-          && pending.stream().allMatch(part -> part.text().endsWith(StackStatus.Part.RUNS_AGAIN))) {
+      if (!pending.isEmpty() && pending.stream().allMatch(part -> part.has(Reason.RUNS_AGAIN))) {
         return reportSuccess(current);
       }
     } while (api.awaitNextPoll());
@@ -92,7 +92,7 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
     List<StackStatus.Part> failed = parts(current, Rollout.FAILED);
     for (StackStatus.Part part : failed) {
       // Somebody else changed the service. Not FAILED, or --rollback-on-failure would undo that.
-      if (part.text().endsWith(StackStatus.Part.OVERTAKEN)) {
+      if (part.has(Reason.OVERTAKEN)) {
         throw superseded(current.stack(), current.revision(), "a change of " + part.name());
       }
     }
@@ -136,7 +136,7 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
         .skip(Math.max(0, lines.size() - LOG_LINES))
         .forEach(
             text -> terminal.print("  " + part.name() + " | " + Printable.cut(text, LONGEST_LINE)));
-    if (part.text().contains("health check")) {
+    if (part.has(Reason.UNHEALTHY)) {
       printCheckOutput(part);
     }
   }

@@ -8,6 +8,7 @@ import dev.waggle.cli.command.DockerClient.ErrorResponse;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.stack.DeployRequest;
@@ -25,7 +26,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -123,10 +123,11 @@ final class StackApi {
   /** Returns the images that a plan's refusal blames on their registry. It may omit some. */
   List<String> refusedImages(String stack, DeployRequest request) {
     HttpAnswer answer = read("POST", stack, "plan", EngineJson.api().toJson(request));
-    Matcher names =
-        Pattern.compile("the registry refused (.*?): ")
-            .matcher(answer.isSuccess() ? "" : DockerClient.error(answer).getMessage());
-    return names.find() ? List.of(names.group(1).split(",? ", -1)) : List.of();
+    String refusal = answer.isSuccess() ? "" : DockerClient.error(answer).getMessage();
+    return FrozenText.REGISTRY_REFUSED
+        .find(refusal, 1)
+        .map(names -> List.of(names.split(",? ", -1)))
+        .orElse(List.of());
   }
 
   /** Starts the timeout. Empty if nothing was written, and the caller should plan again. */
@@ -228,7 +229,7 @@ final class StackApi {
           connection.notWaggle()
               + ". For Docker's own swarm use docker stack deploy, or move it with waggle import");
     }
-    if (error.getMessage().contains("unknown field \"RegistryAuth\"")) {
+    if (FrozenText.UNKNOWN_LOGINS.isIn(error.getMessage())) {
       throw new Failure(
           "the leader is too old for --with-registry-auth: upgrade the managers, or store the login: echo USER:TOKEN | docker secret create -l dev.waggle.registry=HOST login -");
     }

@@ -11,7 +11,6 @@ import static dev.waggle.cli.stack.Session.status;
 import static dev.waggle.cli.stack.Session.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.model.stack.StackStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +62,7 @@ class DeploymentTest {
 
   @Test
   void a_service_that_runs_again_is_named_and_not_awaited() {
-    String text = "1 of 1 task keeps failing (3 times)" + StackStatus.Part.RUNS_AGAIN;
+    String text = "1 of 1 task keeps failing (3 times); it runs again";
     user.answer("status", NO_STACK, status(2, "progressing", text), status(2, "failed"));
 
     assertThat(user.type("deploy")).isZero();
@@ -164,7 +163,7 @@ class DeploymentTest {
     Map.of(
             status(3, "failed"),
             "overtaken by revision 3",
-            status(2, "failed", "it was removed" + StackStatus.Part.OVERTAKEN),
+            status(2, "failed", "it was removed before the rollout ended"),
             "a change of shop_web",
             NO_STACK,
             "removed",
@@ -211,6 +210,27 @@ class DeploymentTest {
     user.answer("/tasks/t1", json(200, "{'Status':{'Err':'failed; last output: no such table'}}"));
 
     assertThat(user.type("deploy -q")).isEqualTo(3);
+    assertThat(user.out + user.err).contains(line);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+      failed | reworded | ['overtaken'] | 4 | a change of shop_web
+      failed | killed before the rollout ended | [] | 3 | shop_web has failed
+      progressing | reworded | ['new_one','runs_again'] | 0 | has converged
+      failed | reworded | ['exited'] | 3 | restart: on-failure
+      failed | reworded | ['unhealthy'] | 3 | start_period: 5m
+      failed | reworded | ['waiting'],'Awaited':'shop_db' | 3 | web waits until db is healthy
+      """)
+  void the_reasons_decide_and_not_the_text(
+      String state, String text, String reasons, int exit, String line) {
+    user.answer("status", status(2, state, text + "','Reasons':" + reasons + ",'Id':'s1"));
+
+    assertThat(user.type("deploy --timeout 5s")).isEqualTo(exit);
     assertThat(user.out + user.err).contains(line);
   }
 }

@@ -10,6 +10,7 @@ import dev.waggle.manager.adapter.security.JoinOutcome.Unanswered;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.HttpCalls.Identified;
 import dev.waggle.protocol.EpochStatus;
@@ -29,7 +30,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 
 /**
@@ -50,12 +50,6 @@ public final class JoinClient {
 
   /** Includes 500, which means no leader or a timed-out write, as in Docker. */
   private static final Set<Integer> RETRYABLE = Set.of(408, 429, 500, 502, UNAVAILABLE, 504);
-
-  /** Older leaders refuse with 400 even if their connection to this node only timed out. */
-  private static final Pattern LEGACY_TIMEOUT =
-      Pattern.compile(
-          "the managers cannot reach this node at \\S+ \\("
-              + "(Connect timed out|Read timed out|No route to host|Connection reset)");
 
   private final InstantSource clock;
   private final Duration timeout;
@@ -280,7 +274,8 @@ public final class JoinClient {
 
   private static <G> JoinOutcome<G> notGranted(HttpAnswer answer) {
     String message = message(answer);
-    if (RETRYABLE.contains(answer.status()) || LEGACY_TIMEOUT.matcher(message).lookingAt()) {
+    // Older leaders refuse with 400 even if their connection to this node only timed out.
+    if (RETRYABLE.contains(answer.status()) || FrozenText.JOIN_TIMED_OUT.begins(message)) {
       return new Unanswered<>(message, true);
     }
     EngineKind kind =

@@ -1,7 +1,9 @@
 package dev.waggle.model.stack;
 
+import dev.waggle.model.meta.FrozenText;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A stack's rollout status. It holds no secret, so read-only users may see it.
@@ -23,6 +25,8 @@ public record StackStatus(
    * @param ready tasks of the current spec that run, or have completed for a job
    * @param text what it waits for or why it has failed; it holds no time, so it changes rarely
    * @param failedTask id of the task whose error and log best explain the failure
+   * @param reasons absent from managers up to 0.4, and then read from the text
+   * @param awaited the dependency that it waits for, if that does not run or is not healthy
    */
   public record Part(
       String id,
@@ -31,11 +35,35 @@ public record StackStatus(
       long ready,
       long wanted,
       String text,
-      Optional<String> failedTask) {
-    /** The text's suffix if the service counts as failed only because someone else changed it. */
-    public static final String OVERTAKEN = " before the rollout ended";
+      Optional<String> failedTask,
+      Optional<List<Reason>> reasons,
+      Optional<String> awaited) {
+    public Part {
+      if (reasons.isEmpty()) {
+        reasons = Optional.of(Stream.of(Reason.values()).filter(one -> one.isIn(text)).toList());
+        awaited = FrozenText.HEALTH_WAIT.find(text, 1);
+      }
+    }
 
-    /** The text's suffix if the service runs after repeated failures, outside a rollout. */
-    public static final String RUNS_AGAIN = "; it runs again";
+    /** Adds the reasons of the stored statuses that the text quotes to the {@code known} ones. */
+    public static Part of(
+        String id,
+        String name,
+        Rollout state,
+        long ready,
+        long wanted,
+        String text,
+        Optional<String> failedTask,
+        Reason... known) {
+      Stream<Reason> quoted =
+          Stream.of(Reason.WAITING, Reason.EXITED, Reason.UNHEALTHY).filter(one -> one.isIn(text));
+      var reasons = Optional.of(Stream.concat(Stream.of(known), quoted).toList());
+      Optional<String> awaited = FrozenText.HEALTH_WAIT.find(text, 1);
+      return new Part(id, name, state, ready, wanted, text, failedTask, reasons, awaited);
+    }
+
+    public boolean has(Reason reason) {
+      return reasons.orElseThrow().contains(reason);
+    }
   }
 }

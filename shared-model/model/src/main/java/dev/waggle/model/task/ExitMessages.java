@@ -1,11 +1,11 @@
 package dev.waggle.model.task;
 
+import dev.waggle.model.meta.FrozenText;
 import java.util.regex.Pattern;
 
-/** The messages for a container's exit: Docker's task error, and a plainer form for users. */
+/** Rewrites Docker's task errors for a container's exit in a plainer form for users. */
 public final class ExitMessages {
   public static final String UNHEALTHY = "dockerexec: unhealthy container";
-  public static final String SHUT_DOWN = "the engine or its machine was shut down";
 
   private static final String EXIT = "task: non-zero exit \\((-?\\d+)\\)";
 
@@ -17,16 +17,12 @@ public final class ExitMessages {
 
   private ExitMessages() {}
 
-  public static String exit(long status) {
-    return "task: non-zero exit (" + status + ")";
-  }
-
   /** Rewrites a task's error within a text: cause first, and without Docker's prefixes. */
   public static String plain(String text) {
     return EXITED
         .matcher(KILLED.matcher(text).replaceFirst(""))
         .replaceFirst("exit status $1")
-        .replace(UNHEALTHY + ": the health check", "the health check failed: it")
-        .replace(UNHEALTHY, "the health check failed");
+        .replace(UNHEALTHY + ": the health check", FrozenText.CHECK_FAILED.text() + ": it")
+        .replace(UNHEALTHY, FrozenText.CHECK_FAILED.text());
   }
 }

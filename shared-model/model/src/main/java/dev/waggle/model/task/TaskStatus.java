@@ -1,5 +1,6 @@
 package dev.waggle.model.task;
 
+import dev.waggle.model.meta.FrozenText;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;
@@ -14,8 +15,6 @@ public record TaskStatus(
     Optional<ContainerStatus> containerStatus,
     PortStatus portStatus)
     implements TaskStatusBuilder.With {
-  /** The message of a provisional task. Managers of other versions read it: never reword it. */
-  public static final String PROVISIONAL = "started after an early health check";
 
   public static TaskStatus of(Instant timestamp, TaskState state, String message) {
     return new TaskStatus(
@@ -29,7 +28,7 @@ public record TaskStatus(
 
   /** Whether the task serves, but has yet to pass a regular health check. */
   public boolean isProvisional() {
-    return state == TaskState.RUNNING && message.filter(PROVISIONAL::equals).isPresent();
+    return state == TaskState.RUNNING && FrozenText.PROVISIONAL.is(message);
   }
 
   public boolean isConfirmedRunning() {

@@ -4,6 +4,7 @@ import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.docker.move.OldCopies;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
@@ -99,9 +100,9 @@ final class GuardedData {
                                         && LocalData.overlap(path, source)))
                         .isPresent())) {
       throw EngineFailure.unclear(
-          DataGuard.COMPOSE
-              + "%s still writes the pinned %s: run \"docker compose down\" for the project %s on this node"
-                  .formatted(user.name(), data.shown(), user.project()));
+          FrozenText.COMPOSE_WRITES.text(user.name())
+              + " still writes the pinned %s: run \"docker compose down\" for the project %s on this node"
+                  .formatted(data.shown(), user.project()));
     }
   }
 
@@ -124,7 +125,8 @@ final class GuardedData {
             .map(path -> disks.paths().inspect(path).content() == Content.MISSING)
             .orElseGet(() -> queries.volume(data.source()).isEmpty());
     if (!isGone || !mark.toFile().delete()) {
-      throw EngineFailure.unclear("pinned " + data.shown() + OldCopies.explain(data, mark));
+      throw EngineFailure.unclear(
+          FrozenText.PINNED.text(data.shown()) + OldCopies.explain(data, mark));
     }
   }
 
@@ -148,8 +150,9 @@ final class GuardedData {
 
   private static EngineFailure missingData(LocalData data, String command, String hint) {
     return EngineFailure.unclear(
-        "pinned %s%s: scale the service to 0 and restore it, or accept an empty one with \"%s\" there%s"
-            .formatted(data.shown(), DataGuard.GONE, command, hint));
+        "%s%s: scale the service to 0 and restore it, or accept an empty one with \"%s\" there%s"
+            .formatted(
+                FrozenText.PINNED.text(data.shown()), FrozenText.DATA_GONE.text(), command, hint));
   }
 
   private List<LocalData> dataOf(TaskSpec taskSpec) {

@@ -10,6 +10,7 @@ import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.model.api.RegistryError;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.PullOrder;
 import java.lang.System.Logger;
@@ -28,8 +29,6 @@ import java.util.regex.Pattern;
 final class ImagePuller implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ImagePuller.class.getName());
   private static final int MAX_ENTRIES = 1_000;
-  private static final String NO_SUCH_IMAGE = "No such image: ";
-  private static final String PULL_FAILED = ": the pull failed: ";
   private static final String PRUNED = "the image was removed after its pull: pulling it again";
 
   /** How a pull ends when the engine or its containerd shuts down. */
@@ -129,8 +128,9 @@ final class ImagePuller implements AutoCloseable {
       if (error.isEmpty() && StoredImageName.parse(image.name()).isPresent()) {
         throw EngineFailure.unclear(PRUNED);
       }
+      String missing = FrozenText.NO_SUCH_IMAGE.text(image.name());
       throw EngineFailure.fatal(
-          NO_SUCH_IMAGE + image.name() + error.map(PULL_FAILED::concat).orElse(""));
+          error.map(why -> FrozenText.PULL_FAILED.text(missing, why)).orElse(missing));
     }
     if (error.isEmpty()) {
       pulledAhead.put(order.service(), new PulledAhead(order.run(), image));
@@ -143,18 +143,19 @@ final class ImagePuller implements AutoCloseable {
     Optional<String> error = errors.get(wanted);
     // Another task may have pulled a stored image again since the create.
     boolean wasMissing =
-        StoredImageName.isReserved(wanted.name()) && notFound.text().contains(NO_SUCH_IMAGE);
+        StoredImageName.isReserved(wanted.name()) && FrozenText.NO_SUCH_IMAGE.isIn(notFound.text());
     if (error == null || (!wasMissing && queries.hasImage(wanted.name()))) {
       return notFound;
     }
     return error
-        .map(why -> EngineFailure.fatal(notFound.text() + PULL_FAILED + why, notFound))
+        .map(
+            why -> EngineFailure.fatal(FrozenText.PULL_FAILED.text(notFound.text(), why), notFound))
         .orElseGet(() -> EngineFailure.unclear(PRUNED));
   }
 
   /** Like {@link #explain}, for an image that is found missing before the create. */
   EngineFailure missingImage(AssignedTask task) {
-    return explain(task, EngineFailure.fatal(NO_SUCH_IMAGE + imageOf(task).name()));
+    return explain(task, EngineFailure.fatal(FrozenText.NO_SUCH_IMAGE.text(imageOf(task).name())));
   }
 
   @Override

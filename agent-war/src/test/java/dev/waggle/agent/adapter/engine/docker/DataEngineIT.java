@@ -11,6 +11,7 @@ import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
@@ -196,7 +197,7 @@ class DataEngineIT {
   @Test
   void a_task_waits_for_its_path_before_the_create_and_before_the_start() throws Exception {
     AssignedTask task = guarded(mount(path("rows"), "/d"));
-    String why = "pinned path " + path("rows") + DataGuard.GONE;
+    String why = "pinned path " + path("rows") + FrozenText.DATA_GONE.text();
     waits(() -> engine.create(task), why);
     sh("mkdir rows");
     engine.create(task);
@@ -225,7 +226,7 @@ class DataEngineIT {
     String db = AnonymousVolumes.name("shop_db", 1, "/db");
     DataGuard expecting = new DataGuard(List.of(db), List.of(db), true);
     AssignedTask second = task(WITH_VOLUMES, mounts).withData(Optional.of(expecting));
-    waits(() -> run(second), "pinned volume " + db + DataGuard.GONE);
+    waits(() -> run(second), "pinned volume " + db + FrozenText.DATA_GONE.text());
 
     AssignedTask first =
         task(WITH_VOLUMES, mounts).withData(Optional.of(new DataGuard(List.of(), List.of(), true)));
@@ -258,6 +259,6 @@ class DataEngineIT {
     run(guarded(mount(path("above/db"), "/d")));
     compose("shop", "above", path("above") + ":/srv");
     AssignedTask second = guarded(mount(path("above/db"), "/d"));
-    waits(() -> run(second), DataGuard.COMPOSE + "shop-above");
+    waits(() -> run(second), FrozenText.COMPOSE_WRITES.text("shop-above"));
   }
 }

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.gate.access;
 
 import dev.waggle.manager.adapter.gate.access.Certificates.Listing;
-import dev.waggle.node.AgentDirectory;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.protocol.Headers;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpRequest;
@@ -25,7 +25,7 @@ public final class KeyGuard {
 
   /** The error for an unknown key. The key may be valid if this manager's state is stale. */
   public static final String OTHER_KEY =
-      AgentDirectory.UNLISTED_REFUSAL
+      FrozenText.UNLISTED_KEY.text()
           + ": if no manager does, run \"docker swarm leave --force\" on the node and join it again";
 
   private static final AttributeKey<@Nullable PeerCert> PEER = AttributeKey.valueOf("shown");

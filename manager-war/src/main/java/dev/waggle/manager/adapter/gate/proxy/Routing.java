@@ -2,7 +2,6 @@ package dev.waggle.manager.adapter.gate.proxy;
 
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateHeaders;
-import dev.waggle.manager.adapter.gate.access.KeyGuard;
 import dev.waggle.manager.adapter.gate.access.OriginGuard;
 import dev.waggle.manager.adapter.gate.access.Route;
 import dev.waggle.manager.adapter.gate.access.Routes;
@@ -22,6 +21,7 @@ import dev.waggle.manager.adapter.gate.upstream.WithoutEngine;
 import dev.waggle.manager.core.commands.session.SessionCommands;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.meta.FrozenText;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
@@ -93,7 +93,7 @@ final class Routing implements HandlerChain.Client {
    */
   private String reason(Route.Refused refused) {
     LeaderView leaders = backends.leaders();
-    return refused.message().equals(KeyGuard.OTHER_KEY)
+    return FrozenText.UNLISTED_KEY.begins(refused.message())
             && !leaders.thisNodeLeads()
             && leaders.leader().isEmpty()
         ? LeaderErrors.NO_LEADER.message()

@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.protocol.NodeFaults;
@@ -31,11 +32,6 @@ import java.util.TreeSet;
  * </ul>
  */
 final class DegradedNodes implements Impairments.Presence {
-  /**
-   * A node that is Down with this message needs a working engine to be Ready, not just a session.
-   */
-  private static final String ENGINE_DOWN =
-      "the node's engine does not answer: start or restart it";
 
   private static final long MIN_CHANGE_GAP = 900;
 
@@ -63,9 +59,10 @@ final class DegradedNodes implements Impairments.Presence {
     return impairments;
   }
 
+  /** Such a node needs a working engine to be Ready, not just a session. */
   static boolean lacksEngine(Node node) {
     return node.status().state() == NodeState.DOWN
-        && node.status().message().filter(ENGINE_DOWN::equals).isPresent();
+        && FrozenText.ENGINE_DOWN.is(node.status().message());
   }
 
   void newTerm(ClusterState state, long clusterMillis) {
@@ -107,7 +104,7 @@ final class DegradedNodes implements Impairments.Presence {
       HeartbeatTimeouts timeouts = liveness.timeouts();
       long outage = atMillis - engineDownSince.computeIfAbsent(node, id -> atMillis);
       if (outage >= (reported.engineGone() ? timeouts.hungMillis() : timeouts.stoppedMillis())) {
-        toMarkDown.put(node, ENGINE_DOWN);
+        toMarkDown.put(node, FrozenText.ENGINE_DOWN.text());
       }
     }
   }

@@ -11,6 +11,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -55,10 +56,12 @@ public final class ImageCleanup {
 
   /** Returns how long an image must be unused; empty if the node may remove none. */
   private static Optional<Duration> minIdleTime(ClusterState state, NodeId node) {
+    if (!state.nodes().contains(node) || !Features.isEnabled(state, Feature.POLICIES)) {
+      return Optional.empty();
+    }
     return state
         .cluster()
         .map(Cluster::bookkeeping)
-        .filter(any -> state.nodes().contains(node) && Features.isEnabled(state, Feature.POLICIES))
         // Not during a restore: the node may return to the original swarm, which has newer specs.
         .filter(internal -> internal.restoration().filter(Cluster.Restoration::holding).isEmpty())
         .map(Cluster.Bookkeeping::settings)
@@ -176,7 +179,7 @@ public final class ImageCleanup {
   public static List<String> warnings(ClusterState state, Map<NodeId, ShownStatus> shown) {
     Map<String, List<Node>> byAdvice =
         shown.entrySet().stream()
-            .filter(status -> status.getValue().message().contains(ImageQuestion.DISK_PRESSURE))
+            .filter(status -> FrozenText.DISK_PRESSURE.isIn(status.getValue().message()))
             .flatMap(status -> state.nodes().get(status.getKey()).stream())
             .collect(
                 Collectors.groupingBy(
@@ -194,7 +197,7 @@ public final class ImageCleanup {
                 "WARNING: On %s %s. %s. \"docker builder prune\" and \"docker image prune\" there remove what builds have left."
                     .formatted(
                         NodeNames.of(nodes.getValue()),
-                        ImageQuestion.DISK_PRESSURE,
+                        FrozenText.DISK_PRESSURE.text(),
                         nodes.getKey()))
         .toList();
   }

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.protocol.AgentMessage;
 import dev.waggle.protocol.Farewell;
@@ -21,11 +22,11 @@ public final class NodeDeparture {
   static void onFarewell(
       Draft draft, NodeId node, AgentMessage.Statuses report, DecisionContext context) {
     if (report.farewell().equals(Optional.of(Farewell.LEAVING))) {
-      markDown(draft, node, NodeStanding.LEFT, context);
+      markDown(draft, node, FrozenText.NODE_LEFT.text(), context);
     } else if (report.farewell().isPresent() && !NodeStanding.isShuttingDown(draft.state(), node)) {
       String reason =
           report.shutdown().orElse(false)
-              ? NodeStanding.SHUTTING_DOWN
+              ? FrozenText.NODE_SHUTTING_DOWN.text()
               : "the node was stopped, its tasks run on";
       write(draft, node, NodeState.DISCONNECTED, reason, context);
     }
@@ -33,7 +34,7 @@ public final class NodeDeparture {
 
   /** Marks a node as starting. It gets the same timeout as a stopped node. */
   static void markStarting(Draft draft, NodeId node, DecisionContext context) {
-    write(draft, node, NodeState.DISCONNECTED, NodeStanding.STARTING, context);
+    write(draft, node, NodeState.DISCONNECTED, FrozenText.NODE_STARTING.text(), context);
   }
 
   /** Marks a node Down, unless it already is. */

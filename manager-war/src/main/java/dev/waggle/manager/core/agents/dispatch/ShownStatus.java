@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.manager.core.agents.nettable.NetworkRemarks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.node.NodeStatus;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 public record ShownStatus(NodeState state, String message) {
   /** Returns false if the node is Ready and only notes that its networks are in local mode. */
   public boolean isProblem() {
-    return state != NodeState.READY || !message.equals(NetworkRemarks.LOCAL_MODE);
+    return state != NodeState.READY || !FrozenText.LOCAL_MODE.is(message);
   }
 
   public static boolean isReady(Map<NodeId, ShownStatus> statuses, NodeId node) {

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.deciders.network.IngressExtensions;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.Table;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.node.NodeNetwork;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +20,6 @@ public record NetworkRemarks(
     Optional<NodeNetwork> stored,
     Table<NetworkId, Overlay> overlaysOnAllNodes,
     boolean hasTasks) {
-  public static final String LOCAL_MODE =
-      "networks are in local mode: they reach this machine only";
 
   List<String> texts() {
     List<String> remarks = new ArrayList<>(report.problems());
@@ -38,7 +37,7 @@ public record NetworkRemarks(
                       overlay -> addressShortage(network, overlay).ifPresent(remarks::add)));
     }
     if (report.storable().local()) {
-      remarks.add(LOCAL_MODE);
+      remarks.add(FrozenText.LOCAL_MODE.text());
     }
     return remarks;
   }

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.commands.node;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.net.HostAndPort;
 import dev.waggle.model.net.IpVersion;
 import dev.waggle.model.object.Node;
@@ -34,28 +35,31 @@ public final class MixedAddresses {
     return otherFamily(managers(state), candidates)
         .map(
             family ->
-                "the managers advertise %s addresses, and this node advertises %s: join with an %1$s address as --advertise-addr"
-                    .formatted(family, host(advertised)))
+                "the managers advertise %s addresses, and this node advertises %s: %s as --advertise-addr"
+                    .formatted(family, host(advertised), FrozenText.JOIN_WITH.text(family)))
         .or(
             () ->
                 otherFamily(dataPaths(state), List.of(dataAddress))
                     .map(
                         family ->
-                            "the swarm's overlay networks run over %s, and this node's data path address is %s: join with an %1$s address as --data-path-addr"
-                                .formatted(family, host(dataAddress))))
+                            "the swarm's overlay networks run over %s, and this node's data path address is %s: %s as --data-path-addr"
+                                .formatted(
+                                    family, host(dataAddress), FrozenText.JOIN_WITH.text(family))))
         .map(Rejection::badParameter);
   }
 
   /** Whether {@link #joinRefusal} has refused a node for lack of IPv4. */
   public static boolean asksForIpv4(Rejection refusal) {
-    return refusal.message().contains("join with an IPv4 address");
+    return FrozenText.JOIN_WITH.find(refusal.message(), 1).equals(Optional.of("IPv4"));
   }
 
   /** Why the node cannot be given that role; empty if it can. */
   static Optional<Rejection> promotionRefusal(ClusterState state, Node node, Role newRole) {
+    if (newRole != Role.MANAGER || node.spec().wantedRole() == newRole) {
+      return Optional.empty();
+    }
     return node.bookkeeping()
         .clusterAddr()
-        .filter(any -> newRole == Role.MANAGER && node.spec().wantedRole() != newRole)
         .flatMap(
             advertised ->
                 otherFamily(managers(state), List.of(advertised))

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.commands.node;
 
-import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -9,6 +8,7 @@ import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -43,7 +43,7 @@ final class NodeRemoval {
         .ifPresent(cluster -> draft.put(withBlockedNode(cluster, node, context)));
     boolean isLost =
         node.status().state() == NodeState.DOWN && !NodeStanding.hasLeft(draft.state(), node.id());
-    String why = isLost ? RestartRule.LOST : DELETED;
+    String why = isLost ? FrozenText.NODE_LOST.text() : DELETED;
     draft.state().tasksOn(node.id()).stream()
         .filter(task -> task.state().isBefore(TaskState.COMPLETE))
         .forEach(task -> draft.put(orphaned(task, why, context)));

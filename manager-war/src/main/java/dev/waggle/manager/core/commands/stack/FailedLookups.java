@@ -7,6 +7,7 @@ import dev.waggle.manager.core.membership.cluster.HostEngine.Failed;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.RegistryError;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.RegistryPrefix;
@@ -157,9 +158,9 @@ public final class FailedLookups {
     List<Miss> alike = fatal.stream().filter(miss -> miss.answer().equals(first.answer())).toList();
     return new RejectedException(
         Rejection.badParameter(
-            "the registry refused %s: %s. %s. %s"
+            "%s%s. %s. %s"
                 .formatted(
-                    Words.names(images(alike)),
+                    FrozenText.REGISTRY_REFUSED.text(Words.names(images(alike))),
                     first.answer().reason(),
                     first.remedy()
                         + (alike.stream().anyMatch(Miss::hasBuild)

@@ -15,6 +15,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Service;
@@ -43,12 +44,6 @@ public final class Allocator implements Decider {
   /** Status message of a task that has its addresses, but no node yet. */
   public static final String ALLOCATED = "pending task scheduling";
 
-  /**
-   * Status message of a task that waits for allocation. It is the only stored marker of that
-   * condition, so the text must never change.
-   */
-  static final String WAITING = "pending network allocation";
-
   private final Quarantine quarantine;
   private final Leases leases = new Leases();
   private final Map<NetworkId, String> waitingNetworks = new HashMap<>();
@@ -71,7 +66,7 @@ public final class Allocator implements Decider {
   }
 
   public static boolean awaitsAllocation(Task task) {
-    return WAITING.equals(task.status().message().orElse(""));
+    return FrozenText.AWAITS_ALLOCATION.is(task.status().message());
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.RetainedSpec;
@@ -119,7 +120,10 @@ record TaskAllocation(
                         .map(overlay -> Shortage.ofAddresses(overlay, pools.addresses(overlay))));
     if (shortage.isPresent()) {
       draft.put(
-          withMessage(withoutOverlays(task), Allocator.WAITING, shortage.map(Shortage::text)));
+          withMessage(
+              withoutOverlays(task),
+              FrozenText.AWAITS_ALLOCATION.text(),
+              shortage.map(Shortage::text)));
     } else {
       Task attached =
           withAttachments(

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.deciders.csi;
 
-import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
@@ -9,6 +8,7 @@ import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.Volume;
@@ -241,7 +241,7 @@ public final class VolumeKeeper implements Decider {
               task,
               task.status()
                   .withState(TaskState.REJECTED)
-                  .withMessage(RestartRule.EVICTED_FROM_VOLUME)
+                  .withMessage(FrozenText.EVICTED_FROM_VOLUME.text())
                   .withErr(why)
                   .withTimestamp(context.wallClock()),
               context));

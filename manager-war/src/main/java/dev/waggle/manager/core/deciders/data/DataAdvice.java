@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -17,7 +18,6 @@ import dev.waggle.model.policy.VolumeRules;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.UpdateOrder;
 import dev.waggle.model.task.TaskState;
-import dev.waggle.protocol.data.DataGuard;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -192,9 +192,9 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
             .err()
             .filter(
                 err ->
-                    (err.startsWith("pinned ")
-                            && (err.contains(DataGuard.GONE) || err.contains(DataGuard.OLD_COPY)))
-                        || err.startsWith(DataGuard.COMPOSE))
+                    (FrozenText.PINNED.begins(err)
+                            && (FrozenText.DATA_GONE.isIn(err) || FrozenText.OLD_COPY.isIn(err)))
+                        || FrozenText.COMPOSE_WRITES.begins(err))
             .isPresent();
   }
 

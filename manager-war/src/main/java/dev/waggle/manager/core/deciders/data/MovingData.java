@@ -4,6 +4,7 @@ import dev.waggle.manager.core.deciders.restart.Orphaning;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
@@ -18,7 +19,6 @@ import java.util.Optional;
 
 /** A move with its source node, and the tasks that it affects. */
 public record MovingData(Node from, DataMove move) {
-  private static final String MOVES = ", which moves from ";
 
   public static List<MovingData> all(ClusterState state) {
     return state.nodes().stream()
@@ -71,23 +71,12 @@ public record MovingData(Node from, DataMove move) {
   }
 
   public String waitText() {
-    return "waits for "
-        + move.data().get(0).shown()
-        + MOVES
-        + from.displayName()
-        + " to "
-        + move.toName();
+    return FrozenText.MOVE_WAIT.text(move.data().get(0).shown(), from.displayName(), move.toName());
   }
 
   /** Whether a move keeps the task from the scheduler. */
   public static boolean holds(Task task) {
     return task.state().isBefore(TaskState.ASSIGNED)
-        && task.status()
-            .err()
-            .filter(
-                err ->
-                    (err.startsWith("waits for volume ") || err.startsWith("waits for path "))
-                        && err.contains(MOVES))
-            .isPresent();
+        && FrozenText.MOVE_WAIT.is(task.status().err());
   }
 }

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.deciders.orchestrator;
 
-import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.schedule.FreeResources;
 import dev.waggle.manager.core.deciders.schedule.RunFilter;
 import dev.waggle.manager.core.state.ClusterState;
@@ -15,6 +14,7 @@ import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -215,7 +215,7 @@ public final class ConstraintEnforcer implements Decider {
         task,
         task.status()
             .withState(TaskState.REJECTED)
-            .withMessage(RestartRule.EVICTED)
+            .withMessage(FrozenText.EVICTED.text())
             .withErr(why)
             .withTimestamp(context.wallClock()),
         context);

@@ -3,12 +3,12 @@ package dev.waggle.manager.core.deciders.orchestrator;
 import dev.waggle.manager.core.deciders.allocate.Allocator;
 import dev.waggle.manager.core.deciders.data.MovingData;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
-import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -53,7 +53,10 @@ public final class MoveFence implements Decider {
                 .map(MovingData::waitText);
         if (wait.isPresent()) {
           TaskStamps.setStatus(
-              draft, context, task, task.status().withMessage(Scheduler.HELD).withErr(wait.get()));
+              draft,
+              context,
+              task,
+              task.status().withMessage(FrozenText.HELD.text()).withErr(wait.get()));
         } else if (MovingData.holds(task)) {
           release(draft, context, task);
         }

@@ -12,12 +12,12 @@ import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.task.TaskState;
-import dev.waggle.protocol.NodeFaults;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,16 +87,15 @@ public final class StrandedTasks implements Decider {
             || (task.state() == TaskState.STARTING
                 && !node.blind()
                 && task.jobIteration().isEmpty());
+    Optional<String> awaited =
+        task.status().err().flatMap(FrozenText.NETWORK_WAIT::parse).map(wait -> wait.group(1));
     return waits
         && task.attachmentsOrEmpty().stream()
             .map(NetworkAttachment::network)
             .anyMatch(
                 network ->
                     node.broken().contains(network.id())
-                        && task.status()
-                            .err()
-                            .orElse("")
-                            .startsWith(NodeFaults.waitingFor(network.name())));
+                        && awaited.equals(Optional.of(network.name())));
   }
 
   private static boolean fitsAnywhere(ClusterState state, NodeChecks checks, Service service) {

@@ -9,6 +9,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.CronState;
@@ -151,7 +152,10 @@ public final class CronClock implements Decider {
       cron =
           cron.plus(
               new CronState.Past(
-                  due.get(), now, CronState.Result.SKIPPED, "the last run was still under way"));
+                  due.get(),
+                  now,
+                  CronState.Result.SKIPPED,
+                  "the last run was still" + FrozenText.UNDER_WAY.text()));
     }
     return CronRuns.refreshStatus(CronRuns.withCron(job, cron), context);
   }

@@ -11,6 +11,7 @@ import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -51,7 +52,7 @@ public record Dependencies(
    */
   public record Unready(String name, String why, boolean failed) {
     public String text() {
-      return Printable.cut("waits for " + name + ": " + why, MAX_TEXT_LENGTH);
+      return Printable.cut(FrozenText.WAITS.text(name + ": " + why), MAX_TEXT_LENGTH);
     }
   }
 
@@ -178,7 +179,7 @@ public record Dependencies(
   private Optional<Unready> check(String name) {
     Service service = state.serviceNamed(name).orElse(null);
     if (service == null) {
-      return Optional.of(new Unready(name, "no service " + name, false));
+      return Optional.of(new Unready(name, FrozenText.NO_SERVICE.text(name), false));
     }
     Optional<String> why =
         service.spec().isJob()
@@ -188,11 +189,9 @@ public record Dependencies(
                 task ->
                     !task.status().isProvisional() && !TaskStaleness.isDirty(state, service, task));
     Optional<String> failure =
-        service
-            .updateStatus()
-            .filter(any -> service.isUpdatePaused())
-            .map(UpdateStatus::message)
-            .or(() -> failedRun(service));
+        service.isUpdatePaused()
+            ? service.updateStatus().map(UpdateStatus::message)
+            : failedRun(service);
     return why.map(text -> new Unready(name, failure.orElse(text), failure.isPresent()));
   }
 
@@ -219,7 +218,7 @@ public record Dependencies(
             && !progress.lacksCompletions(job)
             && job.runFailure().or(() -> failedRun(job)).isEmpty()
             && (job.hold().isEmpty() || job.previousSpecServes());
-    return Optional.of("its run is not complete").filter(any -> !complete);
+    return complete ? Optional.empty() : Optional.of("its run is not complete");
   }
 
   private Optional<String> whyUnready(Service service, Predicate<Task> qualifies) {

@@ -8,6 +8,7 @@ import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -24,9 +25,11 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
 
   /** Returns the new task's move; empty if its slot was removed or taken over by an update. */
   static Optional<OpenMove> of(ClusterState state, Task next) {
+    if (!DesiredState.isWanted(next)) {
+      return Optional.empty();
+    }
     return next.bookkeeping()
         .move()
-        .filter(any -> DesiredState.isWanted(next))
         .flatMap(move -> state.tasks().get(move.from()))
         .filter(DesiredState::isWanted)
         .flatMap(
@@ -69,7 +72,7 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
     if (isTargetGone()) {
       return Optional.of("its new node is drained, shutting down or Down");
     }
-    return next.status().err().filter(any -> next.state().isBefore(TaskState.ASSIGNED));
+    return next.state().isBefore(TaskState.ASSIGNED) ? next.status().err() : Optional.empty();
   }
 
   /** Completes the move: shuts the old task down and keeps the new one. */
@@ -83,7 +86,11 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
   void cancel(Draft draft, DecisionContext context, String why, boolean targetFailed) {
     draft.put(TaskStamps.desired(withMoveClosed(next), TaskState.REMOVE, context));
     draft.markDirty(old);
-    addToHistory(draft, context, "called off the move of " + route() + ": " + why, targetFailed);
+    addToHistory(
+        draft,
+        context,
+        FrozenText.CALLED_OFF.text("the move of " + route() + ": " + why),
+        targetFailed);
   }
 
   /** Returns a text such as {@code web.3 from host1 to host2}. */
@@ -107,7 +114,8 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
     }
     long now = context.clusterMillis();
     List<EndedMove> moves = new ArrayList<>(service.endedMoves());
-    moves.add(new EndedMove(text, next.nodeId().filter(any -> failed), context.wallClock(), now));
+    moves.add(
+        new EndedMove(text, failed ? next.nodeId() : Optional.empty(), context.wallClock(), now));
     moves
         .subList(0, Math.max(0, moves.size() - MAX_HISTORY))
         .removeIf(move -> !Mobility.blocksItsTarget(move, now));

@@ -15,6 +15,7 @@ import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import java.util.List;
@@ -83,7 +84,7 @@ public final class StartGate implements Decider {
             draft,
             context,
             task,
-            task.status().withMessage(Scheduler.HELD).withErr(wait.get().why()));
+            task.status().withMessage(FrozenText.HELD.text()).withErr(wait.get().why()));
       } else if (Scheduler.isHeld(task)) {
         TaskStamps.setStatus(
             draft, context, task, task.status().withMessage(Allocator.ALLOCATED).withoutErr());
@@ -106,7 +107,7 @@ public final class StartGate implements Decider {
               dependencies
                   .blockerOfHold(service)
                   .map(Dependencies.Unready::text)
-                  .orElse("waits for its dependencies")));
+                  .orElse(FrozenText.WAITS.text("its dependencies"))));
     }
     return dependencies
         .blockerOfRun(service)
@@ -121,7 +122,7 @@ public final class StartGate implements Decider {
   /** Keeps two runs of a job apart, whatever their slots and nodes. */
   private static Optional<Wait> forEarlierRun(ClusterState state, Service job, long nowMillis) {
     List<Task> earlier = job.spec().isJob() ? Migrations.stillRunning(state, job) : List.of();
-    String why = "waits for " + job.name() + ": its previous run is ";
+    String why = FrozenText.WAITS.text(job.name() + ": its previous run is ");
     if (earlier.stream().anyMatch(DesiredState::isWanted)) {
       return Optional.of(
           Wait.endless(

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.Failures;
@@ -26,9 +27,6 @@ import java.util.stream.LongStream;
 public final class CrashLoop implements Decider {
   /** With a longer restart delay, a task that exits with 0 is periodic work and no crash loop. */
   public static final Duration PERIODIC_DELAY = Duration.ofSeconds(30);
-
-  /** The error shown for a task that exited successfully but should have kept running. */
-  public static final String EXITED = "it exited with 0";
 
   private static final int MAX_ERROR_LENGTH = 300;
 
@@ -59,12 +57,12 @@ public final class CrashLoop implements Decider {
 
   /** The failures of the task's slot, if it keeps failing. */
   public static Optional<Failures> of(ClusterState state, Task task) {
+    Optional<Failures> loop = task.bookkeeping().failures().filter(Failures::isCrashLoop);
+    if (loop.isEmpty() || !DesiredState.isWanted(task) || DesiredState.isJobDone(task)) {
+      return Optional.empty();
+    }
     // Check the time too: a downgraded leader would not write the recovery.
-    return task.bookkeeping()
-        .failures()
-        .filter(Failures::isCrashLoop)
-        .filter(any -> DesiredState.isWanted(task) && !DesiredState.isJobDone(task))
-        .filter(any -> recoversAtMillis(task) > state.clusterMillis());
+    return recoversAtMillis(task) > state.clusterMillis() ? loop : Optional.empty();
   }
 
   /** When, in cluster time, the task will have recovered if it runs on. */
@@ -100,7 +98,8 @@ public final class CrashLoop implements Decider {
         && (delay.compareTo(PERIODIC_DELAY) >= 0 || ranMillis >= Failures.MIN_STEADY_MILLIS)) {
       return Optional.empty();
     }
-    String why = completed ? EXITED : Printable.cut(redactedError.get(), MAX_ERROR_LENGTH);
+    String why =
+        completed ? FrozenText.EXITED.text() : Printable.cut(redactedError.get(), MAX_ERROR_LENGTH);
     // Recovery takes twice the last run time, or a task that leaks memory would look healthy.
     long steady = Math.min(2 * ranMillis, Failures.MAX_STEADY_MILLIS);
     return Optional.of(

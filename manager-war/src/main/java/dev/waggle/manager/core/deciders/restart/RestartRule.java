@@ -4,12 +4,12 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.RestartPolicy;
 import dev.waggle.model.task.CheckOutput;
-import dev.waggle.model.task.ExitMessages;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.Comparator;
@@ -25,18 +25,6 @@ import java.util.stream.Stream;
 public final class RestartRule {
   /** How long to wait for a task to end, in addition to its stop grace period. */
   public static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
-
-  /**
-   * Message of a task that the constraint enforcer has evicted: its container may still run. This
-   * text, like {@link #LOST}, is the only stored marker, so it must never change.
-   */
-  public static final String EVICTED = "task rejected by constraint enforcer";
-
-  /** Like {@link #EVICTED}, for a task whose cluster volume is drained or removed. */
-  public static final String EVICTED_FROM_VOLUME = "task rejected by volume enforcer";
-
-  /** Message of a task whose node was Down when it was removed: nobody waits for its end. */
-  public static final String LOST = "Task belonged to a node that has been deleted, and was down";
 
   /** Default limit for cron jobs. Without it, a failing run would block all later runs. */
   private static final long CRON_ATTEMPTS = 3;
@@ -66,7 +54,7 @@ public final class RestartRule {
   /** Whether the swarm, or a shutdown of its engine or machine, has ended the task. */
   public static boolean wasStoppedFromOutside(Task task) {
     return !hasEndedByItself(task)
-        || CheckOutput.strip(task.status().err().orElse("")).endsWith(ExitMessages.SHUT_DOWN);
+        || FrozenText.SHUT_DOWN.ends(CheckOutput.strip(task.status().err().orElse("")));
   }
 
   /** How often the task's slot is tried again; 0 for no limit. */
@@ -183,11 +171,9 @@ public final class RestartRule {
 
   /** Whether an enforcer has ended the task; its container goes on until it stops. */
   public static boolean wasEvicted(Task task) {
+    Optional<String> message = task.status().message();
     return task.state() == TaskState.REJECTED
-        && task.status()
-            .message()
-            .filter(text -> text.equals(EVICTED) || text.equals(EVICTED_FROM_VOLUME))
-            .isPresent();
+        && (FrozenText.EVICTED.is(message) || FrozenText.EVICTED_FROM_VOLUME.is(message));
   }
 
   /**

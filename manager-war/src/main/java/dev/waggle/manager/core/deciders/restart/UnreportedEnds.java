@@ -2,6 +2,7 @@ package dev.waggle.manager.core.deciders.restart;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.container.ContainerSpec;
@@ -9,7 +10,6 @@ import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Tasks that count as ended although their container may still run or start: evicted tasks until
@@ -41,7 +41,7 @@ public final class UnreportedEnds {
   private static boolean isUnreported(ClusterState state, Task task) {
     boolean isOfRemovedNode =
         task.state() == TaskState.ORPHANED
-            && !task.status().message().equals(Optional.of(RestartRule.LOST))
+            && !FrozenText.NODE_LOST.is(task.status().message())
             && task.nodeId().filter(node -> !state.nodes().contains(node)).isPresent();
     boolean nodeHasLeft =
         !task.state().isBefore(TaskState.STARTING)

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.Trial;
@@ -31,12 +32,6 @@ import java.util.stream.Collectors;
 public final class Scheduler implements Decider {
   /** How long a service's failures on a node lower that node's rank. */
   public static final Duration FAILURE_WINDOW = Duration.ofMinutes(5);
-
-  /** Message of a task that waits for other services. It is stored, so it never changes. */
-  public static final String HELD = "pending start order";
-
-  /** Message of a task whose node could not pull its image ahead. It is stored, too. */
-  public static final String IMAGE_MISSING = "pulling the image ahead";
 
   /** How long to wait for further nodes after one has returned. */
   static final Duration NODE_WAIT = Duration.ofSeconds(5);
@@ -129,7 +124,7 @@ public final class Scheduler implements Decider {
 
   public static boolean lacksImage(Task task) {
     return task.state() == TaskState.REJECTED
-        && IMAGE_MISSING.equals(task.status().message().orElse(""));
+        && FrozenText.IMAGE_MISSING.is(task.status().message());
   }
 
   /**
@@ -148,8 +143,7 @@ public final class Scheduler implements Decider {
   }
 
   public static boolean isHeld(Task task) {
-    return task.state().isBefore(TaskState.ASSIGNED)
-        && HELD.equals(task.status().message().orElse(""));
+    return task.state().isBefore(TaskState.ASSIGNED) && FrozenText.HELD.is(task.status().message());
   }
 
   /** Marks an unassigned task as shut down. No agent knows it, so none would report its end. */

@@ -15,6 +15,7 @@ import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -210,7 +211,7 @@ public final class JobSupervisor implements Decider {
               .map(
                   why ->
                       Statuses.withStatus(
-                          job, UpdateState.PAUSED, "the run failed: " + why, context))
+                          job, UpdateState.PAUSED, FrozenText.JOB_FAILED.text(why), context))
               .orElse(job.isUpdatePaused() ? job.withoutUpdateStatus() : job);
     }
 
@@ -228,6 +229,9 @@ public final class JobSupervisor implements Decider {
     }
 
     private Optional<String> longFailure(List<Service> dependents) {
+      if (dependents.stream().noneMatch(other -> other.hold().isPresent())) {
+        return Optional.empty();
+      }
       return JobProgress.remaining(draft.state(), job).stream()
           .filter(
               task ->
@@ -244,7 +248,6 @@ public final class JobSupervisor implements Decider {
                                   && streak.since().plus(MAX_FAILING).isBefore(task.createdAt()))
                       .stream())
           .findFirst()
-          .filter(any -> dependents.stream().anyMatch(other -> other.hold().isPresent()))
           .map(streak -> "it gave up after " + streak.count() + " attempts: " + streak.error());
     }
 

@@ -23,10 +23,12 @@ import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.stack.Reason;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackStatus.Part;
 import dev.waggle.model.task.ExitMessages;
@@ -113,11 +115,9 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
 
   /** No deploy waits for a cron job's held spec: its dependency may not run until tomorrow. */
   private Part ofCronJob() {
+    Dependencies dependencies = new Dependencies(state, any -> true, state.clusterMillis());
     Dependencies.Unready blocker =
-        Optional.of(service)
-            .filter(Service::previousSpecServes)
-            .flatMap(new Dependencies(state, any -> true, state.clusterMillis())::blockerOfHold)
-            .orElse(null);
+        service.previousSpecServes() ? dependencies.blockerOfHold(service).orElse(null) : null;
     if (blocker == null) {
       return progress(Rollout.CONVERGED, 0, 0, "runs by its schedule");
     }
@@ -149,7 +149,8 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     }
     boolean allRun = ready + UnschedulableSlots.of(state, service).size() >= wanted;
     if (allRun && !inRollout) {
-      return Optional.of(progress(Rollout.PROGRESSING, ready, wanted, text + Part.RUNS_AGAIN));
+      String again = text + FrozenText.RUNS_AGAIN.text();
+      return Optional.of(progress(Rollout.PROGRESSING, ready, wanted, again, Reason.RUNS_AGAIN));
     }
     // A rollout does not wait for the end of a crash loop that began before it.
     boolean isOldLoop = allRun && newest.bookkeeping().createdAtMillis() < sinceMillis;
@@ -205,8 +206,8 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     return progress(stoppedByDeploy ? Rollout.FAILED : Rollout.CONVERGED, 0, 0, "no node suits it");
   }
 
-  Part progress(Rollout rollout, long ready, long wanted, String text) {
-    return new Part(
+  Part progress(Rollout rollout, long ready, long wanted, String text, Reason... known) {
+    return Part.of(
         service.key(),
         service.name(),
         rollout,
@@ -215,7 +216,8 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
         ExitMessages.plain(text),
         rollout == Rollout.FAILED && service.hold().isEmpty()
             ? lastFailed().map(Task::key)
-            : Optional.empty());
+            : Optional.empty(),
+        known);
   }
 
   String updateMessage() {
@@ -308,11 +310,10 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     if (!DesiredState.isWanted(last)
         && (last.state().isTerminal()
             || last.nodeId().filter(node -> NodeStanding.isLost(state, node)).isPresent())) {
-      return Optional.of(last)
-          .filter(
-              task ->
-                  hasFailed(task)
-                      || !new RestartRule().mayRestart(state, task, slot, state.clusterMillis()));
+      boolean isFinal =
+          hasFailed(last)
+              || !new RestartRule().mayRestart(state, last, slot, state.clusterMillis());
+      return isFinal ? Optional.of(last) : Optional.empty();
     }
     List<Task> failed =
         slot.stream()
@@ -322,9 +323,9 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
             .toList();
     boolean mayYetComplete =
         service.spec().isJob() && failed.size() <= RestartRule.maxAttempts(state, last);
-    return failed.stream()
-        .max(BY_AGE)
-        .filter(any -> failed.size() >= Rollout.ATTEMPTS && !mayYetComplete);
+    return failed.size() < Rollout.ATTEMPTS || mayYetComplete
+        ? Optional.empty()
+        : failed.stream().max(BY_AGE);
   }
 
   private Optional<Task> lastFailed() {

@@ -2,9 +2,11 @@ package dev.waggle.manager.core.deciders.stack;
 
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Reason;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackPlan.Change;
@@ -97,21 +99,20 @@ public final class StackReport {
   private static Part drifted(Stack stack, String name) {
     Service service = stack.service(name).orElse(null);
     if (service == null) {
-      return new Part(
-          "", name, Rollout.FAILED, 0, 0, "it was removed" + Part.OVERTAKEN, Optional.empty());
+      return overtaken("", name, 0, 0, "it was removed");
     }
     ServiceRollout rollout = rollout(stack, service);
     Part current = rollout.progress();
     return UpdateFailure.wasRolledBack(service) || service.isUpdatePaused()
         ? rollout.progress(
             Rollout.FAILED, current.ready(), current.wanted(), rollout.updateMessage())
-        : new Part(
-            current.id(),
-            name,
-            Rollout.FAILED,
-            current.ready(),
-            current.wanted(),
-            "another client changed it" + Part.OVERTAKEN,
-            Optional.empty());
+        : overtaken(
+            current.id(), name, current.ready(), current.wanted(), "another client changed it");
+  }
+
+  private static Part overtaken(String id, String name, long ready, long wanted, String how) {
+    String text = how + FrozenText.OVERTAKEN.text();
+    return Part.of(
+        id, name, Rollout.FAILED, ready, wanted, text, Optional.empty(), Reason.OVERTAKEN);
   }
 }

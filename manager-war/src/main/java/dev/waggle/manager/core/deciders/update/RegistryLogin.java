@@ -4,13 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.model.api.RegistryAuth;
 import dev.waggle.model.api.RegistryError;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.validation.ImageReference;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,8 +23,6 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
   private static final Pattern USER = Pattern.compile("(?i)\"username\"\\s*+:\\s*+\"([^\"]*+)");
   private static final Pattern SECRET =
       Pattern.compile("(?i)\"(?:password|auth|identitytoken|registrytoken)\"\\s*+:\\s*+\"[^\"]");
-  private static final Pattern PULL_FAILED =
-      Pattern.compile("(?s)No such image: (\\S+).*?: the pull failed: (.*)");
 
   /** Like {@link #forPrevious}, but uses the older credentials if the newest were refused. */
   static Optional<String> forPreviousAfter(Task failed, Service service) {
@@ -35,8 +34,13 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
   }
 
   private static boolean isRefusal(String err) {
-    Matcher pull = PULL_FAILED.matcher(err);
-    return pull.matches() && RegistryError.of(pull.group(1), pull.group(2)) == RegistryError.DENIED;
+    MatchResult pull = FrozenText.PULL_FAILED.parse(err).orElse(null);
+    return pull != null
+        && FrozenText.NO_SUCH_IMAGE
+            .parse(pull.group(1))
+            .filter(
+                image -> RegistryError.of(image.group(1), pull.group(2)) == RegistryError.DENIED)
+            .isPresent();
   }
 
   /** The credentials for the service's previous spec; none without one. */

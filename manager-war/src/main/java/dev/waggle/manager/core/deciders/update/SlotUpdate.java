@@ -13,6 +13,7 @@ import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
@@ -213,9 +214,7 @@ record SlotUpdate(
   /** A task whose slot keeps exiting with 0 is a one-shot, even while it runs. */
   private boolean isServer(Task task) {
     return task.state() == TaskState.RUNNING
-        && CrashLoop.of(state, task)
-            .filter(loop -> loop.error().equals(CrashLoop.EXITED))
-            .isEmpty();
+        && CrashLoop.of(state, task).filter(loop -> FrozenText.EXITED.is(loop.error())).isEmpty();
   }
 
   /**
@@ -237,7 +236,7 @@ record SlotUpdate(
     Task created =
         UpdatableSlots.newTask(draft, context, service, place, attempts).withNodeId(node);
     TaskStatus status =
-        TaskStatus.of(context.wallClock(), TaskState.REJECTED, Scheduler.IMAGE_MISSING)
+        TaskStatus.of(context.wallClock(), TaskState.REJECTED, FrozenText.IMAGE_MISSING.text())
             .withErr(error);
     Task rejected = TaskStamps.observed(MonitoredTasks.startTrial(run, created), status, context);
     stop(draft, context, MonitoredTasks.updated(rejected, context.clusterMillis()));

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.text.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -13,28 +14,23 @@ import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.task.TaskState;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Why an update was paused or rolled back. The reason is appended to Docker's status message, since
  * the failed task is soon deleted. It must be safe for viewers and for the history.
  */
 public final class UpdateFailure {
-  private static final String DUE_TO_TASK = " due to failure or early termination of task ";
-  private static final String DEPENDENCY = " due to a failed dependency";
-  private static final Pattern REASON =
-      Pattern.compile("(?:" + DUE_TO_TASK + "\\w+|" + DEPENDENCY + "): (.+)");
   private static final int MAX_REASON_LENGTH = 200;
 
   private UpdateFailure() {}
 
   /** Returns the text that follows "update paused" or "update rolled back". */
   static String dueTo(ClusterState state, Task failed) {
-    return DUE_TO_TASK + idAndReason(state, failed);
+    return FrozenText.DUE_TO_TASK.text(idAndReason(state, failed));
   }
 
   public static String rolledBackFor(String dependency) {
-    return "update rolled back" + DEPENDENCY + ": " + dependency;
+    return "update rolled back" + FrozenText.DUE_TO_DEPENDENCY.text(dependency);
   }
 
   /** Returns {@code task ID: REASON}, redacted for viewers. */
@@ -77,18 +73,19 @@ public final class UpdateFailure {
   private static String reason(ClusterState state, Task failed) {
     if (failed.state() == TaskState.COMPLETE) {
       return RestartRule.hasCompletedAsIntended(state, failed)
-          ? "it exited with 0 in place of a task that was running"
-          : "it exited with 0, but its restart condition is any";
+          ? FrozenText.EXITED_IN_PLACE.text()
+          : FrozenText.EXITED.text() + ", but its restart condition is any";
     }
     return TaskErrors.forStorage(state, failed);
   }
 
   /** The failed task's error, if the service's status has one. */
   public static Optional<String> reasonOf(Service service) {
-    return service
-        .updateStatus()
-        .flatMap(status -> REASON.matcher(status.message()).results().findFirst())
-        .map(found -> TaskErrors.withoutTemplates(found.group(1)));
+    String message = service.updateStatus().map(UpdateStatus::message).orElse("");
+    return FrozenText.DUE_TO_DEPENDENCY
+        .find(message, 1)
+        .or(() -> FrozenText.DUE_TO_TASK.find(message, 2))
+        .map(TaskErrors::withoutTemplates);
   }
 
   /** Whether a failed update was rolled back. Only a manual rollback keeps a previous spec. */
@@ -105,7 +102,7 @@ public final class UpdateFailure {
   public static boolean wasRolledBackForDependency(Service service) {
     return service
         .updateStatus()
-        .filter(status -> status.message().contains(DEPENDENCY))
+        .filter(status -> FrozenText.DUE_TO_DEPENDENCY.isIn(status.message()))
         .isPresent();
   }
 }

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.CronState;
@@ -167,7 +168,10 @@ public final class CronRuns {
     Schedule schedule = schedule(job);
     return nextRunText(job)
         + cron.run()
-            .map(run -> "the run of " + schedule.show(run.due()) + " is under way")
+            .map(
+                run ->
+                    FrozenText.RUN.text(
+                        schedule.show(run.due()) + " is" + FrozenText.UNDER_WAY.text()))
             .or(() -> cron.last().map(past -> past.text(schedule)))
             .map(text -> "; " + text)
             .orElse("");
@@ -177,12 +181,12 @@ public final class CronRuns {
     Schedule schedule = schedule(job);
     return job.cron()
         .flatMap(CronState::next)
-        .map(next -> "next run " + schedule.show(next))
+        .map(next -> FrozenText.NEXT_RUN.text(schedule.show(next)))
         .orElse(
             schedule.isManual()
-                ? "runs only with \"docker service update --force\""
-                : "no next run: update the leader's Java, which does not know the zone "
-                    + schedule.zone());
+                ? FrozenText.RUNS_ONLY.text("with \"docker service update --force\"")
+                : FrozenText.NO_NEXT_RUN.text(
+                    "update the leader's Java, which does not know the zone " + schedule.zone()));
   }
 
   public static Schedule schedule(Service job) {

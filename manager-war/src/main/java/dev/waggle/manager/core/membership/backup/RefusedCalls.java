@@ -2,17 +2,13 @@ package dev.waggle.manager.core.membership.backup;
 
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.protocol.RefusedRestores;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The original swarm's warnings about a restored copy that tried to take over its nodes. */
 public final class RefusedCalls {
-  private static final Pattern REMARK =
-      Pattern.compile(
-          Pattern.quote(RefusedRestores.REMARK) + "[\\w.:%\\[\\]-]{1,300} \\([0-9TZ:-]{1,30}\\)");
 
   private RefusedCalls() {}
 
@@ -28,9 +24,9 @@ public final class RefusedCalls {
   /** The warning for the first node that has reported a refusal to the leader. */
   public static Optional<String> firstWarning(Map<NodeId, ShownStatus> statuses) {
     for (Map.Entry<NodeId, ShownStatus> node : statuses.entrySet()) {
-      Matcher remark = REMARK.matcher(node.getValue().message());
-      if (remark.find()) {
-        return Optional.of(warning("Node " + node.getKey(), remark.group()));
+      Optional<String> remark = FrozenText.REFUSED_RESTORE.find(node.getValue().message(), 0);
+      if (remark.isPresent()) {
+        return Optional.of(warning("Node " + node.getKey(), remark.get()));
       }
     }
     return Optional.empty();

@@ -10,8 +10,8 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
@@ -112,7 +112,9 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
 
   private static Node asAwaited(Node node, DecisionContext context) {
     return node.withStatus(
-            node.status().withState(NodeState.DISCONNECTED).withMessage(NodeStanding.AWAITED))
+            node.status()
+                .withState(NodeState.DISCONNECTED)
+                .withMessage(FrozenText.NODE_AWAITED.text()))
         .withBookkeeping(
             node.bookkeeping().withDownSinceMillis(OptionalLong.of(context.clusterMillis())))
         .withUpdatedAt(context.wallClock());

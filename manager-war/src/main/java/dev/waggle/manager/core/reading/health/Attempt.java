@@ -7,6 +7,7 @@ import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.TaskMove;
@@ -211,7 +212,7 @@ public record Attempt(Task task, Phase phase, List<Task> earlier, Optional<Failu
         .flatMap(
             failed ->
                 failed.state() == TaskState.COMPLETE
-                    ? Optional.of(CrashLoop.EXITED)
+                    ? Optional.of(FrozenText.EXITED.text())
                     : Texts.error(state, failed))
         .or(() -> Texts.inheritedError(task));
   }

@@ -2,9 +2,9 @@ package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.deciders.text.TaskErrors;
-import dev.waggle.manager.core.reading.history.PolicyRow;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateStatus;
@@ -24,14 +24,14 @@ record DependencyWait(String text, Optional<String> remedy) {
     return service
         .updateStatus()
         .map(UpdateStatus::message)
-        .filter(PolicyRow::isWait)
+        .filter(FrozenText.WAITS::begins)
         .or(
             () ->
                 tasks.stream()
                     .filter(task -> Scheduler.isHeld(task) && DesiredState.isWanted(task))
                     .findFirst()
                     .flatMap(task -> task.status().err())
-                    .filter(PolicyRow::isWait))
+                    .filter(FrozenText.WAITS::begins))
         .map(
             text ->
                 new DependencyWait(
@@ -39,8 +39,8 @@ record DependencyWait(String text, Optional<String> remedy) {
   }
 
   private static Optional<String> remedy(ClusterState state, Service service, String text) {
-    String name = text.substring(PolicyRow.WAITS.length()).split(":", 2)[0];
-    if (text.endsWith(": no service " + name)) {
+    String name = FrozenText.WAITS.find(text, 1).orElseThrow().split(":", 2)[0];
+    if (FrozenText.NO_SERVICE.find(text, 1).equals(Optional.of(name))) {
       return Optional.of(
           "Create " + name + ", or correct the label " + Label.DEPENDS_ON.key() + ".");
     }

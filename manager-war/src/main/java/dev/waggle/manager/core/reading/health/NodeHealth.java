@@ -2,7 +2,7 @@ package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.manager.core.deciders.text.Texts;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
@@ -59,8 +59,7 @@ public record NodeHealth(
     if (status.state() == NodeState.DOWN) {
       // A worker that was drained or has left is Down on purpose, and affects no quorum.
       boolean retired =
-          availability == Availability.DRAIN
-              || status.message().filter(NodeStanding.LEFT::equals).isPresent();
+          availability == Availability.DRAIN || FrozenText.NODE_LEFT.is(status.message());
       health = retired && node.role() == Role.WORKER ? Health.IDLE : Health.BAD;
     } else if (status.state() != NodeState.READY
         || unreachable

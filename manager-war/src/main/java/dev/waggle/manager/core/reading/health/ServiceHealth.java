@@ -5,10 +5,10 @@ import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.orchestrator.UpdatableSlots;
 import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.deciders.text.Texts;
-import dev.waggle.manager.core.reading.history.PolicyRow;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -162,13 +162,14 @@ public final class ServiceHealth {
 
   /** Returns an unhealthy service's latest failed task, whose log is the most useful. */
   public Optional<Task> lastFailed() {
+    if (!health.isProblem()) {
+      return Optional.empty();
+    }
     Stream<Task> failed =
         runFailure().isPresent()
             ? attempts.stream().map(Attempt::task).filter(Attempt::hasFailed)
             : attempts.stream().flatMap(one -> one.lastFailed().stream());
-    return failed
-        .filter(any -> health.isProblem())
-        .max(Comparator.comparingLong(task -> task.bookkeeping().statusAppliedAtMillis()));
+    return failed.max(Comparator.comparingLong(task -> task.bookkeeping().statusAppliedAtMillis()));
   }
 
   /** Returns all tasks of the service by slot, newest first within each. */
@@ -212,18 +213,17 @@ public final class ServiceHealth {
 
   /** Returns why the run of a cron job, or of a job in a dependency chain, has failed. */
   Optional<String> runFailure() {
-    return failedRun()
-        .map(CronState.Past::why)
-        .or(
-            () ->
-                service
-                    .updateStatus()
-                    .filter(
-                        any ->
-                            service.spec().isJob()
-                                && service.isUpdatePaused()
-                                && dependency.isEmpty())
-                    .map(status -> status.message().replaceFirst("^the run failed: ", "")));
+    Optional<String> why = failedRun().map(CronState.Past::why);
+    if (why.isPresent()
+        || !service.spec().isJob()
+        || !service.isUpdatePaused()
+        || dependency.isPresent()) {
+      return why;
+    }
+    return service
+        .updateStatus()
+        .map(UpdateStatus::message)
+        .map(text -> FrozenText.JOB_FAILED.parse(text).map(run -> run.group(1)).orElse(text));
   }
 
   Optional<String> lostImage() {
@@ -254,7 +254,10 @@ public final class ServiceHealth {
 
   /** Returns the last run if it failed. Only a new run clears that; a deploy does not. */
   private Optional<CronState.Past> failedRun() {
-    return service.cron().filter(any -> isBetweenRuns()).stream()
+    if (!isBetweenRuns()) {
+      return Optional.empty();
+    }
+    return service.cron().stream()
         .flatMap(cron -> cron.past().stream())
         .filter(run -> run.result() != CronState.Result.MISSED)
         .reduce((older, newer) -> newer)
@@ -265,7 +268,9 @@ public final class ServiceHealth {
   Optional<UpdateStatus> update() {
     boolean ofRun =
         service.cron().isPresent() || (service.spec().isJob() && service.isUpdatePaused());
-    return service.updateStatus().filter(status -> !ofRun && !PolicyRow.isWait(status.message()));
+    return service
+        .updateStatus()
+        .filter(status -> !ofRun && !FrozenText.WAITS.begins(status.message()));
   }
 
   public boolean isUpdatePaused() {

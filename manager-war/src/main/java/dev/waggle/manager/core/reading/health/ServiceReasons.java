@@ -2,7 +2,7 @@ package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
-import dev.waggle.manager.core.reading.history.PolicyRow;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.task.ExitMessages;
@@ -117,14 +117,16 @@ final class ServiceReasons {
   }
 
   private Optional<String> rollbackText() {
+    if (!UpdateFailure.wasRolledBack(service.service())) {
+      return Optional.empty();
+    }
     return UpdateFailure.reasonOf(service.service())
-        .filter(any -> UpdateFailure.wasRolledBack(service.service()))
         .map(
             why ->
-                PolicyRow.isWait(why)
-                    ? "The last update was rolled back because of "
-                        + why.substring(PolicyRow.WAITS.length())
-                    : becauseOfTask("The last update was rolled back"));
+                FrozenText.WAITS
+                    .parse(why)
+                    .map(wait -> "The last update was rolled back because of " + wait.group(1))
+                    .orElseGet(() -> becauseOfTask("The last update was rolled back")));
   }
 
   private Optional<String> tasks(Attempt.Phase phase, String one, String many) {

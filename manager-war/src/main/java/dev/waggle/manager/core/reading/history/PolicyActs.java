@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.reading.history;
 
 import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -26,10 +27,9 @@ final class PolicyActs {
               cron.past().stream()
                   .filter(past -> !previous.contains(past))
                   .forEach(past -> messages.add(past.text(schedule)));
-              cron.run()
-                  .filter(any -> !before.jobStatus().equals(after.jobStatus()))
-                  .ifPresent(
-                      run -> messages.add("the run of " + schedule.show(run.due()) + " began"));
+              if (cron.run().isPresent() && !before.jobStatus().equals(after.jobStatus())) {
+                messages.add(FrozenText.RUN_BEGAN.text(schedule.show(cron.run().get().due())));
+              }
             });
     after.endedMoves().stream()
         .filter(move -> !before.endedMoves().contains(move))
@@ -56,15 +56,14 @@ final class PolicyActs {
     }
     return after
         .move()
-        .map(move -> PolicyRow.MOVE + move.shown() + " began")
+        .map(move -> FrozenText.MOVE.text(move.shown()) + " began")
         .or(
             () ->
                 before
                     .move()
                     .map(
                         move ->
-                            PolicyRow.MOVE
-                                + move.shown()
+                            FrozenText.MOVE.text(move.shown())
                                 + (NodePins.has(after, move.data().get(0).key())
                                     ? " was taken back"
                                     : " ended")));

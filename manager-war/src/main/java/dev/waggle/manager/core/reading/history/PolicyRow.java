@@ -1,30 +1,14 @@
 package dev.waggle.manager.core.reading.history;
 
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.policy.Label;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Parses the policy messages in a history row: those of {@link PolicyActs}, and statuses. */
 public record PolicyRow(HistoryRow row) {
-  /** Status prefix of a service or task that waits for a dependency, whose name follows. */
-  public static final String WAITS = "waits for ";
-
-  /** Prefix of a node's message about a move of its data. */
-  public static final String MOVE = "the move of ";
-
-  private static final Pattern OF_CRON = Pattern.compile("the run of |(no )?next run|runs only ");
-  private static final Pattern BEGAN = Pattern.compile("the run of \\S+ \\S+ \\S+ began$");
-  private static final Pattern FAILED = Pattern.compile("the run of \\S+ \\S+ \\S+ failed: (.*)");
-  private static final Pattern LOST =
-      Pattern.compile("the run of \\S+ \\S+ \\S+ was (skipped|missed|replaced): ([^;]*)");
-  private static final Pattern SETBACK =
-      Pattern.compile("^called off | (failed|was skipped|was missed): ");
-
-  public static boolean isWait(String status) {
-    return status.startsWith(WAITS);
-  }
 
   public String message() {
     return row.facts().message().orElse("");
@@ -39,40 +23,45 @@ public record PolicyRow(HistoryRow row) {
   }
 
   public boolean isOfCron() {
-    return OF_CRON.matcher(message()).lookingAt();
+    return Stream.of(
+            FrozenText.RUN, FrozenText.NEXT_RUN, FrozenText.NO_NEXT_RUN, FrozenText.RUNS_ONLY)
+        .anyMatch(text -> text.begins(message()));
   }
 
   public boolean beginsRun() {
-    return isOfCron() && BEGAN.matcher(message()).find();
+    return isOfCron() && FrozenText.RUN_BEGAN.ends(message());
   }
 
   /** Whether a cron job was running. Outside a run, it has only rows about its schedule. */
   public boolean isDuringRun() {
-    return !isOfCron() || beginsRun() || message().endsWith(" under way");
+    return !isOfCron() || beginsRun() || FrozenText.UNDER_WAY.ends(message());
   }
 
   /** Why the last run failed. */
   public Optional<String> failure() {
-    return FAILED.matcher(message()).results().findFirst().map(found -> found.group(1));
+    return FrozenText.RUN_FAILED.find(message(), 2);
   }
 
   /** The run that the schedule has skipped, missed or replaced. */
   public Optional<CronState.Past> lostRun() {
-    return LOST.matcher(message())
-        .results()
+    if (!isByPolicy()) {
+      return Optional.empty();
+    }
+    return FrozenText.RUN_LOST
+        .findAll(message())
         .reduce((older, newer) -> newer)
-        .filter(any -> isByPolicy())
         .map(
             found ->
                 new CronState.Past(
                     row.at(),
                     row.at(),
-                    CronState.Result.valueOf(found.group(1).toUpperCase(Locale.ROOT)),
-                    found.group(2)));
+                    CronState.Result.valueOf(found.group(2).toUpperCase(Locale.ROOT)),
+                    found.group(3)));
   }
 
   public boolean isSetback() {
-    return isByPolicy() && SETBACK.matcher(message()).find();
+    return isByPolicy()
+        && (FrozenText.CALLED_OFF.begins(message()) || FrozenText.SETBACK.isIn(message()));
   }
 
   public boolean beginsMove() {

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.history;
 
-import dev.waggle.manager.core.deciders.schedule.Scheduler;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.Failures;
@@ -20,9 +20,11 @@ public record TaskRow(HistoryRow row) {
 
   /** Formats the slot's earlier failures, so that views of the past can show a crash loop. */
   static String failuresOf(Task task) {
+    if (!task.desiredState().isBefore(TaskState.SHUTDOWN)) {
+      return "";
+    }
     return task.bookkeeping()
         .failures()
-        .filter(any -> task.desiredState().isBefore(TaskState.SHUTDOWN))
         .map(
             row ->
                 row.recovered()
@@ -34,9 +36,11 @@ public record TaskRow(HistoryRow row) {
   /** Parses {@link #failuresOf}. Ignores them after a long run, as old leaders log no recovery. */
   public Optional<Failures> failures(Instant at) {
     Instant expiry = row.at().plusMillis(Failures.MAX_STEADY_MILLIS);
+    if (state() == TaskState.RUNNING && !at.isBefore(expiry)) {
+      return Optional.empty();
+    }
     return row.facts()
         .changed()
-        .filter(any -> state() != TaskState.RUNNING || at.isBefore(expiry))
         .map(FAILURES::matcher)
         .filter(Matcher::matches)
         .map(
@@ -69,7 +73,7 @@ public record TaskRow(HistoryRow row) {
   /** Whether the task was waiting for its service's dependencies. */
   public boolean isHeld() {
     return state().isBefore(TaskState.ASSIGNED)
-        && row.facts().message().orElse("").startsWith(Scheduler.HELD);
+        && FrozenText.HELD.begins(row.facts().message().orElse(""));
   }
 
   public boolean hasFailed() {

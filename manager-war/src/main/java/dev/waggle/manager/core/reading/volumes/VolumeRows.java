@@ -10,6 +10,7 @@ import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.api.VolumeListing.Copy;
 import dev.waggle.model.api.VolumeListing.FirstNames;
 import dev.waggle.model.api.VolumeListing.Presence;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Label;
@@ -22,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Builds the listing rows of one volume or path: each copy, the node that its tasks are pinned to,
@@ -168,7 +168,7 @@ final class VolumeRows {
                                 .trouble()
                                 .map(why -> name + ": " + why))
                     .stream())
-        .filter(why -> Stream.of(" ", ", ").anyMatch(end -> why.contains(data.shown() + end)))
+        .filter(why -> FrozenText.names(why, data.shown()))
         .findFirst()
         .map(VolumeRows::plain);
   }

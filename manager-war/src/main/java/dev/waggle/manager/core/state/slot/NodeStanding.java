@@ -2,6 +2,7 @@ package dev.waggle.manager.core.state.slot;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
@@ -17,26 +18,12 @@ import java.util.Optional;
  * that merely has no session keeps its tasks.
  */
 public final class NodeStanding {
-  /**
-   * Status message of a node that announced that it left. These messages are the only stored
-   * markers of their conditions, also in released versions, so they must never change.
-   */
-  public static final String LEFT = "the node has left the swarm";
-
-  /** Status message of a restarting node. It tells a new leader that the grace period has begun. */
-  public static final String STARTING = "the node is starting, its tasks run on";
-
-  /** Status message of a node that has had no session since a restore from a backup. */
-  public static final String AWAITED = "the swarm was restored, and waits for this node to rejoin";
-
-  /** Status message of a node that announced a reboot or poweroff, and still reports. */
-  public static final String SHUTTING_DOWN = "the machine is shutting down";
 
   private NodeStanding() {}
 
   /** Whether the node must rejoin after a restore. It may have unknown tasks and addresses. */
   public static boolean mustRejoin(Node node) {
-    return node.status().message().filter(AWAITED::equals).isPresent();
+    return FrozenText.NODE_AWAITED.is(node.status().message());
   }
 
   /**
@@ -63,7 +50,7 @@ public final class NodeStanding {
 
   /** Whether the node was killed and has announced that it is starting again. */
   public static boolean isStarting(Node node) {
-    return node.status().message().filter(STARTING::equals).isPresent();
+    return FrozenText.NODE_STARTING.is(node.status().message());
   }
 
   /** Whether the node is Down or removed, so that the state of its tasks is unknown. */
@@ -78,7 +65,7 @@ public final class NodeStanding {
         .nodes()
         .get(node)
         .filter(found -> found.status().state() == NodeState.DOWN)
-        .filter(found -> found.status().message().filter(LEFT::equals).isPresent())
+        .filter(found -> FrozenText.NODE_LEFT.is(found.status().message()))
         .isPresent();
   }
 
@@ -93,12 +80,8 @@ public final class NodeStanding {
   }
 
   public static boolean isShuttingDown(ClusterState state, NodeId node) {
-    return state
-        .nodes()
-        .get(node)
-        .flatMap(found -> found.status().message())
-        .filter(SHUTTING_DOWN::equals)
-        .isPresent();
+    return FrozenText.NODE_SHUTTING_DOWN.is(
+        state.nodes().get(node).flatMap(found -> found.status().message()));
   }
 
   /** Whether the task must be replaced because of its node. */

@@ -16,6 +16,7 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.CsiInfo;
@@ -454,7 +455,8 @@ class DispatcherTest {
     SessionId session = world.open(node("w1"));
     Task task = task("t1", "w1", TaskState.RUNNING);
     TaskStatus rejected =
-        TaskStatus.of(World.WALL, TaskState.REJECTED, RestartRule.EVICTED).withErr("constraints");
+        TaskStatus.of(World.WALL, TaskState.REJECTED, FrozenText.EVICTED.text())
+            .withErr("constraints");
     Task evicted =
         TaskStamps.desired(
             TaskStamps.observed(task, rejected, world.context()),

@@ -13,6 +13,7 @@ import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -208,7 +209,7 @@ class ImageCleanupTest {
     Map<NodeId, ShownStatus> shown =
         Map.of(
             W1,
-            new ShownStatus(NodeState.READY, "other; " + ImageQuestion.DISK_PRESSURE),
+            new ShownStatus(NodeState.READY, "other; " + FrozenText.DISK_PRESSURE.text()),
             World.M1,
             new ShownStatus(NodeState.READY, "other"));
     assertThat(ImageCleanup.warnings(world.state, shown))

@@ -10,8 +10,8 @@ import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.TestContext;
 import dev.waggle.manager.core.agents.dispatch.NodeDeparture;
 import dev.waggle.manager.core.state.Overlay;
-import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.network.NetworkForm;
@@ -89,7 +89,7 @@ class ClaimsTest {
   @Test
   void it_gets_the_address_when_the_holder_has_left() {
     join("n3", "n3", report("n2"));
-    goes("n2", NodeStanding.LEFT);
+    goes("n2", FrozenText.NODE_LEFT.text());
     swarm.beat();
 
     assertThat(at(ADDRESS)).containsExactly(nodeId("n3"));
@@ -200,7 +200,7 @@ class ClaimsTest {
     assertThat(withKey()).containsExactly(nodeId("n2"));
     assertThat(swarm.remark("n3")).contains("has the same WireGuard key");
 
-    goes("n2", NodeStanding.LEFT);
+    goes("n2", FrozenText.NODE_LEFT.text());
     swarm.beat();
     assertThat(withKey()).containsExactly(nodeId("n3"));
   }
@@ -236,7 +236,7 @@ class ClaimsTest {
 
   @Test
   void a_swarm_on_ipv6_has_one_spelling_and_a_smaller_mtu() {
-    goes("n2", NodeStanding.LEFT);
+    goes("n2", FrozenText.NODE_LEFT.text());
     swarm.reports("n1", said -> said.withAddress("fd00:0::1"));
     assertThat(at("fd00::1")).containsExactly(nodeId("n1"));
     assertThat(swarm.agent("n1").table.networks()).map(NetworkRow::mtu).containsOnly(1_430);

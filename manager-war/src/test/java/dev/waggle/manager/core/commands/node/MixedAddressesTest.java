@@ -5,7 +5,7 @@ import static dev.waggle.manager.core.Clusters.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.net.HostAndPort;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredObject;
@@ -93,7 +93,7 @@ class MixedAddressesTest {
   void a_node_that_has_left_does_not_count() {
     Node left =
         member("w", Role.WORKER, "10.0.0.9", "10.0.0.9")
-            .withStatus(node("w").down().message(NodeStanding.LEFT).build().status());
+            .withStatus(node("w").down().message(FrozenText.NODE_LEFT.text()).build().status());
     ClusterState state = swarm(member("m", Role.MANAGER, "fd00::1", "fd00::1"), left);
 
     assertThat(

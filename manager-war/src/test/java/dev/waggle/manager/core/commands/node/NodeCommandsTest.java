@@ -24,9 +24,9 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Verdict;
-import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
@@ -237,7 +237,8 @@ class NodeCommandsTest {
   void a_node_that_is_starting_goes_only_by_force() {
     CommandRunner runner =
         new CommandRunner(
-            cluster(), node("n1").in(NodeState.DISCONNECTED).message(NodeStanding.STARTING));
+            cluster(),
+            node("n1").in(NodeState.DISCONNECTED).message(FrozenText.NODE_STARTING.text()));
     assertThat(runner.refused(() -> NodeCommands.remove("n1", false))).contains("is not down");
   }
 
@@ -272,7 +273,7 @@ class NodeCommandsTest {
   void only_a_node_that_was_removed_while_it_lived_delays_later_replacements() {
     assertThat(startAfterRemovalOf(node("n1").down())).isEqualTo(TaskState.RUNNING);
     assertThat(startAfterRemovalOf(node("n1"))).isEqualTo(TaskState.READY);
-    NodeFixture leaver = node("n1").down().message(NodeStanding.LEFT);
+    NodeFixture leaver = node("n1").down().message(FrozenText.NODE_LEFT.text());
     assertThat(startAfterRemovalOf(leaver)).as("it still stops them").isEqualTo(TaskState.READY);
   }
 

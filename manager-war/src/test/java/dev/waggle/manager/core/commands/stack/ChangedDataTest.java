@@ -3,7 +3,7 @@ package dev.waggle.manager.core.commands.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.deciders.data.Disks;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.AnonymousVolumes;
@@ -121,7 +121,9 @@ class ChangedDataTest extends MovedProject {
         draft ->
             draft.put(
                 node.withStatus(
-                    node.status().withState(NodeState.DOWN).withMessage(NodeStanding.LEFT))));
+                    node.status()
+                        .withState(NodeState.DOWN)
+                        .withMessage(FrozenText.NODE_LEFT.text()))));
     deploy(BARE);
     assertThat(nodesOf("db")).isEmpty();
   }

@@ -16,10 +16,12 @@ import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Reason;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackStatus;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +31,13 @@ class StackStatusTest {
 
   private final Shop shop = new Shop();
   private final PolicyWorld world = shop.world;
+
+  private StackStatus.Part part(String name) {
+    return shop.status().services().stream()
+        .filter(part -> part.name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
 
   private void hasFailed(String why) {
     assertThat(shop.status().state()).isEqualTo(Rollout.FAILED);
@@ -148,7 +157,8 @@ class StackStatusTest {
     shop.deploy(FILE);
     shop.setImage("shop_web", "web:other");
     world.pass(30);
-    hasFailed("another client changed it");
+    hasFailed("another client changed it before the rollout ended");
+    assertThat(part("shop_web").reasons()).contains(List.of(Reason.OVERTAKEN));
   }
 
   @Test
@@ -175,6 +185,7 @@ class StackStatusTest {
       world.end(world.running("shop_web"), TaskState.COMPLETE);
       world.pass(10);
       hasFailed("it exited with 0");
+      assertThat(part("shop_web").has(Reason.EXITED)).isFalse();
     }
   }
 
@@ -290,7 +301,8 @@ class StackStatusTest {
     world.pass(8);
     assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
     assertThat(shop.deploy(ONE.formatted("")).changes()).isEmpty();
-    assertThat(shop.status().services().get(0).text()).endsWith(StackStatus.Part.RUNS_AGAIN);
+    assertThat(shop.status().services().get(0).text()).endsWith("; it runs again");
+    assertThat(part("shop_web").reasons()).contains(List.of(Reason.RUNS_AGAIN));
     world.pass(60);
     assertThat(shop.status().state()).isEqualTo(Rollout.CONVERGED);
   }
@@ -308,7 +320,7 @@ class StackStatusTest {
     world.pass(20);
     assertThat(shop.history()).startsWith("2 deploy progressing");
     assertThat(shop.status().services())
-        .noneMatch(part -> part.text().endsWith(StackStatus.Part.RUNS_AGAIN));
+        .noneMatch(part -> part.text().endsWith("; it runs again") || part.has(Reason.RUNS_AGAIN));
     world.pass(15);
     assertThat(shop.history()).startsWith("2 deploy converged");
     assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
@@ -330,6 +342,9 @@ class StackStatusTest {
       shop.end("shop_seed", TaskState.COMPLETE);
     }
     assertThat(shop.status().toString()).contains("it exited with 0", "waits for shop_db: 0 of ");
+    assertThat(part("shop_seed").has(Reason.EXITED)).isTrue();
+    assertThat(part("shop_web").reasons()).contains(List.of(Reason.WAITING));
+    assertThat(part("shop_web").awaited()).contains("shop_db");
 
     shop.world.pass(8);
     assertThat(shop.world.running("shop_seed")).hasSize(1);

@@ -11,8 +11,8 @@ import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.commands.service.ServiceUpdate;
 import dev.waggle.manager.core.commands.service.ServiceUpdate.AuthFrom;
-import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.network.EndpointSpec;
@@ -195,7 +195,9 @@ class AllocatorTest {
         draft ->
             draft.put(
                 task.withStatus(
-                    task.status().withState(TaskState.REJECTED).withMessage(RestartRule.EVICTED))));
+                    task.status()
+                        .withState(TaskState.REJECTED)
+                        .withMessage(FrozenText.EVICTED.text()))));
     assertThat(addresses(swarm.tasks("web").get(0))).hasSize(1);
 
     swarm.observes(task, TaskState.SHUTDOWN);

@@ -9,6 +9,7 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
@@ -111,6 +112,6 @@ class HandoverTest {
     return node.withStatus(
         node.status()
             .withState(NodeState.DISCONNECTED)
-            .withMessage(Optional.of(NodeStanding.SHUTTING_DOWN)));
+            .withMessage(Optional.of(FrozenText.NODE_SHUTTING_DOWN.text())));
   }
 }

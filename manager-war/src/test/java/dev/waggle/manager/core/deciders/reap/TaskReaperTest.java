@@ -14,9 +14,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.Clusters.Part;
 import dev.waggle.manager.core.TaskFixture;
 import dev.waggle.manager.core.deciders.restart.Orphaning;
-import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ class TaskReaperTest {
               node("n1").downSince(500),
               ended("a", 10)
                   .observed(TaskState.REJECTED)
-                  .message(RestartRule.EVICTED)
+                  .message(FrozenText.EVICTED.text())
                   .desired(desired)
                   .toldToStopAt(20),
               running("z", 40));

@@ -17,6 +17,7 @@ import dev.waggle.manager.core.TaskFixture;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.ContainerStatus;
@@ -130,7 +131,7 @@ class DelayedStartTest {
   @Test
   void a_task_of_a_node_that_has_left_is_given_the_time_to_stop() {
     long stopped = START + ContainerSpec.DEFAULT_STOP_GRACE_PERIOD.toMillis();
-    NodeFixture leaver = node("n1").down().message(NodeStanding.LEFT);
+    NodeFixture leaver = node("n1").down().message(FrozenText.NODE_LEFT.text());
     Draft postponed = decide(slotWith(leaver, stopping().toldToStopAt(START)), START);
     assertThat(desired(postponed)).isEqualTo(TaskState.READY);
     assertThat(desired(decide(postponed.state(), stopped))).isEqualTo(TaskState.RUNNING);
@@ -140,7 +141,10 @@ class DelayedStartTest {
   @Test
   void a_successor_starts_when_the_evicted_task_has_ended() {
     TaskFixture evicted =
-        stopping().observed(TaskState.REJECTED).message(RestartRule.EVICTED).toldToStopAt(START);
+        stopping()
+            .observed(TaskState.REJECTED)
+            .message(FrozenText.EVICTED.text())
+            .toldToStopAt(START);
     ClusterState stopping = decide(slotWith(node("n1"), evicted.reportedAt(START)), START).state();
     assertThat(find(stopping, "next").desiredState()).isEqualTo(TaskState.READY);
 
@@ -159,7 +163,7 @@ class DelayedStartTest {
                   node,
                   stopping()
                       .observed(TaskState.REJECTED)
-                      .message(RestartRule.EVICTED)
+                      .message(FrozenText.EVICTED.text())
                       .toldToStopAt(START)));
       Task old = find(draft.state(), "old");
       draft.put(old.withStatus(old.status().withContainerStatus(new ContainerStatus("c", 7, 0))));

@@ -13,6 +13,7 @@ import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.TaskFixture;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,9 +49,9 @@ class RestartRuleTest {
   /** Logs of released versions record these conditions only as these exact texts. */
   @Test
   void texts_that_tell_what_became_of_a_task_or_a_node_never_change() {
-    assertThat(NodeStanding.LEFT).isEqualTo("the node has left the swarm");
-    assertThat(RestartRule.EVICTED).isEqualTo("task rejected by constraint enforcer");
-    assertThat(RestartRule.LOST)
+    assertThat(FrozenText.NODE_LEFT.text()).isEqualTo("the node has left the swarm");
+    assertThat(FrozenText.EVICTED.text()).isEqualTo("task rejected by constraint enforcer");
+    assertThat(FrozenText.NODE_LOST.text())
         .isEqualTo("Task belonged to a node that has been deleted, and was down");
   }
 

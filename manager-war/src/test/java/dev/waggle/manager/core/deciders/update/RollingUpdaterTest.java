@@ -23,10 +23,10 @@ import dev.waggle.manager.core.NodeFixture;
 import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.TaskFixture;
 import dev.waggle.manager.core.commands.payload.Payloads;
-import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.Trial;
@@ -36,7 +36,6 @@ import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Platform;
 import dev.waggle.model.task.TaskState;
-import dev.waggle.model.task.TaskStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -372,7 +371,7 @@ class RollingUpdaterTest {
             pausesFor(
                 fresh(1)
                     .observed(TaskState.REJECTED)
-                    .message(RestartRule.EVICTED)
+                    .message(FrozenText.EVICTED.text())
                     .reportedAt(NOW)
                     .inRun(RUN)))
         .as("evicted, since its node has changed")
@@ -667,7 +666,7 @@ class RollingUpdaterTest {
 
   @Test
   void a_provisional_task_is_replaced_first() {
-    TaskFixture provisional = task("web", 2).on("n1").message(TaskStatus.PROVISIONAL);
+    TaskFixture provisional = task("web", 2).on("n1").message(FrozenText.PROVISIONAL.text());
     assertThat(replacedSlots(decide(state(changed(2), task("web", 1).on("n1"), provisional))))
         .containsExactly(2L);
   }

@@ -13,13 +13,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
-import dev.waggle.manager.core.agents.nettable.NetworkRemarks;
 import dev.waggle.manager.core.reading.health.Authors;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.health.Problem;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
@@ -142,7 +142,7 @@ class OverviewTest {
 
   @Test
   void local_mode_is_a_choice_and_no_problem() {
-    ShownStatus local = new ShownStatus(NodeState.READY, NetworkRemarks.LOCAL_MODE);
+    ShownStatus local = new ShownStatus(NodeState.READY, FrozenText.LOCAL_MODE.text());
     RuntimeFacts facts =
         new RuntimeFacts(Optional.empty(), Map.of(nodeId("host2"), local), Authors.NONE);
 

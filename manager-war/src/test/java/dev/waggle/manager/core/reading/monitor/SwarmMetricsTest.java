@@ -16,9 +16,9 @@ import dev.waggle.manager.core.deciders.network.IngressExtensions;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.service.UpdateState;
-import dev.waggle.model.task.ExitMessages;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import java.time.Instant;
@@ -134,14 +134,14 @@ class SwarmMetricsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"out of memory, 77", ExitMessages.SHUT_DOWN + ", 0"})
+  @CsvSource({"out of memory, 77", "the engine or its machine was shut down, 0"})
   void a_reboot_is_no_failure_of_a_service(String reason, int seconds) {
     PolicyWorld world = new PolicyWorld();
     world.deploy(service("web").replicas(1).build().spec());
     world.pass(8);
     TaskStatus failed =
         TaskStatus.of(Instant.ofEpochSecond(77), TaskState.FAILED, "started")
-            .withErr(ExitMessages.exit(255) + ": " + reason);
+            .withErr(FrozenText.EXIT.text(255) + ": " + reason);
     world.change(
         draft -> draft.put(TaskStamps.observed(world.running("web").get(0), failed, world.now())));
 

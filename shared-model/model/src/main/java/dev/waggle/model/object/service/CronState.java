@@ -2,6 +2,7 @@ package dev.waggle.model.object.service;
 
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.policy.Schedule;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
@@ -51,8 +52,7 @@ public record CronState(
   public record Past(Instant due, Instant endedAt, Result result, String why) {
     public String text(Schedule schedule) {
       boolean ran = result == Result.COMPLETED || result == Result.FAILED;
-      return "the run of "
-          + schedule.show(due)
+      return FrozenText.RUN.text(schedule.show(due))
           + (ran ? " " : " was ")
           + result.apiName()
           + (why.isEmpty() ? "" : ": " + why);
@@ -92,8 +92,10 @@ public record CronState(
 
   /** The last run if it was skipped, missed or replaced, unless a client has forced one since. */
   public Optional<Past> lostRun() {
+    if (run.filter(Run::awaited).isPresent()) {
+      return Optional.empty();
+    }
     return last()
-        .filter(last -> last.result() != Result.COMPLETED && last.result() != Result.FAILED)
-        .filter(any -> run.filter(Run::awaited).isEmpty());
+        .filter(last -> last.result() != Result.COMPLETED && last.result() != Result.FAILED);
   }
 }

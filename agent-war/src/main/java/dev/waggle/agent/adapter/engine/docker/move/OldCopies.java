@@ -2,10 +2,10 @@ package dev.waggle.agent.adapter.engine.docker.move;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.node.WholeFile;
-import dev.waggle.protocol.data.DataGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ public record OldCopies(Path dataRoot) {
   /** The rest of a sentence about the marked data, with both ways out. */
   public static String explain(LocalData data, Path mark) {
     return "%s: scale its services to 0, and move the node label %s to the current copy (see \"waggle volume ls\"). To use this one instead, run \"rm %s\" on its node"
-        .formatted(DataGuard.OLD_COPY, Label.PIN.key() + data.key(), mark);
+        .formatted(FrozenText.OLD_COPY.text(), Label.PIN.key() + data.key(), mark);
   }
 
   private Path directory() {

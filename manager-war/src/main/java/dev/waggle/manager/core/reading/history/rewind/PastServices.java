@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.reading.history.rewind;
 
-import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.reading.history.ChangedPart;
 import dev.waggle.manager.core.reading.history.HistoryFacts;
 import dev.waggle.manager.core.reading.history.HistoryRow;
@@ -10,6 +9,7 @@ import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
@@ -95,7 +95,8 @@ final class PastServices {
             .withState(Optional.of((ran ? TaskState.RUNNING : TaskState.PENDING).apiName()))
             .withDesiredState(
                 Optional.of((next.isWanted() ? next.desired() : TaskState.RUNNING).apiName()))
-            .withNodeId(row.facts().nodeId().filter(any -> ran || row.facts().slot().isEmpty()))
+            .withNodeId(
+                ran || row.facts().slot().isEmpty() ? row.facts().nodeId() : Optional.empty())
             .withMessage(Optional.empty());
     return new TaskRow(row.withFacts(facts));
   }
@@ -167,7 +168,7 @@ final class PastServices {
         Endpoint.EMPTY,
         Optional.empty(),
         Optional.empty(),
-        Optional.of(new JobStatus(new JobIteration(0), Optional.empty())).filter(any -> job),
+        job ? Optional.of(new JobStatus(new JobIteration(0), Optional.empty())) : Optional.empty(),
         Service.Bookkeeping.NONE);
   }
 
@@ -184,7 +185,7 @@ final class PastServices {
         .withDesiredState(pastRow.desired())
         .withUpdatedAt(since)
         .withStatus(
-            TaskStatus.of(since, pastRow.state(), pastRow.isHeld() ? Scheduler.HELD : "")
+            TaskStatus.of(since, pastRow.state(), pastRow.isHeld() ? FrozenText.HELD.text() : "")
                 .withErr(pastRow.error()))
         .withBookkeeping(
             task.bookkeeping().withMove(Optional.empty()).withFailures(pastRow.failures(at)))

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.reading.history.timeline;
 
 import dev.waggle.manager.core.reading.history.ChangedPart;
 import dev.waggle.manager.core.reading.history.PolicyRow;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.policy.Label;
 import java.util.List;
 import java.util.Optional;
@@ -13,22 +14,25 @@ final class PolicySentences {
   /** Formats a service's row in which no client changed the spec. */
   static Optional<String> service(PolicyRow policy, String name) {
     String message = policy.message();
-    if (PolicyRow.isWait(message)) {
+    if (FrozenText.WAITS.begins(message)) {
       return Optional.of(name + " " + message);
     }
     if (policy.isBy(Label.REBALANCE)) {
       return Optional.of("Rebalancing " + message);
     }
-    return Optional.of(name + (message.isEmpty() ? " is no longer paused" : ": " + message))
-        .filter(any -> policy.isByPolicy() || policy.isOfCron());
+    return policy.isByPolicy() || policy.isOfCron()
+        ? Optional.of(name + (message.isEmpty() ? " is no longer paused" : ": " + message))
+        : Optional.empty();
   }
 
   static Optional<String> task(PolicyRow policy, NodeNameIndex names) {
+    if (!policy.beginsMove()) {
+      return Optional.empty();
+    }
     return policy
         .row()
         .facts()
         .nodeId()
-        .filter(any -> policy.beginsMove())
         .map(
             node ->
                 "Rebalancing began to move %s to %s, to spread the tasks evenly"
@@ -36,11 +40,13 @@ final class PolicySentences {
   }
 
   static Optional<String> node(PolicyRow policy, String name) {
-    if (policy.message().startsWith(PolicyRow.MOVE)) {
+    if (FrozenText.MOVE.begins(policy.message())) {
       return Optional.of(name + ": " + policy.message());
     }
     if (!policy.isBy(Label.VOLUMES)) {
-      return Optional.of(name + " " + policy.message()).filter(any -> policy.isBy(Label.CLEANUP));
+      return policy.isBy(Label.CLEANUP)
+          ? Optional.of(name + " " + policy.message())
+          : Optional.empty();
     }
     List<String> volumes =
         ChangedPart.of(policy.row()).stream()

@@ -1,0 +1,36 @@
+package dev.waggle.model.stack;
+
+import dev.waggle.model.meta.FrozenText;
+import dev.waggle.model.meta.OpenEnum;
+import java.util.Locale;
+
+/** Why a service has its rollout state. Clients decide by this, never by the text beside it. */
+public enum Reason implements OpenEnum {
+  /** A reason of a later version. */
+  OTHER,
+  /** It counts as failed only because someone else has changed or removed it. */
+  OVERTAKEN,
+  /** It runs after repeated failures, outside a rollout. */
+  RUNS_AGAIN,
+  /** It waits for something. The two reasons below may then be those of a dependency. */
+  WAITING,
+  /** A task exited with 0, and its restart condition takes that for a failure. */
+  EXITED,
+  UNHEALTHY;
+
+  public String apiName() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Whether the text of a stored status, or of a manager up to 0.4, gives this reason. */
+  boolean isIn(String text) {
+    return switch (this) {
+      case OTHER -> false;
+      case OVERTAKEN -> FrozenText.OVERTAKEN.ends(text);
+      case RUNS_AGAIN -> FrozenText.RUNS_AGAIN.ends(text);
+      case WAITING -> FrozenText.WAITS.isIn(text);
+      case EXITED -> FrozenText.EXITED.isIn(text) && !FrozenText.EXITED_IN_PLACE.isIn(text);
+      case UNHEALTHY -> FrozenText.CHECK_FAILED.isIn(text);
+    };
+  }
+}
