@@ -49,10 +49,6 @@ public final class LocalHttp {
     return exchange("POST", path, json, limit);
   }
 
-  public HttpAnswer delete(String path, Duration limit) throws IOException {
-    return exchange("DELETE", path, "", limit);
-  }
-
   public HttpAnswer exchange(
       String method, String path, String json, Duration limit, String... headers)
       throws IOException {

@@ -1,5 +1,6 @@
 package dev.waggle.cli.backup;
 
+import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Matches;
@@ -30,11 +31,12 @@ public final class BackupCommand extends SwarmCommand {
   public int run(Invocation call) {
     Failure.require(
         !unlockKey || passphraseFile.isEmpty(), "give either --passphrase-file or --unlock-key");
-    NodeSocket node = new NodeSocket(target.localSocket(call));
+    Connection.Local node = Backups.connect(target.localSocket(call));
     Backups backups = new Backups(node, new Passphrase(passphraseFile), call.terminal().out());
     if (keep.isPresent()) {
-      BackupSeries series =
-          new BackupSeries(Path.of(file), node.shortSwarmId(), Integer.parseInt(keep.get()));
+      record Swarm(String id) {}
+      String shortId = node.get("/swarm", Swarm.class).id().substring(0, 12);
+      BackupSeries series = new BackupSeries(Path.of(file), shortId, Integer.parseInt(keep.get()));
       backups.backup(series, Instant.now(), unlockKey);
     } else {
       backups.backup(Path.of(file), unlockKey);

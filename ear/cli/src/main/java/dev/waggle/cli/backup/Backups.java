@@ -1,19 +1,24 @@
 package dev.waggle.cli.backup;
 
+import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.ErrorResponse;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.PrivateFile;
 import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.api.BackupRequest;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
 import dev.waggle.model.spec.Payload;
+import dev.waggle.node.LocalHttpExchange;
 import dev.waggle.node.WholeFile;
 import dev.waggle.node.backup.BackupFile;
 import dev.waggle.node.backup.BackupHeader;
 import dev.waggle.node.backup.BadBackup;
 import dev.waggle.protocol.Paths;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -22,15 +27,37 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** Writes, checks and restores backup files. */
-record Backups(NodeSocket node, Passphrase passphrase, PrintStream out) {
+record Backups(Connection.Local node, Passphrase passphrase, PrintStream out) {
   /** The upload chunk size. Even in base64 it is far below the node's request size limit. */
   private static final int PART_BYTES = 1 << 20;
+
+  /** Longer than the node's own restore timeout, but finite so that a cron job never hangs. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+  /** Returns the connection for a backup, a restore or a rejoin. */
+  static Connection.Local connect(Path socket) {
+    return new Connection.Local(socket, TIMEOUT, Optional.of((path, e) -> failure(socket, e)));
+  }
+
+  private static RuntimeException failure(Path socket, Exception cause) {
+    if (cause instanceof ErrorResponse error) {
+      return error.status() == 404
+          ? new Failure("this node or its leader runs an older version of Waggle: upgrade it")
+          : Failure.of(error);
+    }
+    return cause instanceof MalformedJsonException malformed
+        ? malformed
+        : new Failure(
+            "no node answers on %s (%s): start the node and run this as its user, or set --data-dir"
+                .formatted(socket, cause.getMessage()));
+  }
 
   /** Nothing is deleted until the new backup is complete and on the disk. */
   void backup(BackupSeries series, Instant now, boolean byUnlockKey) {
@@ -75,13 +102,25 @@ record Backups(NodeSocket node, Passphrase passphrase, PrintStream out) {
     } catch (IOException e) {
       throw Failure.of("cannot write " + file, e);
     }
-    node.confirmBackup()
+    confirm()
         .ifPresent(
             why ->
                 out.println(
                     "The swarm's alerts may not count this backup, so take another: " + why));
     if (byUnlockKey) {
       out.println("Keep today's unlock key with it, also after a rotation.");
+    }
+  }
+
+  /** Reports the backup as saved, and returns any error. A 0.3 leader (404) needs no report. */
+  private Optional<String> confirm() {
+    try {
+      node.call("POST", Paths.BACKUP_WRITTEN, "{}");
+      return Optional.empty();
+    } catch (ErrorResponse e) {
+      return e.status() == 404 ? Optional.empty() : Optional.of(e.getMessage());
+    } catch (IOException e) {
+      return Optional.of("no node answers on " + node.socket());
     }
   }
 
@@ -100,15 +139,35 @@ record Backups(NodeSocket node, Passphrase passphrase, PrintStream out) {
   }
 
   private BackupHeader download(BackupRequest request, Path part) throws IOException {
-    try (FileChannel channel = PrivateFile.create(part)) {
-      node.download(Paths.BACKUP, request, Channels.newOutputStream(channel));
+    try (FileChannel channel = PrivateFile.create(part);
+        LocalHttpExchange response = node.stream(Paths.BACKUP, request)) {
+      OutputStream to = Channels.newOutputStream(channel);
+      for (byte[] bytes = next(response); bytes.length > 0; bytes = next(response)) {
+        to.write(bytes);
+      }
       channel.force(true);
     }
     try {
       return BackupFile.of(mmap(part)).header();
     } catch (BadBackup e) {
-      throw node.incomplete();
+      throw incomplete();
     }
+  }
+
+  private byte[] next(LocalHttpExchange response) {
+    try {
+      if (response.status() != 200) {
+        throw failure(node.socket(), ErrorResponse.of(response.answer()));
+      }
+      return response.read();
+    } catch (IOException e) {
+      throw incomplete();
+    }
+  }
+
+  private Failure incomplete() {
+    return new Failure(
+        "the response on " + node.socket() + " was incomplete or took too long: try again");
   }
 
   void check(Path file) throws BadBackup {

@@ -20,7 +20,7 @@ public final class RejoinCommand extends SwarmCommand {
 
   @Override
   public int run(Invocation call) {
-    new NodeSocket(target.localSocket(call))
+    Backups.connect(target.localSocket(call))
         .post(Paths.REJOIN, new RejoinRequest(address, toOriginalSwarm));
     String result =
         toOriginalSwarm

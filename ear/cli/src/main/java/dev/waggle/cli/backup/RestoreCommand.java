@@ -1,5 +1,6 @@
 package dev.waggle.cli.backup;
 
+import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.SwarmCommand;
@@ -43,7 +44,7 @@ public final class RestoreCommand extends SwarmCommand {
   @Override
   public int run(Invocation call) throws BadBackup {
     Failure.require(!(check && rehearse), "give either --check or --rehearse");
-    NodeSocket node = new NodeSocket(target.localSocket(call));
+    Connection.Local node = Backups.connect(target.localSocket(call));
     Backups backups = new Backups(node, new Passphrase(passphraseFile), call.terminal().out());
     if (check) {
       backups.check(Path.of(file));

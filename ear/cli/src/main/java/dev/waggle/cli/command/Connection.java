@@ -3,6 +3,7 @@ package dev.waggle.cli.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
 import dev.waggle.node.LocalHttpExchange;
@@ -11,11 +12,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
-/** A connection to a node. {@link Target} chooses it. */
+/** The Docker API of a node or an engine. {@link Target} chooses the node. */
 public interface Connection extends AutoCloseable {
   String HOST_ADVICE =
       "set DOCKER_HOST or a context to a Waggle manager, like ssh://root@HOST or unix:///var/lib/waggle/waggle.sock";
+
+  /** Longer than a manager waits for a leader, so that the user sees the manager's error. */
+  Duration TIMEOUT = Duration.ofMinutes(1);
 
   /** Returns the address or Docker context, for error messages. */
   String name();
@@ -54,12 +60,12 @@ public interface Connection extends AutoCloseable {
   }
 
   /** Returns the error as a failure, or says that this is not Waggle. */
-  default Failure refused(DockerClient.ErrorResponse error, Duration limit) {
+  default Failure refused(ErrorResponse error, Duration limit) {
     return isOtherProduct(error, limit) ? new Failure(notWaggle()) : Failure.of(error);
   }
 
   /** Whether the error comes from another product, such as Docker's engine. */
-  default boolean isOtherProduct(DockerClient.ErrorResponse error, Duration limit) {
+  default boolean isOtherProduct(ErrorResponse error, Duration limit) {
     record Platform(String name) {}
     record Product(Platform platform) {}
     return (error.isUnknownRoute() || !error.hasMessage())
@@ -69,39 +75,63 @@ public interface Connection extends AutoCloseable {
             .isPresent();
   }
 
+  /** The timeout of each request below. */
+  default Duration timeout() {
+    return TIMEOUT;
+  }
+
+  /** Returns the answer's body. Throws an {@link ErrorResponse} unless its status is 2xx. */
+  default byte[] call(String method, String path, String json) throws IOException {
+    HttpAnswer answer = send(method, path, json, timeout());
+    if (!answer.isSuccess()) {
+      throw ErrorResponse.of(answer);
+    }
+    return answer.body();
+  }
+
   default String get(String path) {
-    return request("GET", path, "", "");
+    return request("GET", path, "", "", body -> new String(body, UTF_8));
   }
 
   default <T> T get(String path, Class<T> type) {
-    return EngineJson.api().fromJson(get(path), type);
+    return request("GET", path, "", "", body -> EngineJson.api().fromJson(body, type));
   }
 
   default <T> List<T> list(String path, Class<T> element) {
-    return EngineJson.api().listFromJson(get(path).getBytes(UTF_8), element);
+    return request("GET", path, "", "", body -> EngineJson.api().listFromJson(body, element));
   }
 
-  /** If the outcome is unknown, the failure ends with {@code advice}. */
+  default byte[] post(String path, Object body) {
+    return request("POST", path, EngineJson.api().toJson(body), "", answer -> answer);
+  }
+
+  /** If the outcome is unknown, the failure ends with {@code advice}, which may be empty. */
   default <T> T post(String path, Object body, Class<T> type, String advice) {
-    String answer = request("POST", path, EngineJson.api().toJson(body), "; " + advice);
-    return EngineJson.api().fromJson(answer, type);
+    String json = EngineJson.api().toJson(body);
+    return request("POST", path, json, advice, answer -> EngineJson.api().fromJson(answer, type));
   }
 
   default void delete(String path) {
-    request("DELETE", path, "", "");
+    request("DELETE", path, "", "", body -> body);
   }
 
-  private String request(String method, String path, String json, String advice) {
-    // Longer than a manager waits for a leader, so that the user sees the manager's error.
-    Duration limit = Duration.ofMinutes(1);
+  private <T> T request(
+      String method, String path, String json, String advice, Function<byte[], T> parser) {
     try {
-      return new String(DockerClient.bodyOf(send(method, path, json, limit)), UTF_8);
-    } catch (DockerClient.ErrorResponse error) {
-      String reason = refused(error, limit).line();
-      throw new Failure(error.isTemporary() ? reason + advice : reason);
-    } catch (IOException e) {
-      throw new Failure(unreachable(e).line() + advice);
+      return parser.apply(call(method, path, json));
+    } catch (IOException | MalformedJsonException e) {
+      throw failure(path, e, advice.isEmpty() ? "" : "; " + advice);
     }
+  }
+
+  /** Returns what a failed request throws. A malformed answer is left to the caller. */
+  default RuntimeException failure(String path, Exception cause, String advice) {
+    if (cause instanceof ErrorResponse error) {
+      return new Failure(refused(error, timeout()).line() + (error.isTemporary() ? advice : ""));
+    }
+    return cause instanceof IOException silence
+        ? new Failure(unreachable(silence).line() + advice)
+        : (RuntimeException) cause;
   }
 
   default String notWaggle() {
@@ -116,8 +146,53 @@ public interface Connection extends AutoCloseable {
             .formatted(name(), cause.getMessage(), advice));
   }
 
-  /** A direct connection to a unix socket, without the docker CLI. */
-  record Local(Path socket) implements Connection {
+  /**
+   * A direct connection to a unix socket, without the docker CLI.
+   *
+   * @param wording replaces the usual failures. It gets the path, and an {@link ErrorResponse},
+   *     another {@link IOException} if no answer came, or a {@link MalformedJsonException}.
+   */
+  record Local(
+      Path socket,
+      Duration timeout,
+      Optional<BiFunction<String, Exception, RuntimeException>> wording)
+      implements Connection {
+    public Local(Path socket) {
+      this(socket, TIMEOUT, Optional.empty());
+    }
+
+    /** Fails with the bare message of the server or the socket. */
+    public Local(Path socket, Duration timeout) {
+      this(
+          socket,
+          timeout,
+          Optional.of(
+              (path, e) ->
+                  e instanceof MalformedJsonException malformed
+                      ? malformed
+                      : new Failure(String.valueOf(e.getMessage()))));
+    }
+
+    @Override
+    public RuntimeException failure(String path, Exception cause, String advice) {
+      return wording.isPresent()
+          ? wording.get().apply(path, cause)
+          : Connection.super.failure(path, cause, advice);
+    }
+
+    /** Sends a POST whose answer may have any size. The caller checks the status. */
+    public LocalHttpExchange stream(String path, Object body) {
+      try {
+        return new LocalHttp(socket).send("POST", path, EngineJson.api().toJson(body), timeout);
+      } catch (IOException e) {
+        throw failure(path, e, "");
+      }
+    }
+
+    public boolean answersPing() {
+      return new LocalHttp(socket).answersPing();
+    }
+
     @Override
     public Duplex open() throws IOException {
       return Duplex.of(socket);

@@ -44,7 +44,7 @@ public record Duplex(InputStream in, Sender out, Closeable outEnd, Closeable who
     LocalHttpExchange exchange =
         new LocalHttpExchange(in, Duration.ofNanos(Long.MAX_VALUE), late -> {});
     if (exchange.status() >= 300) {
-      throw Failure.of(DockerClient.error(exchange.answer()));
+      throw Failure.of(ErrorResponse.of(exchange.answer()));
     }
     return new DataInputStream(exchange.body());
   }

@@ -58,7 +58,7 @@ public final class Failure extends RuntimeException {
         attempt + ": " + (reason == null ? cause.getClass().getSimpleName() : reason));
   }
 
-  public static Failure of(DockerClient.ErrorResponse error) {
+  public static Failure of(ErrorResponse error) {
     if (error.isUnknownRoute()) {
       return new Failure(
           "this node or its leader runs an older version of Waggle: upgrade all managers");

@@ -5,9 +5,9 @@ import static dev.waggle.cli.doctor.Finding.ok;
 import static dev.waggle.cli.doctor.Finding.quoted;
 import static dev.waggle.cli.doctor.Finding.unknown;
 import static dev.waggle.cli.doctor.Finding.warn;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.cli.command.DockerClient;
+import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.Failure;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.meta.FrozenText;
@@ -61,13 +61,13 @@ final class RunningNode {
 
   private final NodeOptions options;
   private final Path socket;
-  private final DockerClient api;
+  private final Connection.Local api;
   private final boolean answersPing;
 
   RunningNode(NodeOptions options) {
     this.options = options;
     this.socket = options.data().resolve("waggle.sock");
-    this.api = new DockerClient(socket, LIMIT);
+    this.api = new Connection.Local(socket, LIMIT);
     this.answersPing = api.answersPing();
   }
 
@@ -106,7 +106,7 @@ final class RunningNode {
         findings.addAll(nodes());
       }
       return findings;
-    } catch (IOException | MalformedJsonException e) {
+    } catch (IOException | Failure | MalformedJsonException e) {
       return List.of(
           fail(NODE, "the node does not answer properly: " + e.getMessage(), logCommand()));
     }
@@ -141,7 +141,7 @@ final class RunningNode {
 
   private List<Finding> health() throws IOException {
     // A node that is not ready sends its checks with status 503.
-    byte[] body = new LocalHttp(socket).get("/health/ready", LIMIT).body();
+    byte[] body = api.send("GET", "/health/ready", "", LIMIT).body();
     List<Finding> findings = new ArrayList<>();
     for (Check check : EngineJson.api().fromJson(body, Health.class).checks()) {
       if (!check.status().equals("UP")) {
@@ -149,7 +149,7 @@ final class RunningNode {
         findings.add(fail(NODE, "not ready: " + why, docker("info")));
       }
     }
-    String metrics = new String(api.get("/metrics"), UTF_8);
+    String metrics = api.get("/metrics");
     if (metrics.lines().anyMatch(line -> line.matches("waggle_agent_connected(\\{.*})? 0"))) {
       findings.add(
           fail(NODE, "no session with the leader, so this node gets no tasks", docker("info")));
@@ -175,8 +175,8 @@ final class RunningNode {
     List<NodeSummary> nodes;
     try {
       nodes = api.list("/nodes", NodeSummary.class);
-    } catch (IOException e) {
-      return List.of(fail("swarm", String.valueOf(e.getMessage()), docker("info")));
+    } catch (Failure e) {
+      return List.of(fail("swarm", e.line(), docker("info")));
     }
     List<Finding> findings = new ArrayList<>();
     for (NodeSummary node : nodes) {
@@ -212,7 +212,7 @@ final class RunningNode {
                       isNone(service.endpoint().flatMap(Ports::virtualIps))
                           && isNone(service.spec().networks())
                           && isNone(service.spec().taskTemplate().flatMap(Template::networks)));
-    } catch (IOException | MalformedJsonException e) {
+    } catch (Failure | MalformedJsonException e) {
       return false;
     }
   }

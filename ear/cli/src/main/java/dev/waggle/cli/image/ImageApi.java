@@ -3,7 +3,7 @@ package dev.waggle.cli.image;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.cli.command.Connection;
-import dev.waggle.cli.command.DockerClient;
+import dev.waggle.cli.command.ErrorResponse;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.ProgressLines;
 import dev.waggle.json.EngineJson;
@@ -31,8 +31,8 @@ record ImageApi(Connection connection, Consumer<String> progress) {
   /** Fails if the manager would refuse the image for any other reason than that it is missing. */
   void checkBeforeBuild(String source) {
     try {
-      DockerClient.ErrorResponse error =
-          DockerClient.error(connection.send("POST", path(source, Optional.empty()), "", TIMEOUT));
+      ErrorResponse error =
+          ErrorResponse.of(connection.send("POST", path(source, Optional.empty()), "", TIMEOUT));
       if (error.isUnknownRoute() || (error.status() != 404 && error.status() != 200)) {
         throw refusal(error);
       }
@@ -54,7 +54,7 @@ record ImageApi(Connection connection, Consumer<String> progress) {
 
   private ImageAdded follow(LocalHttpExchange exchange) throws IOException {
     if (exchange.status() != 200) {
-      throw refusal(DockerClient.error(exchange.answer()));
+      throw refusal(ErrorResponse.of(exchange.answer()));
     }
     ImageAdded image =
         ProgressLines.follow(
@@ -69,7 +69,7 @@ record ImageApi(Connection connection, Consumer<String> progress) {
     return image;
   }
 
-  private Failure refusal(DockerClient.ErrorResponse error) {
+  private Failure refusal(ErrorResponse error) {
     if (connection.isOtherProduct(error, TIMEOUT)) {
       return new Failure(connection.notWaggle());
     }

@@ -1,9 +1,11 @@
 package dev.waggle.cli.migrate;
 
-import dev.waggle.cli.command.DockerClient;
+import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.ErrorResponse;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.migrate.Step.Action;
 import dev.waggle.cli.migrate.Step.Write;
+import dev.waggle.json.EngineJson;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,11 +43,11 @@ final class Importer {
     }
   }
 
-  private final DockerClient docker;
+  private final Connection docker;
   private final SwarmReader reader;
 
   Importer(Path socket) {
-    this.docker = new DockerClient(socket, SwarmReader.TIMEOUT);
+    this.docker = new Connection.Local(socket, SwarmReader.TIMEOUT);
     this.reader = new SwarmReader(socket);
   }
 
@@ -125,12 +127,12 @@ final class Importer {
   private void send(Write write) throws Refused {
     try {
       if (write.body().isPresent()) {
-        docker.post(write.path(), write.body().get());
+        docker.call("POST", write.path(), EngineJson.api().toJson(write.body().get()));
       } else {
-        docker.delete(write.path());
+        docker.call("DELETE", write.path(), "");
       }
     } catch (IOException e) {
-      if (e instanceof DockerClient.ErrorResponse error && !error.isUnavailable()) {
+      if (e instanceof ErrorResponse error && !error.isUnavailable()) {
         throw new Refused(SwarmReader.message(e));
       }
       throw new Failure(

@@ -3,9 +3,8 @@ package dev.waggle.cli.migrate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Comparator.comparing;
 
-import dev.waggle.cli.command.DockerClient;
+import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Failure;
-import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.api.VolumeInspect;
 import dev.waggle.model.net.OverlayLabels;
@@ -14,7 +13,6 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.network.NetworkSpec;
-import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -67,11 +66,11 @@ final class SwarmReader {
   private record TaskNetwork(String id, NetworkSpec spec) {}
 
   private final Path socket;
-  private final DockerClient docker;
+  private final Connection docker;
 
   SwarmReader(Path socket) {
     this.socket = socket;
-    this.docker = new DockerClient(socket, TIMEOUT);
+    this.docker = new Connection.Local(socket, TIMEOUT, Optional.of(this::failure));
   }
 
   /** Reads all objects except tasks. */
@@ -98,7 +97,7 @@ final class SwarmReader {
   }
 
   private List<VolumeInspect> volumes() {
-    return getOne("/volumes", VolumesBody.class).volumes().stream()
+    return docker.get("/volumes", VolumesBody.class).volumes().stream()
         .filter(volume -> volume.clusterVolume().isPresent())
         .sorted(comparing(VolumeInspect::name))
         .toList();
@@ -115,7 +114,8 @@ final class SwarmReader {
     for (Service service : base.services()) {
       if (needsTasks(service, base)) {
         String filter = "{\"service\":{\"" + service.key() + "\":true}}";
-        List<Task> tasks = list("/tasks?filters=" + URLEncoder.encode(filter, UTF_8), Task.class);
+        List<Task> tasks =
+            docker.list("/tasks?filters=" + URLEncoder.encode(filter, UTF_8), Task.class);
         placed.addAll(placedTasks(service, tasks, base));
         tasks.stream()
             .flatMap(task -> task.networksAttachments().stream())
@@ -166,7 +166,7 @@ final class SwarmReader {
   }
 
   private Inventory.Swarm swarm() {
-    Membership member = getOne("/info", Info.class).swarm();
+    Membership member = docker.get("/info", Info.class).swarm();
     String node = "the node at " + socket;
     if (member.localNodeState().equals("locked")) {
       throw new Failure(node + " is locked: run docker swarm unlock there");
@@ -187,31 +187,19 @@ final class SwarmReader {
   private Map<String, String> predefined() {
     Map<String, String> names = new TreeMap<>();
     for (String name : List.of("bridge", "host")) {
-      names.put(getOne("/networks/" + name + "?scope=swarm", IdOnly.class).id(), name);
+      names.put(docker.get("/networks/" + name + "?scope=swarm", IdOnly.class).id(), name);
     }
     return names;
   }
 
   private <T> List<T> sorted(String path, Class<T> type, Function<T, String> name) {
-    return list(path, type).stream().sorted(Comparator.comparing(name)).toList();
+    return docker.list(path, type).stream().sorted(Comparator.comparing(name)).toList();
   }
 
-  private <T> T getOne(String path, Class<T> type) {
-    return get(path, at -> docker.get(at, type));
-  }
-
-  private <T> List<T> list(String path, Class<T> type) {
-    return get(path, at -> docker.list(at, type));
-  }
-
-  private <T> T get(String path, DockerClient.Call<T> call) {
-    try {
-      return call.send(path);
-    } catch (IOException | MalformedJsonException e) {
-      throw new Failure(
-          "cannot read %s from %s: %s. Check that a manager runs there, and that you may use its socket"
-              .formatted(path.replaceFirst("\\?.*", ""), socket, message(e)));
-    }
+  private RuntimeException failure(String path, Exception cause) {
+    return new Failure(
+        "cannot read %s from %s: %s. Check that a manager runs there, and that you may use its socket"
+            .formatted(path.replaceFirst("\\?.*", ""), socket, message(cause)));
   }
 
   /** Returns the error message without Docker's gRPC prefix. */

@@ -3,8 +3,7 @@ package dev.waggle.cli.stack;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.cli.command.Connection;
-import dev.waggle.cli.command.DockerClient;
-import dev.waggle.cli.command.DockerClient.ErrorResponse;
+import dev.waggle.cli.command.ErrorResponse;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
@@ -86,7 +85,7 @@ final class StackApi {
   /** Empty if there is no such stack. */
   Optional<StackStatus> status(String stack) {
     HttpAnswer answer = read("GET", stack, "status", "");
-    ErrorResponse error = DockerClient.error(answer);
+    ErrorResponse error = ErrorResponse.of(answer);
     return answer.status() == 404 && error.hasMessage() && !error.isUnknownRoute()
         ? Optional.empty()
         : Optional.of(EngineJson.api().fromJson(body(answer), StackStatus.class));
@@ -123,7 +122,7 @@ final class StackApi {
   /** Returns the images that a plan's refusal blames on their registry. It may omit some. */
   List<String> refusedImages(String stack, DeployRequest request) {
     HttpAnswer answer = read("POST", stack, "plan", EngineJson.api().toJson(request));
-    String refusal = answer.isSuccess() ? "" : DockerClient.error(answer).getMessage();
+    String refusal = answer.isSuccess() ? "" : ErrorResponse.of(answer).getMessage();
     return FrozenText.REGISTRY_REFUSED
         .find(refusal, 1)
         .map(names -> List.of(names.split(",? ", -1)))
@@ -192,12 +191,12 @@ final class StackApi {
         HttpAnswer answer =
             connection.send(method, path, json, deadline.requestTimeout(timeoutOf(method)));
         mayHaveWritten |= writes && answer.status() / 100 != 4;
-        boolean retry = answer.status() >= 500 && isTransient(DockerClient.error(answer));
+        boolean retry = answer.status() >= 500 && isTransient(ErrorResponse.of(answer));
         hasConnected = true;
         if (!retry) {
           return answer;
         }
-        problem = DockerClient.error(answer).getMessage();
+        problem = ErrorResponse.of(answer).getMessage();
       } catch (IOException e) {
         mayHaveWritten |= writes;
         problem = "no answer from " + swarm() + " (" + e.getMessage() + ")";
@@ -223,7 +222,7 @@ final class StackApi {
     if (answer.isSuccess()) {
       return new String(answer.body(), UTF_8);
     }
-    ErrorResponse error = DockerClient.error(answer);
+    ErrorResponse error = ErrorResponse.of(answer);
     if (connection.isOtherProduct(error, polling.minTimeout())) {
       throw new Failure(
           connection.notWaggle()

@@ -1,6 +1,7 @@
 package dev.waggle.cli.up;
 
-import dev.waggle.cli.command.DockerClient;
+import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.Failure;
 import dev.waggle.json.MalformedJsonException;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -19,10 +20,10 @@ final class Share {
   record Capacity(long ncpu, long memTotal) {}
 
   /** Returns the engine's capacity, or this machine's if the engine does not answer. */
-  static Capacity of(DockerClient engine) {
+  static Capacity of(Connection engine) {
     try {
       return engine.get("/info", Capacity.class);
-    } catch (IOException | MalformedJsonException e) {
+    } catch (Failure | MalformedJsonException e) {
       return ofThisMachine();
     }
   }

@@ -2,10 +2,10 @@ package dev.waggle.cli.up;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.cli.command.DockerClient;
+import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.ErrorResponse;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.json.EngineJson;
-import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.api.LinkRequest;
 import dev.waggle.model.object.JoinTokens;
@@ -27,13 +27,13 @@ final class SwarmApi {
   private static final Duration POST_TIMEOUT = Duration.ofSeconds(60);
 
   private final Path socket;
-  private final DockerClient client;
-  private final DockerClient postClient;
+  private final Connection.Local client;
+  private final Connection.Local postClient;
 
   SwarmApi(Path socket) {
     this.socket = socket;
-    this.client = new DockerClient(socket, READ_TIMEOUT);
-    this.postClient = new DockerClient(socket, POST_TIMEOUT);
+    this.client = new Connection.Local(socket, READ_TIMEOUT, Optional.of(this::failure));
+    this.postClient = new Connection.Local(socket, POST_TIMEOUT, Optional.of(this::failure));
   }
 
   record Membership(String localNodeState, String error) {}
@@ -64,12 +64,12 @@ final class SwarmApi {
   }
 
   Membership membership() {
-    return read("/info", Info.class).swarm();
+    return client.get("/info", Info.class).swarm();
   }
 
   /** Makes a swarm with this node as its first manager. */
   void init(String address) {
-    send("/swarm/init", Map.of("ListenAddr", address, "AdvertiseAddr", address));
+    postClient.post("/swarm/init", Map.of("ListenAddr", address, "AdvertiseAddr", address));
   }
 
   void join(String address, String remote, String token) {
@@ -78,16 +78,16 @@ final class SwarmApi {
     body.put("AdvertiseAddr", address);
     body.put("RemoteAddrs", List.of(remote));
     body.put("JoinToken", token);
-    send("/swarm/join", body);
+    postClient.post("/swarm/join", body);
   }
 
   String managerToken() {
-    return read("/swarm", Swarm.class).joinTokens().manager();
+    return client.get("/swarm", Swarm.class).joinTokens().manager();
   }
 
   /** How many nodes may get tasks, as the leader sees it. */
   long readyNodes() {
-    return list("/nodes", StatusHolder.class).stream()
+    return client.list("/nodes", StatusHolder.class).stream()
         .filter(node -> node.status().state().equals("ready"))
         .count();
   }
@@ -105,7 +105,7 @@ final class SwarmApi {
   }
 
   private Optional<Spec> service(String name) {
-    return list("/services", ServiceBody.class).stream()
+    return client.list("/services", ServiceBody.class).stream()
         .map(ServiceBody::spec)
         .filter(spec -> spec.name().equals(name))
         .findFirst();
@@ -114,15 +114,15 @@ final class SwarmApi {
   void createService(String name, String image, List<String> command, int replicas) {
     Map<String, ?> task = Map.of("ContainerSpec", Map.of("Image", image, "Args", command));
     Map<String, ?> mode = Map.of("Replicated", Map.of("Replicas", replicas));
-    send("/services/create", Map.of("Name", name, "TaskTemplate", task, "Mode", mode));
+    postClient.post("/services/create", Map.of("Name", name, "TaskTemplate", task, "Mode", mode));
   }
 
   void removeService(String name) {
-    call("/services/" + name, client::delete);
+    client.delete("/services/" + name);
   }
 
   List<StatusHolder> tasks() {
-    return list("/tasks", StatusHolder.class);
+    return client.list("/tasks", StatusHolder.class);
   }
 
   /** The tasks of the service that are to run. */
@@ -130,34 +130,19 @@ final class SwarmApi {
     String filters =
         EngineJson.api()
             .toJson(Map.of("service", List.of(service), "desired-state", List.of("running")));
-    return list("/tasks?filters=" + URLEncoder.encode(filters, UTF_8), StatusHolder.class);
+    return client.list("/tasks?filters=" + URLEncoder.encode(filters, UTF_8), StatusHolder.class);
   }
 
   LinkGrant consoleLink(LinkRequest request) {
-    return call(Paths.CONSOLE_LINKS, path -> postClient.post(path, request, LinkGrant.class));
+    return postClient.post(Paths.CONSOLE_LINKS, request, LinkGrant.class, "");
   }
 
-  private <T> T read(String path, Class<T> type) {
-    return call(path, at -> client.get(at, type));
-  }
-
-  private <T> List<T> list(String path, Class<T> element) {
-    return call(path, at -> client.list(at, element));
-  }
-
-  private void send(String path, Map<String, ?> body) {
-    call(path, at -> postClient.post(at, body));
-  }
-
-  private <T> T call(String path, DockerClient.Call<T> call) {
-    try {
-      return call.send(path);
-    } catch (DockerClient.ErrorResponse e) {
-      throw new Failure(1, e.getMessage(), e.isTemporary());
-    } catch (IOException e) {
-      throw new Failure(1, "no answer on " + socket + ": " + e.getMessage(), true);
-    } catch (MalformedJsonException e) {
-      throw new Failure("cannot read the answer to " + path + ": " + e.getMessage());
+  private RuntimeException failure(String path, Exception cause) {
+    if (cause instanceof ErrorResponse error) {
+      return new Failure(1, error.getMessage(), error.isTemporary());
     }
+    return cause instanceof IOException
+        ? new Failure(1, "no answer on " + socket + ": " + cause.getMessage(), true)
+        : new Failure("cannot read the answer to " + path + ": " + cause.getMessage());
   }
 }

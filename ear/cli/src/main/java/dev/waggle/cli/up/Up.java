@@ -1,6 +1,6 @@
 package dev.waggle.cli.up;
 
-import dev.waggle.cli.command.DockerClient;
+import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.ShellWord;
@@ -107,8 +107,9 @@ final class Up {
     return new UpPlan(docker ? "docker" : "process", List.of());
   }
 
-  private DockerClient engineApi() {
-    return new DockerClient(Path.of(engine.substring("unix://".length())), Duration.ofSeconds(10));
+  private Connection.Local engineApi() {
+    return new Connection.Local(
+        Path.of(engine.substring("unix://".length())), Duration.ofSeconds(10));
   }
 
   private void start(UpPlan plan, SwarmSetup setup) throws InterruptedException {

@@ -1,7 +1,7 @@
 package dev.waggle.cli.volume;
 
 import dev.waggle.cli.command.Connection;
-import dev.waggle.cli.command.DockerClient;
+import dev.waggle.cli.command.ErrorResponse;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Lifetime;
@@ -124,7 +124,7 @@ public final class MoveCommand extends SwarmCommand {
         exchange -> {
           exchange.limitSilence(MAX_SILENCE);
           if (exchange.status() != 200) {
-            throw connection.refused(DockerClient.error(exchange.answer()), POLL_TIMEOUT);
+            throw connection.refused(ErrorResponse.of(exchange.answer()), POLL_TIMEOUT);
           }
           return ProgressLines.follow(
                   exchange,

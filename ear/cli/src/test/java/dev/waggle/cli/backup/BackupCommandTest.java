@@ -43,7 +43,7 @@ class BackupCommandTest {
   private Backups command() throws IOException {
     Path secret = Files.writeString(dir.resolve("secret"), SECRET + "\r\nmore\n");
     return new Backups(
-        new NodeSocket(dir.resolve("s")),
+        Backups.connect(dir.resolve("s")),
         new Passphrase(Optional.of(secret.toString())),
         new PrintStream(printed, true, UTF_8));
   }
