@@ -2,9 +2,9 @@ package dev.waggle.cli.doctor;
 
 import static dev.waggle.cli.doctor.Finding.fail;
 import static dev.waggle.cli.doctor.Finding.ok;
-import static dev.waggle.cli.doctor.Finding.quoted;
 import static dev.waggle.cli.doctor.Finding.unknown;
 import static dev.waggle.cli.doctor.Finding.warn;
+import static dev.waggle.model.meta.ShellWord.argument;
 
 import dev.waggle.node.DiskSpace;
 import java.io.IOException;
@@ -48,9 +48,9 @@ final class Disk {
             DISK,
             "this user cannot write to " + directory + ": run the check as the node's user",
             "sudo -u "
-                + quoted(Files.getOwner(directory).getName())
+                + argument(Files.getOwner(directory).getName())
                 + " waggle doctor --data-dir "
-                + quoted(data));
+                + argument(data));
       }
       FileStore store = Files.getFileStore(directory);
       return evaluate(
@@ -60,11 +60,11 @@ final class Disk {
           DISK,
           "cannot write to " + directory + ": " + e.getMessage(),
           "df -h "
-              + quoted(directory)
+              + argument(directory)
               + "; df -i "
-              + quoted(directory)
+              + argument(directory)
               + "; findmnt -T "
-              + quoted(directory));
+              + argument(directory));
     }
   }
 
@@ -93,7 +93,7 @@ final class Disk {
   }
 
   static String[] makeRoom(Path directory) {
-    return Stream.concat(Stream.of("df -h " + quoted(directory)), DiskSpace.REMEDIES.stream())
+    return Stream.concat(Stream.of("df -h " + argument(directory)), DiskSpace.REMEDIES.stream())
         .toArray(String[]::new);
   }
 

@@ -1,5 +1,6 @@
 package dev.waggle.cli.doctor;
 
+import dev.waggle.model.meta.ShellWord;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ final class Doctor {
   private static Finding unreadable(Path data, String why) {
     String text = "cannot read the node's identity, so no other node is checked: " + why;
     return Files.isReadable(data)
-        ? Finding.fail("node", text, "ls -l " + Finding.quoted(data.resolve("node")))
+        ? Finding.fail("node", text, "ls -l " + ShellWord.argument(data.resolve("node")))
         : Finding.unknown("node", text, "sudo waggle doctor");
   }
 

@@ -3,6 +3,7 @@ package dev.waggle.cli.doctor;
 import static dev.waggle.cli.doctor.Reachability.BRIDGE;
 
 import dev.waggle.cli.doctor.Finding.Level;
+import dev.waggle.model.meta.ShellWord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -104,7 +105,7 @@ record DroppedPacket(String table, String chain, Optional<String> rule, String p
 
   private String nft(String match) {
     return "nft "
-        + Finding.quoted(
+        + ShellWord.argument(
             String.join(
                 " ", rule.isEmpty() ? "add" : "insert", "rule", table, chain, match, "accept"));
   }
@@ -123,7 +124,7 @@ record DroppedPacket(String table, String chain, Optional<String> rule, String p
     if (table.endsWith(" firewalld")) {
       remedy = List.of(PortFindings.firewallCmd(forFirewalld));
     } else if (table.matches("ip6? filter") && !chain.matches("input|forward")) {
-      String insert = table.replace(" filter", "tables -I ") + Finding.quoted(chain);
+      String insert = table.replace(" filter", "tables -I ") + ShellWord.argument(chain);
       remedy = forIptables.stream().map(match -> insert + " " + match + " -j ACCEPT").toList();
     }
     return new Finding(level, TaskPaths.SUBJECT, text, remedy);

@@ -54,10 +54,4 @@ record Finding(
   static Finding fail(String subject, String text, String... remedy) {
     return new Finding(Level.FAIL, subject, text, List.of(remedy));
   }
-
-  /** Quotes a value as one shell word. */
-  static String quoted(Object word) {
-    String text = word.toString();
-    return text.matches("[\\w./:@%+=,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
-  }
 }

@@ -2,6 +2,7 @@ package dev.waggle.cli.doctor;
 
 import dev.waggle.cli.doctor.Finding.Level;
 import dev.waggle.cli.doctor.Probes.PortReply;
+import dev.waggle.model.meta.ShellWord;
 import dev.waggle.model.net.Ipv6;
 import java.util.List;
 
@@ -122,7 +123,7 @@ record PortFindings(String name, Endpoint at, Firewall firewall, String source) 
 
   private Finding unreachable(
       Level level, String protocol, String port, PortReply reply, String remedy) {
-    String host = Finding.quoted(at.host());
+    String host = ShellWord.argument(at.host());
     return switch (reply) {
       case NO_SUCH_HOST ->
           new Finding(level, name, port + ": unknown host", List.of("getent hosts " + host));
@@ -147,7 +148,7 @@ record PortFindings(String name, Endpoint at, Firewall firewall, String source) 
   }
 
   private String rule(String protocol, String from, String ports) {
-    String sender = Finding.quoted(from);
+    String sender = ShellWord.argument(from);
     boolean ipv6 = Ipv6.isIpv6(sender);
     return switch (firewall) {
       case UFW -> "ufw allow proto %s from %s to any port %s".formatted(protocol, sender, ports);

@@ -2,9 +2,9 @@ package dev.waggle.cli.doctor;
 
 import static dev.waggle.cli.doctor.Finding.fail;
 import static dev.waggle.cli.doctor.Finding.ok;
-import static dev.waggle.cli.doctor.Finding.quoted;
 import static dev.waggle.cli.doctor.Finding.unknown;
 import static dev.waggle.cli.doctor.Finding.warn;
+import static dev.waggle.model.meta.ShellWord.argument;
 
 import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Failure;
@@ -116,7 +116,9 @@ final class RunningNode {
     Path data = options.data();
     if (Files.exists(data) && !Files.isReadable(data)) {
       return unknown(
-          NODE, "this user may not read " + data, "sudo waggle doctor --data-dir " + quoted(data));
+          NODE,
+          "this user may not read " + data,
+          "sudo waggle doctor --data-dir " + argument(data));
     }
     if (options.hasProcess()) {
       return fail(
@@ -128,7 +130,7 @@ final class RunningNode {
         ? fail(
             NODE,
             "the node in " + data + " is in a swarm, but does not run",
-            "systemctl start waggle   # or: waggle node --data-dir " + quoted(data))
+            "systemctl start waggle   # or: waggle node --data-dir " + argument(data))
         : ok(NODE, "none runs in " + data + ", and it is in no swarm");
   }
 
@@ -181,7 +183,7 @@ final class RunningNode {
     List<Finding> findings = new ArrayList<>();
     for (NodeSummary node : nodes) {
       String name = node.description().hostname().orElse(node.id());
-      String inspect = docker("node inspect --pretty " + quoted(node.id()));
+      String inspect = docker("node inspect --pretty " + argument(node.id()));
       Optional<String> message =
           node.status()
               .message()
@@ -222,10 +224,10 @@ final class RunningNode {
   }
 
   private String docker(String command) {
-    return "docker -H " + quoted("unix://" + socket) + " " + command;
+    return "docker -H " + argument("unix://" + socket) + " " + command;
   }
 
   private String logCommand() {
-    return "tail " + quoted(options.data().resolve("log/server.0.log"));
+    return "tail " + argument(options.data().resolve("log/server.0.log"));
   }
 }

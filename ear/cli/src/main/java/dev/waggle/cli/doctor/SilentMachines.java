@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import dev.waggle.cli.doctor.Finding.Unanswered;
+import dev.waggle.model.meta.ShellWord;
 import dev.waggle.protocol.network.NodeRow;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,7 +42,7 @@ final class SilentMachines {
     if (node.reachable() && ports.stream().noneMatch(Unanswered::noRoute)) {
       return Optional.empty();
     }
-    String name = Finding.quoted(node.hostname());
+    String name = ShellWord.argument(node.hostname());
     boolean manager = swarm.managers().stream().anyMatch(one -> one.nodeId().equals(node.id()));
     return Optional.of(
         Finding.fail(

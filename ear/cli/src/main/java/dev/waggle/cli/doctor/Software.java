@@ -2,8 +2,8 @@ package dev.waggle.cli.doctor;
 
 import static dev.waggle.cli.doctor.Finding.fail;
 import static dev.waggle.cli.doctor.Finding.ok;
-import static dev.waggle.cli.doctor.Finding.quoted;
 import static dev.waggle.cli.doctor.Finding.warn;
+import static dev.waggle.model.meta.ShellWord.argument;
 
 import dev.waggle.cli.doctor.Finding.Level;
 import dev.waggle.json.EngineJson;
@@ -100,7 +100,7 @@ final class Software {
       return fail(
           ENGINE,
           "the user " + user + " may not use " + url,
-          "sudo usermod -aG docker " + quoted(user) + "   # then log in again");
+          "sudo usermod -aG docker " + argument(user) + "   # then log in again");
     }
     String why;
     try {
@@ -129,7 +129,7 @@ final class Software {
           engine
               + " is in Docker's own swarm, which uses the ports 2377 and 4789. Leave that swarm"
               + " once its services have moved",
-          "docker -H " + quoted(url) + " swarm leave");
+          "docker -H " + argument(url) + " swarm leave");
     }
     return ok(ENGINE, engine + " at " + url);
   }

@@ -1,14 +1,12 @@
 package dev.waggle.cli.migrate;
 
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.meta.ShellWord;
 import java.util.Locale;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Escapes names and labels for a terminal or a shell. */
 final class Text {
-  private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
-
   private Text() {}
 
   static String word(Enum<?> constant) {
@@ -17,12 +15,9 @@ final class Text {
 
   /** Quotes the text as one shell word. */
   static String quoted(String text) {
-    if (PLAIN.matcher(text).matches()) {
-      return text;
-    }
-    return !Printable.isSafe(text)
-        ? "$'" + printable(text.replace("\\", "\\\\").replace("'", "\\'")) + "'"
-        : "'" + text.replace("'", "'\\''") + "'";
+    return Printable.isSafe(text)
+        ? ShellWord.argument(text)
+        : "$'" + printable(text.replace("\\", "\\\\").replace("'", "\\'")) + "'";
   }
 
   /** Replaces control characters with bash escape sequences. */

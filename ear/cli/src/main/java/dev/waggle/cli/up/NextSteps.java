@@ -1,6 +1,6 @@
 package dev.waggle.cli.up;
 
-import dev.waggle.cli.command.ShellWord;
+import dev.waggle.model.meta.ShellWord;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

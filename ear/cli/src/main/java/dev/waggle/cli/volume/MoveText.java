@@ -1,7 +1,7 @@
 package dev.waggle.cli.volume;
 
-import dev.waggle.cli.command.ShellWord;
 import dev.waggle.model.api.VolumeMovePlan;
+import dev.waggle.model.meta.ShellWord;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.policy.LocalData;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.waggle.cli.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.cli.command.ShellWord;
+import dev.waggle.model.meta.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package dev.waggle.agent.adapter.engine.process;
 
+import static dev.waggle.model.meta.ShellWord.alwaysQuoted;
+
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.host.OwnUser;
 import dev.waggle.model.spec.container.ContainerSpec;
@@ -58,7 +60,12 @@ final class ProcessLaunch {
     variables()
         .forEach(
             (k, v) ->
-                script.append("export ").append(k).append('=').append(quoted(v)).append('\n'));
+                script
+                    .append("export ")
+                    .append(k)
+                    .append('=')
+                    .append(alwaysQuoted(v))
+                    .append('\n'));
     return script.toString();
   }
 
@@ -180,9 +187,5 @@ final class ProcessLaunch {
 
   private static EngineFailure startFailure(String why) {
     return EngineFailure.fatal("starting container failed: " + why);
-  }
-
-  private static String quoted(String text) {
-    return "'" + text.replace("'", "'\\''") + "'";
   }
 }

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.commands.payload;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.ShellWord;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,7 +23,6 @@ public final class OutdatedUsers {
   private static final Duration GRACE_PERIOD = Duration.ofMinutes(5);
 
   private static final int MAX_WARNINGS = 5;
-  private static final Pattern SHELL_SAFE = Pattern.compile("[\\w./=,-]+");
 
   private OutdatedUsers() {}
 
@@ -51,7 +50,7 @@ public final class OutdatedUsers {
   private static String warning(String kind, String name, Service service) {
     String addFlags =
         files(kind, name, service.spec().taskTemplateOrEmpty().containerOrEmpty())
-            .map(file -> " --" + kind + "-add " + quoted(option(name, file)))
+            .map(file -> " --" + kind + "-add " + ShellWord.quoted(option(name, file), "./=,-"))
             .collect(Collectors.joining());
     return "WARNING: Service %3$s uses an older content of %1$s %2$s. To give it the current one, run: docker service update --%1$s-rm %2$s%4$s %3$s"
         .formatted(kind, name, service.name(), addFlags);
@@ -87,9 +86,5 @@ public final class OutdatedUsers {
 
   private static boolean isNotRoot(String owner) {
     return !owner.isEmpty() && !owner.equals("0");
-  }
-
-  private static String quoted(String word) {
-    return SHELL_SAFE.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }
