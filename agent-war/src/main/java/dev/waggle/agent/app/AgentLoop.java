@@ -120,7 +120,9 @@ final class AgentLoop
     this.images =
         new ImageCleaner(
             config.dataDir(), ports.images(), runner::runBlocking, inbox::add, this::nowMillis);
-    this.pulls = new PullRunner(ports.images()::pullAhead, runner::runBlocking, inbox::add);
+    this.pulls =
+        new PullRunner(
+            ports.images()::pullAhead, ports.pullRetry(), runner::runBlocking, inbox::add);
     this.volumes =
         new VolumeRunner(
             config.dataDir(), ports.storage(), runner::runBlocking, inbox::add, this::nowMillis);

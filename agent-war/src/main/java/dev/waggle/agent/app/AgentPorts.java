@@ -12,6 +12,7 @@ import dev.waggle.node.NodeDirectory;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /**
  * The loop's external dependencies.
@@ -21,6 +22,7 @@ import java.util.Optional;
 record AgentPorts(
     Engine engine,
     EngineCalls engineCalls,
+    Executor pullRetry,
     Dialer dialer,
     LocalTaskStore store,
     NodeDirectory directory,

@@ -65,6 +65,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -76,6 +77,7 @@ public class AgentWiring {
 
   private final GuardedEngine engine;
   private final EngineBreaker breaker;
+  private final PullRetry pullRetry;
   private final GuardedManagers managers;
   private final AgentCondition condition;
   private Optional<ServerStart> start = Optional.empty();
@@ -88,18 +90,25 @@ public class AgentWiring {
 
   /** For the container's proxy only. */
   AgentWiring() {
-    this(new GuardedEngine(), new EngineBreaker(), new GuardedManagers(), new AgentCondition());
+    this(
+        new GuardedEngine(),
+        new EngineBreaker(),
+        new PullRetry(),
+        new GuardedManagers(),
+        new AgentCondition());
   }
 
   @Inject
   AgentWiring(
       GuardedEngine engine,
       EngineBreaker breaker,
+      PullRetry pullRetry,
       GuardedManagers managers,
       AgentCondition condition) {
     // On a shared app server Guards applies the annotations, so bypass the intercepted beans.
     this.engine = Hosting.shared() ? new GuardedEngine() : engine;
     this.breaker = Hosting.shared() ? new EngineBreaker() : breaker;
+    this.pullRetry = Hosting.shared() ? new PullRetry() : pullRetry;
     this.managers = Hosting.shared() ? new GuardedManagers() : managers;
     this.condition = condition;
   }
@@ -196,6 +205,7 @@ public class AgentWiring {
             new AgentPorts(
                 guarded(Engine.class, engine),
                 new EngineCalls(guarded(Breaker.class, breaker), Guards::nowMillis),
+                guarded(Executor.class, pullRetry),
                 (identity, credentials) -> {
                   NodeTls tls = NodeTls.of(credentials, identity.clusterId());
                   managers.use(HttpManagers.withTls(tls));

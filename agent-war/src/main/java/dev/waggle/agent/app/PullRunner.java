@@ -12,15 +12,19 @@ import java.util.function.Consumer;
 
 /** Carries out the {@link OrderedPulls}, each on a thread of its own. */
 final class PullRunner {
-  private static final long RETRY_MILLIS = 1_000;
-
   private final BiConsumer<PullOrder, Consumer<Progress>> puller;
+  private final Executor retry;
   private final Executor worker;
   private final Executor loop;
   private final OrderedPulls pulls = new OrderedPulls(this::start);
 
-  PullRunner(BiConsumer<PullOrder, Consumer<Progress>> puller, Executor worker, Executor loop) {
+  PullRunner(
+      BiConsumer<PullOrder, Consumer<Progress>> puller,
+      Executor retry,
+      Executor worker,
+      Executor loop) {
     this.puller = puller;
+    this.retry = retry;
     this.worker = worker;
     this.loop = loop;
   }
@@ -30,20 +34,13 @@ final class PullRunner {
   }
 
   private Runnable start(PullOrder order) {
-    FutureTask<Boolean> pull =
-        new FutureTask<>(
-            () -> {
-              while (!attempt(order)) {
-                Thread.sleep(RETRY_MILLIS);
-              }
-              return true;
-            });
+    FutureTask<Boolean> pull = new FutureTask<>(() -> retry.execute(() -> attempt(order)), true);
     worker.execute(pull);
     return () -> pull.cancel(true);
   }
 
-  /** Returns whether the order has a result. An engine that fails says nothing about the image. */
-  private boolean attempt(PullOrder order) {
+  /** Throws for {@link PullRetry} if the engine fails, which says nothing about the image. */
+  private void attempt(PullOrder order) {
     try {
       puller.accept(
           order,
@@ -55,14 +52,14 @@ final class PullRunner {
                       : PullReport.State.PULLING,
                   progress.trouble().orElse(progress.message())));
       report(order, PullReport.State.PRESENT, "");
-      return true;
     } catch (EngineFailure e) {
       report(
           order, e.isTemporary() ? PullReport.State.STALLED : PullReport.State.MISSING, e.text());
-      return !e.isTemporary();
+      if (e.isTemporary()) {
+        throw e;
+      }
     } catch (RuntimeException e) {
       report(order, PullReport.State.MISSING, e.toString());
-      return true;
     }
   }
 

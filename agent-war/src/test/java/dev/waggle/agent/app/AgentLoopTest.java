@@ -126,6 +126,7 @@ class AgentLoopTest {
             new AgentPorts(
                 engine,
                 BreakerTest.calls(),
+                Runnable::run,
                 (identity, credentials) -> dial(),
                 new LocalTaskStore(data),
                 new NodeDirectory(data),

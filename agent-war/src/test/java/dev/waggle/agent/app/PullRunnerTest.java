@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -29,7 +30,12 @@ class PullRunnerTest {
   private final BlockingQueue<EngineFailure> failures = new LinkedBlockingQueue<>();
   private final CountDownLatch interrupted = new CountDownLatch(1);
   private final OrderedPulls pulls =
-      new PullRunner(this::pullAhead, job -> Threads.daemon("pull", job).start(), loop::add).core();
+      new PullRunner(
+              this::pullAhead,
+              Guards.around(Executor.class, new PullRetry()),
+              job -> Threads.daemon("pull", job).start(),
+              loop::add)
+          .core();
 
   private void pullAhead(PullOrder order, Consumer<Progress> progress) {
     progress.accept(new Progress("1 of 2 layers", Optional.empty()));
@@ -57,6 +63,7 @@ class PullRunnerTest {
   void an_engine_that_fails_is_tried_again_and_a_missing_image_is_not()
       throws InterruptedException {
     failures.add(EngineFailure.temporary("no engine"));
+    failures.add(EngineFailure.unclear("pruned"));
     failures.add(EngineFailure.fatal("No such image"));
     order(ORDER);
     order(ORDER);
@@ -65,6 +72,8 @@ class PullRunnerTest {
         List.of(
             "PULLING 1 of 2 layers",
             "STALLED no engine",
+            "PULLING 1 of 2 layers",
+            "STALLED pruned",
             "PULLING 1 of 2 layers",
             "MISSING No such image")) {
       assertThat(nextReports()).containsExactly(expected);
