@@ -139,9 +139,9 @@ final class SwarmLink implements AutoCloseable {
     ownManager =
         member
             .identity()
-            .seat()
+            .raftMember()
             .map(
-                seat ->
+                own ->
                     new ManagerAddress(
                         member.identity().nodeId(), member.identity().listeners().localAddress()));
     if (managers.filter(m -> m == client).isPresent() && session.isPresent()) {
@@ -160,7 +160,7 @@ final class SwarmLink implements AutoCloseable {
 
   /** Whether a worker's identity predates a swarm restore. Only its next renewal updates it. */
   private boolean isOutdated(NodeIdentity identity) {
-    return identity.seat().isEmpty()
+    return identity.raftMember().isEmpty()
         && store
             .fence()
             .filter(

@@ -317,7 +317,7 @@ class AgentLoopTest {
               .with(new Refusal(9, manager.address().addr(), Instant.now(), back))
               .with(new Refusal(10, "drill:2377", Instant.now(), Optional.empty())));
       await().atMost(BUDGET).until(() -> !original.heartbeats.isEmpty());
-      assertThat(original.hellos.get(0).life()).hasValue(1);
+      assertThat(original.hellos.get(0).epoch()).hasValue(1);
       original.send(
           complete(
               new Fence(TestTasks.SWARM, 1, 3, 2), kept, task(2, TaskState.RUNNING, "sleep 100")));

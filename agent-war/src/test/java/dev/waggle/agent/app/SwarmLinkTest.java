@@ -208,7 +208,7 @@ class SwarmLinkTest {
 
     following.connect(
         new Membership.Member(
-            TestTasks.worker(told).withSeat(new RaftSeat(NODE + ".1", List.of())),
+            TestTasks.worker(told).withRaftMember(new RaftSeat(NODE + ".1", List.of())),
             Optional.of(new NodeCredentials("cert", "key", "ca"))),
         managers);
 

@@ -1,8 +1,8 @@
 package dev.waggle.sim.agent;
 
 import dev.waggle.agent.core.mesh.MeshPlan;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.PeerProbes;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.core.network.TableCorrections;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
@@ -35,7 +35,7 @@ public final class SimKernel {
   private final Simulation world;
   private final SimHost host;
   private final Set<NetworkId> broken = new TreeSet<>();
-  private Optional<Site> onDisk = Optional.empty();
+  private Optional<DesiredNetworks> onDisk = Optional.empty();
   private Map<Place, ServiceId> leads = Map.of();
   private Map<ServiceId, Set<String>> balanced = Map.of();
 
@@ -47,7 +47,7 @@ public final class SimKernel {
     this.host = host;
   }
 
-  Optional<Site> onDisk() {
+  Optional<DesiredNetworks> onDisk() {
     return onDisk;
   }
 
@@ -62,7 +62,7 @@ public final class SimKernel {
   }
 
   /** Corrects and plans the table as the real agent does. */
-  public void apply(Site told, Set<String> ended, boolean blind) {
+  public void apply(DesiredNetworks told, Set<String> ended, boolean blind) {
     onDisk = Optional.of(told);
     if (told.table().nodes().stream().noneMatch(node -> node.id().equals(told.self()))) {
       return;

@@ -191,7 +191,7 @@ final class SimSession {
       step();
     } else {
       if (message instanceof ManagerMessage.LaterLife later) {
-        agent.refusedByLaterEpoch(later.life(), manager.address());
+        agent.refusedByLaterEpoch(later.epoch(), manager.address());
       }
       ended(mine, Ending.NO_SESSION);
     }

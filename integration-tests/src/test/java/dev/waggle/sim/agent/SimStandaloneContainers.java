@@ -3,8 +3,8 @@ package dev.waggle.sim.agent;
 import dev.waggle.agent.core.lease.AddressUse;
 import dev.waggle.agent.core.lease.AttachAnswer;
 import dev.waggle.agent.core.lease.LeaseBook;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.IdleNetworks;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.protocol.network.Attach;
@@ -25,13 +25,14 @@ public final class SimStandaloneContainers {
 
   private final Simulation world;
   private final SimHost host;
-  private final Supplier<Optional<Site>> site;
+  private final Supplier<Optional<DesiredNetworks>> desired;
   private final LeaseBook book = new LeaseBook();
 
-  SimStandaloneContainers(Simulation world, SimHost host, Supplier<Optional<Site>> site) {
+  SimStandaloneContainers(
+      Simulation world, SimHost host, Supplier<Optional<DesiredNetworks>> desired) {
     this.world = world;
     this.host = host;
-    this.site = site;
+    this.desired = desired;
   }
 
   /** Creates a container on the network. {@code ticket} must be unique in the simulation. */
@@ -41,7 +42,7 @@ public final class SimStandaloneContainers {
   }
 
   private void await(String ticket, NetworkId network) {
-    AttachAnswer admission = book.decide(ticket, site.get(), true, world.now());
+    AttachAnswer admission = book.decide(ticket, desired.get(), true, world.now());
     if (admission instanceof AttachAnswer.Granted granted) {
       host.later(
           CREATE_TAKES,
@@ -57,7 +58,8 @@ public final class SimStandaloneContainers {
   }
 
   Optional<LeaseClaims> claims() {
-    return site.get()
+    return desired
+        .get()
         .flatMap(
             told -> {
               Map<NetworkId, AddressUse> found = new HashMap<>();

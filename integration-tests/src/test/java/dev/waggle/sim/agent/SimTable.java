@@ -1,6 +1,6 @@
 package dev.waggle.sim.agent;
 
-import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.node.Packing;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerMessage;
@@ -30,7 +30,7 @@ public final class SimTable {
   private Optional<Fence> fence = Optional.empty();
   private boolean hasWhole;
   private long applied;
-  private Optional<Site> site = Optional.empty();
+  private Optional<DesiredNetworks> desired = Optional.empty();
   private Set<String> ended = Set.of();
   private boolean blind;
 
@@ -39,7 +39,7 @@ public final class SimTable {
     this.host = host;
     this.standalone =
         new SimStandaloneContainers(
-            world, host, () -> fence.map(at -> new Site(at.swarm(), host.id(), rows)));
+            world, host, () -> fence.map(at -> new DesiredNetworks(at.swarm(), host.id(), rows)));
   }
 
   public SimStandaloneContainers standalone() {
@@ -53,7 +53,7 @@ public final class SimTable {
   /** The table on the disk takes effect unless a leader soon sends another. */
   public void start() {
     if (host.kernel().onDisk().isPresent()) {
-      host.later(FOR_A_LEADER, () -> apply(site.or(host.kernel()::onDisk)));
+      host.later(FOR_A_LEADER, () -> apply(desired.or(host.kernel()::onDisk)));
     }
   }
 
@@ -62,13 +62,13 @@ public final class SimTable {
     if (!nowEnded.equals(ended) || nowBlind != blind) {
       ended = nowEnded;
       blind = nowBlind;
-      apply(site);
+      apply(desired);
     }
   }
 
-  private void apply(Optional<Site> told) {
-    site = told;
-    site.ifPresent(one -> host.kernel().apply(one, ended, blind));
+  private void apply(Optional<DesiredNetworks> told) {
+    desired = told;
+    desired.ifPresent(one -> host.kernel().apply(one, ended, blind));
   }
 
   /** The digest for a session. Unlike a real agent it offers a small table, too. */
@@ -129,11 +129,11 @@ public final class SimTable {
         .require(
             Set.copyOf(addresses).size() == addresses.size(),
             () -> host + " has an address twice: " + addresses);
-    Site told = new Site(news.fence().swarm(), host.id(), rows);
+    DesiredNetworks told = new DesiredNetworks(news.fence().swarm(), host.id(), rows);
     host.later(
         APPLY_TAKES,
         () -> {
-          if (site.isEmpty() || !world.has(Bug.TABLE_CONFIRMED_NOT_APPLIED) || news.whole()) {
+          if (desired.isEmpty() || !world.has(Bug.TABLE_CONFIRMED_NOT_APPLIED) || news.whole()) {
             apply(Optional.of(told));
           }
           applied = news.fence().index();

@@ -113,7 +113,7 @@ public final class SimActions {
   }
 
   private boolean findsNobody(StartLog start) {
-    RaftSeat seat = start.identity().seat().orElseThrow();
+    RaftSeat seat = start.identity().raftMember().orElseThrow();
     SimLog log = world.logOf(start.identity().epoch());
     return !seat.includesSelf()
         && seat.voters().stream()
@@ -133,7 +133,7 @@ public final class SimActions {
     if (stored.isEmpty()
         && self.stage() == Stage.ISSUED
         && self.epoch().count() > 1
-        && self.seat().orElseThrow().isAlone()) {
+        && self.raftMember().orElseThrow().isAlone()) {
       world.discardLog(self.epoch()); // from an unfinished restore, which acknowledged nothing
     }
     SimLog log = world.logOf(self.epoch());

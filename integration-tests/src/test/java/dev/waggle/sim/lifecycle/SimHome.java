@@ -72,7 +72,7 @@ public final class SimHome {
   }
 
   public Optional<String> raftId() {
-    return identity.flatMap(NodeIdentity::seat).map(RaftSeat::raftId);
+    return identity.flatMap(NodeIdentity::raftMember).map(RaftSeat::raftId);
   }
 
   public Optional<NodeCredentials> credentials() {

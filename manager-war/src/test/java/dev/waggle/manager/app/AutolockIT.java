@@ -208,7 +208,7 @@ class AutolockIT {
       node.watch(
           step ->
               node.identity()
-                  .flatMap(NodeIdentity::seat)
+                  .flatMap(NodeIdentity::raftMember)
                   .ifPresent(seat -> asManagers.add(node.home().lockSetting().key())));
     }
     joined.join(founder, Role.MANAGER);

@@ -156,7 +156,7 @@ class MembershipKillIT {
               NodeIdentity identity = node.identity().orElseThrow();
               assertThat(identity.stage()).isEqualTo(Stage.MEMBER);
               assertThat(voters(leader))
-                  .contains(identity.seat().map(RaftSeat::raftId).orElseThrow());
+                  .contains(identity.raftMember().map(RaftSeat::raftId).orElseThrow());
               assertThat(node.local().controlAvailable()).isTrue();
               assertThat(node.current().leaderNode()).isPresent();
             });
@@ -351,7 +351,7 @@ class MembershipKillIT {
     NodeIdentity before = failed.identity().orElseThrow();
     assertThat(before.stage()).isEqualTo(Stage.MEMBER);
     assertThat(before.epoch().count()).isEqualTo(1);
-    assertThat(before.seat().orElseThrow().voters()).hasSize(2);
+    assertThat(before.raftMember().orElseThrow().voters()).hasSize(2);
 
     LoopbackNode again = restarted(failed);
     again.init(true);

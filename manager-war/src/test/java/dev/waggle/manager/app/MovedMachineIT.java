@@ -76,11 +76,11 @@ class MovedMachineIT {
     Listeners listeners = identity.listeners();
     String advertise = Addressing.withHost(listeners.advertise(), host);
     String raft = Addressing.withHost(listeners.raft(), host);
-    RaftSeat seat = identity.seat().orElseThrow();
+    RaftSeat seat = identity.raftMember().orElseThrow();
     home.save(
         identity
             .withManagers(List.of(new ManagerAddress(identity.nodeId(), advertise)))
-            .withSeat(seat.withVoters(List.of(new RaftSeat.Voter(seat.raftId(), raft))))
+            .withRaftMember(seat.withVoters(List.of(new RaftSeat.Voter(seat.raftId(), raft))))
             .withListeners(
                 new Listeners(
                     listeners.listen(),

@@ -344,7 +344,7 @@ class RestoreIT {
               return issued.size() > 2 || last.steps().contains(Step.IDENTITY_KEPT);
             });
     assertThat(last.home().raftDirectory()).isNotEmptyDirectory();
-    assertThat(last.identity().orElseThrow().seat()).isPresent();
+    assertThat(last.identity().orElseThrow().raftMember()).isPresent();
 
     Swarm after = new Swarm(List.of(fresh));
     after.order(Role.MANAGER, last);

@@ -85,7 +85,7 @@ public final class Swarm {
             () -> {
               NodeIdentity identity = node.identity().orElseThrow();
               assertThat(identity.role()).isEqualTo(Role.WORKER);
-              assertThat(identity.seat()).isEmpty();
+              assertThat(identity.raftMember()).isEmpty();
               assertThat(node.current().group()).isEmpty();
               assertThat(node.local().error()).isEmpty();
               assertThat(node.home().raftDirectory()).isEmptyDirectory();

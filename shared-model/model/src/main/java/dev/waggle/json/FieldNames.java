@@ -29,21 +29,20 @@ final class FieldNames {
 
   /** Fields whose name in the API or the stored format differs from the component's name. */
   private static final Map<String, String> EXCEPTIONS =
-      Map.of(
-          "NetworkInspect.id",
-          "Id",
-          "NodeIdentity.listeners",
-          "Doors",
-          "Bookkeeping.impairment",
-          "Lapse",
-          "LogQuery.selection",
-          "Wish",
-          "PluginManifest.capabilities",
-          "Implements",
-          "InstalledPlugin.id",
-          "Id",
-          "InstalledPluginConfig.api",
-          "Interface");
+      Map.ofEntries(
+          Map.entry("NetworkInspect.id", "Id"),
+          Map.entry("NodeIdentity.listeners", "Doors"),
+          Map.entry("NodeIdentity.raftMember", "Seat"),
+          Map.entry("JoinGrant.raftMember", "Seat"),
+          Map.entry("RenewGrant.raftMember", "Seat"),
+          Map.entry("Hello.epoch", "Life"),
+          Map.entry("LaterLife.epoch", "Life"),
+          Map.entry("Restoration.originalManager", "Rival"),
+          Map.entry("Bookkeeping.impairment", "Lapse"),
+          Map.entry("LogQuery.selection", "Wish"),
+          Map.entry("PluginManifest.capabilities", "Implements"),
+          Map.entry("InstalledPlugin.id", "Id"),
+          Map.entry("InstalledPluginConfig.api", "Interface"));
 
   /** Fields that answers write as null when absent, as Docker does. */
   private static final Set<String> NULL_WHEN_ABSENT =

@@ -25,7 +25,7 @@ public sealed interface AgentMessage {
    * @param processId random, generated at each start of the agent's process
    * @param bootId the kernel's boot id, if it has one
    * @param probeAddress host and port where the node's kernel accepts or refuses a TCP connect
-   * @param life the only {@link Epoch} whose managers the agent follows now; empty for any
+   * @param epoch the only {@link Epoch} whose managers the agent follows now; empty for any
    * @param trust the digest of the CA certificates on the node's disk, for root rotations
    * @param readsFormat the newest state format that the node's version reads
    * @param table the digest of the network table that the agent holds; empty to get the whole table
@@ -38,7 +38,7 @@ public sealed interface AgentMessage {
       Optional<String> bootId,
       Optional<String> probeAddress,
       NodeDescription description,
-      OptionalLong life,
+      OptionalLong epoch,
       Optional<String> trust,
       OptionalLong readsFormat,
       Optional<TableDigest> table)
@@ -63,10 +63,6 @@ public sealed interface AgentMessage {
           Optional.empty(),
           OptionalLong.of(Cluster.FORMAT),
           Optional.empty());
-    }
-
-    public Hello withEpoch(OptionalLong epoch) {
-      return withLife(epoch);
     }
   }
 

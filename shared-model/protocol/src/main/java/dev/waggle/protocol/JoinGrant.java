@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param certificate PEM text: the node's certificate, followed by any intermediates
  * @param addr the node's advertised address as the leader knows it now
- * @param seat a new manager's raft id and the other voters; empty for a worker
+ * @param raftMember a new manager's raft id and the other voters; empty for a worker
  * @param lock a manager's autolock setting; empty for a worker, and from older versions
  */
 public record JoinGrant(
@@ -23,7 +23,7 @@ public record JoinGrant(
     String addr,
     Epoch epoch,
     List<ManagerAddress> managers,
-    Optional<RaftSeat> seat,
+    Optional<RaftSeat> raftMember,
     Optional<LockSetting> lock) {
   public JoinGrant {
     managers = Copies.of(managers);

@@ -174,9 +174,9 @@ public sealed interface ManagerMessage {
    * The swarm was recreated, and the node still follows the managers of an earlier epoch. It may
    * switch once it has found no leader among those for a minute.
    *
-   * @param life the number of the sender's epoch
+   * @param epoch the number of the sender's epoch
    */
-  record LaterLife(long life) implements ManagerMessage {}
+  record LaterLife(long epoch) implements ManagerMessage {}
 
   /** Redirects the agent from a follower to the leader. */
   record NotLeader(ManagerAddress leader) implements ManagerMessage {}

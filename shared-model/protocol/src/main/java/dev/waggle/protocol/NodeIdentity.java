@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param format the version of the file format
  * @param managers the managers to contact; may be stale, but one of them usually answers
- * @param seat a manager's Raft membership; empty for a worker
+ * @param raftMember a manager's Raft membership; empty for a worker
  * @param notOurs rival {@link Epoch}s, which started while this one had a leader. The node never
  *     switches to them. Absent in files of older versions
  * @param rehearsal whether the swarm is a rehearsal of a restore, in which the agent is idle
@@ -28,7 +28,7 @@ public record NodeIdentity(
     Stage stage,
     Epoch epoch,
     List<ManagerAddress> managers,
-    Optional<RaftSeat> seat,
+    Optional<RaftSeat> raftMember,
     Listeners listeners,
     Place place,
     List<Epoch> notOurs,
@@ -112,11 +112,21 @@ public record NodeIdentity(
       Stage stage,
       Epoch epoch,
       List<ManagerAddress> managers,
-      Optional<RaftSeat> seat,
+      Optional<RaftSeat> raftMember,
       Listeners listeners,
       Place place) {
     this(
-        format, nodeId, clusterId, role, stage, epoch, managers, seat, listeners, place, List.of(),
+        format,
+        nodeId,
+        clusterId,
+        role,
+        stage,
+        epoch,
+        managers,
+        raftMember,
+        listeners,
+        place,
+        List.of(),
         false);
   }
 
@@ -124,11 +134,11 @@ public record NodeIdentity(
     return managers.stream().filter(manager -> !manager.nodeId().equals(nodeId)).toList();
   }
 
-  public NodeIdentity withRole(Role next, Optional<RaftSeat> nextSeat) {
-    return with().role(next).seat(nextSeat).build();
+  public NodeIdentity withRole(Role next, Optional<RaftSeat> member) {
+    return with().role(next).raftMember(member).build();
   }
 
-  public NodeIdentity withSeat(RaftSeat next) {
-    return withSeat(Optional.of(next));
+  public NodeIdentity withRaftMember(RaftSeat next) {
+    return withRaftMember(Optional.of(next));
   }
 }

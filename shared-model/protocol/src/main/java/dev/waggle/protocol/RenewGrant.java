@@ -13,8 +13,8 @@ import java.util.OptionalLong;
  * @param root the swarm's current root CA, as PEM text
  * @param epoch the epoch of the answering manager
  * @param managers the current managers
- * @param seat a manager's raft id and the current voters; empty for a worker, and for a manager of
- *     an earlier epoch
+ * @param raftMember a manager's raft id and the current voters; empty for a worker, and for a
+ *     manager of an earlier epoch
  * @param lock a manager's autolock setting; empty for a worker, and from older versions
  * @param demotedEpoch the epoch in which the node was last demoted, or 0; empty from older versions
  */
@@ -24,7 +24,7 @@ public record RenewGrant(
     String root,
     Epoch epoch,
     List<ManagerAddress> managers,
-    Optional<RaftSeat> seat,
+    Optional<RaftSeat> raftMember,
     Optional<LockSetting> lock,
     OptionalLong demotedEpoch) {
   public RenewGrant {

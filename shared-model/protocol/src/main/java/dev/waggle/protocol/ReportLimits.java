@@ -103,7 +103,7 @@ public final class ReportLimits {
         reported.bootId().map(ReportLimits::text),
         reported.probeAddress().map(ReportLimits::text),
         description(reported.description()),
-        reported.life(),
+        reported.epoch(),
         reported.trust().map(ReportLimits::text),
         reported.readsFormat(),
         reported.table().filter(TableDigest::isWellFormed));

@@ -7,10 +7,10 @@ import dev.waggle.agent.core.localnet.TaskAliases;
 import dev.waggle.agent.core.localnet.TaskAliases.Reconnect;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.MemberRow.Duty;
@@ -80,18 +80,18 @@ public final class LocalPlane implements DataPlane {
   }
 
   @Override
-  public Result apply(Site site, boolean repair) {
-    forward(site); // tasks leave the forwarder also while the engine does not answer
+  public Result apply(DesiredNetworks desired, boolean repair) {
+    forward(desired); // tasks leave the forwarder also while the engine does not answer
     if (engineChanged.getAndSet(false)
         || repair
         || !unready.isEmpty()
-        || !appliedNetworks.equals(site.table().networks())) {
-      reconcileNetworks(site);
+        || !appliedNetworks.equals(desired.table().networks())) {
+      reconcileNetworks(desired);
     }
-    List<String> troubles = new ArrayList<>(reconcileAliases(site, repair));
-    forward(site);
+    List<String> troubles = new ArrayList<>(reconcileAliases(desired, repair));
+    forward(desired);
     troubles.addAll(forwarder.troubles());
-    troubles.addAll(LocalLimits.of(site, !ingress(site).isEmpty() && localIngress.isEmpty()));
+    troubles.addAll(LocalLimits.of(desired, !ingress(desired).isEmpty() && localIngress.isEmpty()));
     return new Result(unready, troubles, standalone);
   }
 
@@ -115,39 +115,41 @@ public final class LocalPlane implements DataPlane {
     listener.run();
   }
 
-  private void forward(Site site) {
+  private void forward(DesiredNetworks desired) {
     forwarder.serve(
-        localIngress.isEmpty() ? Map.of() : Forwarding.of(site, localIngress, readyTasks));
+        localIngress.isEmpty() ? Map.of() : Forwarding.of(desired, localIngress, readyTasks));
   }
 
-  private void reconcileNetworks(Site site) {
+  private void reconcileNetworks(DesiredNetworks desired) {
     try {
-      unready = bridges.reconcile(site).unready();
-      standalone = bridges.standaloneContainers(site);
+      unready = bridges.reconcile(desired).unready();
+      standalone = bridges.standaloneContainers(desired);
     } catch (NetworkFailure e) {
       engineChanged.set(true);
       throw e;
     }
-    appliedNetworks = site.table().networks();
-    localIngress = ingress(site).stream().filter(id -> hasDevice.test(Devices.bridge(id))).toList();
+    appliedNetworks = desired.table().networks();
+    localIngress =
+        ingress(desired).stream().filter(id -> hasDevice.test(Devices.bridge(id))).toList();
   }
 
-  private List<NetworkId> ingress(Site site) {
-    return site.table().networks().stream()
+  private List<NetworkId> ingress(DesiredNetworks desired) {
+    return desired.table().networks().stream()
         .filter(row -> row.ingress() && !unready.containsKey(row.id()))
         .map(NetworkRow::id)
         .toList();
   }
 
   /** Reconnects tasks whose aliases must change. Returns the engine's errors. */
-  private List<String> reconcileAliases(Site site, boolean repair) {
-    List<MemberRow> tasks = Machine.tasks(site);
+  private List<String> reconcileAliases(DesiredNetworks desired, boolean repair) {
+    List<MemberRow> tasks = Machine.tasks(desired);
     Map<String, TaskAliases.Connected> running =
         tasks.isEmpty() ? Map.of() : aliases.connections(tasks);
-    List<Reconnect> pendingSteps = new ArrayList<>(AliasPlan.steps(site, running));
+    List<Reconnect> pendingSteps = new ArrayList<>(AliasPlan.steps(desired, running));
     List<Reconnect> due =
         pendingSteps.stream()
-            .filter(step -> AliasPlan.isDue(site, step) || (repair && deferredSteps.contains(step)))
+            .filter(
+                step -> AliasPlan.isDue(desired, step) || (repair && deferredSteps.contains(step)))
             .toList();
     pendingSteps.removeAll(due);
     if (due.stream()

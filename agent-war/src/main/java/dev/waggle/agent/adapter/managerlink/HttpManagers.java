@@ -80,7 +80,7 @@ public final class HttpManagers implements ManagerClient {
       throw new Removed(removed.fence());
     }
     if (message instanceof ManagerMessage.LaterLife later) {
-      throw new LaterEpoch(later.life());
+      throw new LaterEpoch(later.epoch());
     }
     throw new Unreachable("an unexpected answer: " + message, null);
   }

@@ -3,10 +3,10 @@ package dev.waggle.agent.adapter.mesh;
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.Bridges.Reconciled;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.PinnedName;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.TaskId;
@@ -44,10 +44,10 @@ final class BridgeRequests {
       Executors.newSingleThreadExecutor(work -> Threads.daemon("waggle-bridges", work));
 
   /** The newest queued request of each swarm. */
-  private final Map<ClusterId, Site> queuedSites = new ConcurrentHashMap<>();
+  private final Map<ClusterId, DesiredNetworks> queued = new ConcurrentHashMap<>();
 
   private final AtomicBoolean devicesChanged = new AtomicBoolean();
-  private volatile Optional<Site> lastRequest = Optional.empty();
+  private volatile Optional<DesiredNetworks> lastRequest = Optional.empty();
   private volatile BridgeOutcome outcome =
       new BridgeOutcome(
           Set.of(), List.of(), Reconciled.NOTHING, List.of(), Audit.CLEAN, Optional.empty());
@@ -86,7 +86,7 @@ final class BridgeRequests {
   }
 
   /** Queues a request and returns the last result. Blocks only if no {@link Audit} is saved yet. */
-  BridgeOutcome request(Site site, boolean repair) {
+  BridgeOutcome request(DesiredNetworks desired, boolean repair) {
     boolean neverAudited = lastRequest.isEmpty() && !lastAudit.exists();
     if (lastRequest.isEmpty()) {
       clients.load();
@@ -103,12 +103,12 @@ final class BridgeRequests {
         lastRequest
             .filter(
                 before ->
-                    before.swarm().equals(site.swarm())
-                        && before.idle().equals(site.idle())
-                        && before.table().localNetworks().equals(site.table().localNetworks())
-                        && before.table().networks().equals(site.table().networks()))
+                    before.swarm().equals(desired.swarm())
+                        && before.idle().equals(desired.idle())
+                        && before.table().localNetworks().equals(desired.table().localNetworks())
+                        && before.table().networks().equals(desired.table().networks()))
             .isPresent();
-    lastRequest = Optional.of(site);
+    lastRequest = Optional.of(desired);
     if (repair || !unchanged || !outcome.reconciled().unready().isEmpty()) {
       resubmit();
     }
@@ -168,39 +168,39 @@ final class BridgeRequests {
 
   private synchronized void resubmit() {
     lastRequest
-        .filter(site -> !thread.isShutdown())
+        .filter(desired -> !thread.isShutdown())
         .ifPresent(
-            site -> {
-              if (queuedSites.put(site.swarm(), site) == null) {
+            desired -> {
+              if (queued.put(desired.swarm(), desired) == null) {
                 thread.execute(
                     () ->
-                        Optional.ofNullable(queuedSites.remove(site.swarm()))
+                        Optional.ofNullable(queued.remove(desired.swarm()))
                             .ifPresent(newest -> bridges.withCachedLists(() -> execute(newest))));
               }
             });
   }
 
-  private void execute(Site site) {
+  private void execute(DesiredNetworks desired) {
     BridgeOutcome before = outcome;
     Set<String> devices = HostSurvey.devices(Devices.BRIDGES);
     boolean clientsChanged = false;
     try {
       long breaks = restart.breaks();
-      Reconciled reconciled = bridges.reconcile(site);
+      Reconciled reconciled = bridges.reconcile(desired);
       restart.onResponse(breaks);
       clientsChanged = clients.refresh(bridges, reconciled);
       Set<NetworkId> covered =
-          site.table().networks().stream()
+          desired.table().networks().stream()
               .map(NetworkRow::id)
-              .filter(id -> !site.idle().contains(id) || reconciled.names().containsValue(id))
+              .filter(id -> !desired.idle().contains(id) || reconciled.names().containsValue(id))
               .collect(Collectors.toSet());
       outcome =
           new BridgeOutcome(
               covered,
-              site.idle(),
+              desired.idle(),
               reconciled,
-              bridges.standaloneContainers(site),
-              audit(site, reconciled, before.audit()),
+              bridges.standaloneContainers(desired),
+              audit(desired, reconciled, before.audit()),
               Optional.empty());
     } catch (RuntimeException e) {
       outcome =
@@ -223,10 +223,10 @@ final class BridgeRequests {
   }
 
   /** Returns the previous audit if this one fails. The bridges remain usable. */
-  private Audit audit(Site site, Reconciled reconciled, Audit last) {
+  private Audit audit(DesiredNetworks desired, Reconciled reconciled, Audit last) {
     Audit audit = last;
     try {
-      audit = bridges.audit(site, reconciled);
+      audit = bridges.audit(desired, reconciled);
       lastAudit.write(audit);
       auditFailed = false;
     } catch (RuntimeException e) {

@@ -8,10 +8,10 @@ import dev.waggle.agent.core.mesh.TcpFlows;
 import dev.waggle.agent.core.mesh.TunnelCheck;
 import dev.waggle.agent.core.mesh.UdpFlows;
 import dev.waggle.agent.core.network.Audit;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.HostAddresses;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.NetworkRow;
@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Applies a {@link Site}, the node's desired network state, to the kernel, in an order that loses
- * no packet. Confined to one thread.
+ * Applies the {@link DesiredNetworks} to the kernel, in an order that loses no packet. Confined to
+ * one thread.
  */
 final class MeshKernel {
   private final boolean withoutEngine;
@@ -60,14 +60,14 @@ final class MeshKernel {
   }
 
   /**
-   * @param site must contain only networks whose bridges exist
+   * @param desired must contain only networks whose bridges exist
    * @param engineRestarts whether the engine may have flushed its chains since the last call
    * @return warnings about parts that have failed
    */
-  List<String> apply(Site site, Audit audit, boolean repair, boolean engineRestarts) {
+  List<String> apply(DesiredNetworks desired, Audit audit, boolean repair, boolean engineRestarts) {
     Optional<MeshPlan> before = appliedPlan;
     appliedPlan = Optional.empty(); // after any failure all is planned anew
-    MeshPlan fullPlan = before.map(old -> old.next(site)).orElseGet(() -> MeshPlan.of(site));
+    MeshPlan fullPlan = before.map(old -> old.next(desired)).orElseGet(() -> MeshPlan.of(desired));
     boolean fullCheck = repair || before.isEmpty();
     boolean checkDevices =
         fullCheck || !before.orElseThrow().networks().equals(fullPlan.networks());
@@ -79,7 +79,7 @@ final class MeshKernel {
     if (fullCheck) {
       inspectHost(ip);
     }
-    HeldPorts.Conflicts conflicts = reservePorts(site.swarm(), fullPlan, fullCheck);
+    HeldPorts.Conflicts conflicts = reservePorts(desired.swarm(), fullPlan, fullCheck);
     MeshPlan plan = fullPlan.without(conflicts.yielded());
     List<String> troubles = new ArrayList<>(conflicts.troubles());
     troubles.addAll(proxies.troubles());
@@ -95,7 +95,7 @@ final class MeshKernel {
             .findFirst()
             .flatMap(network -> HostSurvey.sourceTowards(network.gateway()))
             .filter(host::owns);
-    NameRules nameRules = names.start(site, plan, fullCheck);
+    NameRules nameRules = names.start(desired, plan, fullCheck);
     boolean newTask =
         before.filter(old -> !servingIds(old).containsAll(servingIds(plan))).isPresent();
     if (fullCheck || newTask) {

@@ -3,10 +3,10 @@ package dev.waggle.agent.adapter.mesh;
 import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.core.network.TableCorrections;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
@@ -66,34 +66,34 @@ public final class MeshPlane implements DataPlane {
   }
 
   @Override
-  public Result apply(Site site, boolean repair) {
-    if (needsNothing(site)) {
-      clear(site, repair);
+  public Result apply(DesiredNetworks desired, boolean repair) {
+    if (needsNothing(desired)) {
+      clear(desired, repair);
       return Result.NOTHING;
     }
     if (!lock.tryLock()) {
-      return resultWithoutLock(site);
+      return resultWithoutLock(desired);
     }
     Set<String> appliedIds = lock.appliedIds();
-    if (!appliedIds.contains(site.swarm().value())) {
-      appliedIds = Set.of(site.swarm().value());
+    if (!appliedIds.contains(desired.swarm().value())) {
+      appliedIds = Set.of(desired.swarm().value());
       lock.saveAppliedIds(appliedIds.stream()); // so that a half-built mesh is cleaned up later
     }
-    if (site.table().networks().stream().anyMatch(network -> network.ipv6().isPresent())) {
+    if (desired.table().networks().stream().anyMatch(network -> network.ipv6().isPresent())) {
       KernelIpv6.keepAdvertisements(acceptRaFile);
     }
-    BridgeRequests.BridgeOutcome outcome = bridges.request(site, repair);
+    BridgeRequests.BridgeOutcome outcome = bridges.request(desired, repair);
     Set<String> devices = HostSurvey.devices(Devices.BRIDGES);
     Map<NetworkId, String> unready = new HashMap<>();
     Set<NetworkId> absent = new HashSet<>();
-    for (NetworkRow network : site.table().networks()) {
+    for (NetworkRow network : desired.table().networks()) {
       NetworkId id = network.id();
       // A bridge in use stays in use even if the engine fails. A new one may be incomplete.
       boolean bridgeReady = appliedIds.contains(id.value()) || outcome.covered().contains(id);
       if (!bridgeReady || !devices.contains(Devices.bridge(id))) {
         absent.add(id);
       }
-      if (site.idle().contains(id)) {
+      if (desired.idle().contains(id)) {
         continue;
       }
       // If the last request marked the network as idle, the engine may be removing its bridge.
@@ -103,12 +103,12 @@ public final class MeshPlane implements DataPlane {
       Optional.ofNullable(outcome.reconciled().unready().get(id))
           .ifPresent(why -> unready.put(id, why));
     }
-    List<MemberRow> localMembers = Machine.members(site);
+    List<MemberRow> localMembers = Machine.members(desired);
     List<MemberRow> fromLeader =
-        site.with(site.table().withMembers(localMembers)).standaloneContainers();
+        desired.with(desired.table().withMembers(localMembers)).standaloneContainers();
     // Prefer the engine's list of standalone containers: it is newer, and needs no leader.
     List<MemberRow> standalone = outcome.covered().isEmpty() ? fromLeader : outcome.standalone();
-    NetworkTable table = TableCorrections.without(site.table(), absent);
+    NetworkTable table = TableCorrections.without(desired.table(), absent);
     // Drop this machine's address leases: they only tell other machines where to route.
     List<String> leases =
         localMembers.stream().filter(MemberRow::isLease).map(MemberRow::id).toList();
@@ -119,18 +119,18 @@ public final class MeshPlane implements DataPlane {
               NetworkTable.EMPTY.withMembers(standalone),
               fromLeader.stream().map(MemberRow::id).toList());
     }
-    Site usableSite = site.with(table);
+    DesiredNetworks usableNetworks = desired.with(table);
     List<String> troubles =
         new ArrayList<>(
             kernel.apply(
-                usableSite,
+                usableNetworks,
                 outcome.audit(),
                 bridges.takeBridgeChange() || repair,
                 bridges.mayBeRestarting()));
     withoutVxlan(kernel.plan()).forEach(id -> unready.putIfAbsent(id, NO_VXLAN));
     troubles.addAll(outcome.reconciled().troubles());
     troubles.addAll(outcome.audit().troubles());
-    lock.saveAppliedIds(Stream.concat(ids(site.swarm(), kernel.plan()), leases.stream()));
+    lock.saveAppliedIds(Stream.concat(ids(desired.swarm(), kernel.plan()), leases.stream()));
     return new Result(unready, troubles, standalone, names.namesPending());
   }
 
@@ -167,19 +167,19 @@ public final class MeshPlane implements DataPlane {
     lock.release();
   }
 
-  private static boolean needsNothing(Site site) {
-    if (!site.activeNetworks().isEmpty()) {
+  private static boolean needsNothing(DesiredNetworks desired) {
+    if (!desired.activeNetworks().isEmpty()) {
       return false;
     }
-    Set<String> devices = site.idle().isEmpty() ? Set.of() : HostSurvey.devices(Devices.BRIDGES);
-    return site.idle().stream().map(Devices::bridge).noneMatch(devices::contains);
+    Set<String> devices = desired.idle().isEmpty() ? Set.of() : HostSurvey.devices(Devices.BRIDGES);
+    return desired.idle().stream().map(Devices::bridge).noneMatch(devices::contains);
   }
 
-  private void clear(Site site, boolean repair) {
-    boolean hasMesh = lock.appliedIds().contains(site.swarm().value());
+  private void clear(DesiredNetworks desired, boolean repair) {
+    boolean hasMesh = lock.appliedIds().contains(desired.swarm().value());
     if ((hasMesh || !HostSurvey.devices(Devices.BRIDGES).isEmpty()) && lock.tryLock()) {
       try {
-        bridges.request(site, repair);
+        bridges.request(desired, repair);
         if (hasMesh) {
           kernel.remove();
           bridges.awaitIdle(); // swarm leave waits for this
@@ -201,17 +201,17 @@ public final class MeshPlane implements DataPlane {
             .filter(id -> !devices.contains(Devices.vxlan(id)));
   }
 
-  private Result resultWithoutLock(Site site) {
+  private Result resultWithoutLock(DesiredNetworks desired) {
     bridges.forget();
     Set<String> appliedIds = lock.appliedIds();
-    if (!appliedIds.isEmpty() && !appliedIds.contains(site.swarm().value())) {
+    if (!appliedIds.isEmpty() && !appliedIds.contains(desired.swarm().value())) {
       throw new NetworkFailure(
           "a node of another swarm manages the overlay networks of this machine: stop it, or use another machine");
     }
     Map<NetworkId, String> unready = new HashMap<>();
-    for (MemberRow member : site.table().members()) {
+    for (MemberRow member : desired.table().members()) {
       for (MemberRow.Address address : member.addresses()) {
-        if (member.node().equals(site.self())
+        if (member.node().equals(desired.self())
             && !appliedIds.containsAll(List.of(member.id(), address.network().value()))) {
           unready.put(address.network(), IN_PROGRESS);
         }

@@ -8,7 +8,7 @@ import dev.waggle.agent.core.names.DnsCatalog;
 import dev.waggle.agent.core.names.FirstLookups;
 import dev.waggle.agent.core.names.NameView;
 import dev.waggle.agent.core.names.Views;
-import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.node.dns.HostDns;
 import dev.waggle.node.dns.ResolvConf;
 import java.nio.file.Path;
@@ -49,18 +49,18 @@ final class NameService {
   }
 
   /** Starts the resolvers that are missing, and returns the rules that lead to them. */
-  NameRules start(Site site, MeshPlan plan, boolean repair) {
+  NameRules start(DesiredNetworks desired, MeshPlan plan, boolean repair) {
     Dnsmasq dnsmasq = program.orElseGet(Dnsmasq::ofHost);
     program = Optional.of(dnsmasq);
     if (repair) {
       nameservers = ResolvConf.ofHost().servers();
       detours.load();
     }
-    catalog = catalog.next(site.table());
+    catalog = catalog.next(desired.table());
     Views views =
         new Views(
             plan,
-            site.table().services(),
+            desired.table().services(),
             catalog,
             new Views.Host(
                 engine.dnsClients(), nameservers, dnsmasq.canRefuse(), detours.inEffect()));

@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.store;
 
 import dev.waggle.agent.core.network.CollectionDiff;
-import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.json.SummedJson;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
@@ -53,7 +53,7 @@ public final class NetworkFile {
    * @param stamps file stamps by name, to detect an outside change or deletion
    * @param changes how many rows these files put or remove
    */
-  private record Base(Site site, long sum, Map<String, String> stamps, int changes) {}
+  private record Base(DesiredNetworks desired, long sum, Map<String, String> stamps, int changes) {}
 
   /**
    * The rows that differ from a table.
@@ -66,7 +66,7 @@ public final class NetworkFile {
     }
   }
 
-  record KeptSite(int format, Site site) {}
+  record KeptSite(int format, DesiredNetworks site) {}
 
   public NetworkFile(Path data) {
     directory = data.resolve(AgentDirectory.NAME);
@@ -78,12 +78,12 @@ public final class NetworkFile {
   }
 
   /** Returns the saved table; empty if it is missing or damaged. */
-  public Optional<Site> read() {
-    Optional<Site> site =
+  public Optional<DesiredNetworks> read() {
+    Optional<DesiredNetworks> desired =
         LocalTaskStore.read(directory.resolve(NAME), KeptSite.class).map(KeptSite::site);
     Path before = directory.resolve(NAME);
     try {
-      for (int index = 0; site.isPresent() && Files.exists(changeFile(index)); index++) {
+      for (int index = 0; desired.isPresent() && Files.exists(changeFile(index)); index++) {
         KeptChanges changes =
             LocalTaskStore.read(changeFile(index), KeptChanges.class).orElse(null);
         if (changes == null) {
@@ -93,10 +93,10 @@ public final class NetworkFile {
         if (changes.base() != sum(Files.readAllBytes(before))) {
           break;
         }
-        site = site.map(old -> old.with(old.table().apply(changes.put(), changes.removed())));
+        desired = desired.map(old -> old.with(old.table().apply(changes.put(), changes.removed())));
         before = changeFile(index);
       }
-      return site;
+      return desired;
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -114,20 +114,21 @@ public final class NetworkFile {
    * Saves the table. On failure, returns false and deletes the old file: a restart would apply that
    * stale table to the kernel.
    */
-  public boolean write(Site site) {
+  public boolean write(DesiredNetworks desired) {
     try {
       Optional<KeptChanges> changes =
-          base.filter(this::isUnchanged).flatMap(stored -> changes(stored, site));
+          base.filter(this::isUnchanged).flatMap(stored -> changes(stored, desired));
       if (changes.isPresent()) {
-        append(base.orElseThrow(), changes.get(), site);
+        append(base.orElseThrow(), changes.get(), desired);
       } else {
         base = Optional.empty();
-        byte[] all = SummedJson.toBytes(new KeptSite(LocalTaskStore.FORMAT, site));
+        byte[] all = SummedJson.toBytes(new KeptSite(LocalTaskStore.FORMAT, desired));
         WholeFile.replaceDurably(directory, Map.of(NAME, all));
         deleteChanges();
         base =
             Optional.of(
-                new Base(site, sum(all), Map.of(NAME, FileStamp.of(directory.resolve(NAME))), 0));
+                new Base(
+                    desired, sum(all), Map.of(NAME, FileStamp.of(directory.resolve(NAME))), 0));
       }
       failing = false;
     } catch (IOException e) {
@@ -141,22 +142,23 @@ public final class NetworkFile {
     return !failing;
   }
 
-  private void append(Base stored, KeptChanges changes, Site site) throws IOException {
+  private void append(Base stored, KeptChanges changes, DesiredNetworks desired)
+      throws IOException {
     String name = changeFileName(stored.stamps().size() - 1);
     byte[] bytes = SummedJson.toBytes(changes);
     WholeFile.replaceDurably(directory, Map.of(name, bytes));
     if (changes.size() > ROW_LIMIT) {
       Map<String, String> stamps = new HashMap<>(stored.stamps());
       stamps.put(name, FileStamp.of(directory.resolve(name)));
-      base = Optional.of(new Base(site, sum(bytes), stamps, stored.changes() + changes.size()));
+      base = Optional.of(new Base(desired, sum(bytes), stamps, stored.changes() + changes.size()));
     }
   }
 
   /** Joins the files, since an older version reads only the first one or two. */
-  public void compact(Site site) {
+  public void compact(DesiredNetworks desired) {
     if (Files.exists(changeFile(0))) {
       base = Optional.empty();
-      write(site);
+      write(desired);
     }
   }
 
@@ -201,14 +203,14 @@ public final class NetworkFile {
   }
 
   /** Empty if the table is to be written whole, as when the chain would outgrow it. */
-  private static Optional<KeptChanges> changes(Base stored, Site site) {
-    NetworkTable old = stored.site().table();
-    NetworkTable table = site.table();
+  private static Optional<KeptChanges> changes(Base stored, DesiredNetworks desired) {
+    NetworkTable old = stored.desired().table();
+    NetworkTable table = desired.table();
     int rows = rows(table);
     // Changed networks force a whole write, because "waggle doctor" reads only network.json.
     if (rows <= ROW_LIMIT
         || !old.networks().equals(table.networks())
-        || !stored.site().with(table).equals(site)) {
+        || !stored.desired().with(table).equals(desired)) {
       return Optional.empty();
     }
     List<String> removedIds = new ArrayList<>();

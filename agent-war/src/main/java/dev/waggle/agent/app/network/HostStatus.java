@@ -2,9 +2,9 @@ package dev.waggle.agent.app.network;
 
 import dev.waggle.agent.app.network.NetworkCoordinator.Self;
 import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.HostAddresses;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Ipv6;
@@ -39,19 +39,19 @@ final class HostStatus {
   }
 
   /**
-   * @param sites the tables that the node holds or has applied
+   * @param tables the tables that the node holds or has applied
    */
-  void inspect(List<Site> sites) {
+  void inspect(List<DesiredNetworks> tables) {
     missingSupport = missingSupport.flatMap(before -> plane.missingSupport());
     try {
       addresses = survey.get();
       // Without a table, this swarm's bridges cannot be told from another swarm's leftovers.
       usedSubnets =
-          sites.isEmpty()
+          tables.isEmpty()
               ? addresses.usedBesideOverlays()
               : addresses.used(
-                  sites.stream()
-                      .flatMap(site -> site.table().networks().stream())
+                  tables.stream()
+                      .flatMap(desired -> desired.table().networks().stream())
                       .map(NetworkRow::id)
                       .toList());
       key.load(supportsNetworks());

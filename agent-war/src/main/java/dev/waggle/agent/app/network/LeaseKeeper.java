@@ -5,8 +5,8 @@ import dev.waggle.agent.core.lease.AddressUse;
 import dev.waggle.agent.core.lease.AttachAnswer;
 import dev.waggle.agent.core.lease.LeaseBook;
 import dev.waggle.agent.core.lease.StandaloneAddresses;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.IdleNetworks;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.node.Threads;
 import dev.waggle.protocol.network.Attach;
@@ -65,11 +65,11 @@ public final class LeaseKeeper implements AutoCloseable {
     }
     while (true) {
       Desired previous = coordinator.awaitChange(Optional.empty(), Duration.ZERO);
-      Optional<Site> site = coordinator.latestSite();
+      Optional<DesiredNetworks> wanted = coordinator.latestNetworks();
       boolean hasLeader =
           previous.fromLeader().isPresent() && coordinator.timeWithoutSession().isZero();
       synchronized (book) {
-        AttachAnswer admission = book.decide(ticket, site, hasLeader, millis());
+        AttachAnswer admission = book.decide(ticket, wanted, hasLeader, millis());
         publish();
         if (!(admission instanceof AttachAnswer.Waiting)) {
           return admission;
@@ -105,9 +105,14 @@ public final class LeaseKeeper implements AutoCloseable {
       Desired desired = coordinator.awaitChange(Optional.empty(), Duration.ZERO);
       while (!Thread.currentThread().isInterrupted()) {
         List<NetworkRow> rows =
-            coordinator.latestSite().map(LeaseBook::networksOf).orElse(List.of());
+            coordinator.latestNetworks().map(LeaseBook::networksOf).orElse(List.of());
         List<Object> inputs =
-            List.of(rows, coordinator.appliedSite().map(Site::activeNetworks).orElse(List.of()));
+            List.of(
+                rows,
+                coordinator
+                    .appliedNetworks()
+                    .map(DesiredNetworks::activeNetworks)
+                    .orElse(List.of()));
         if (!rows.equals(previous) && rows.stream().anyMatch(LeaseKeeper::lacksAddresses)) {
           fastPollUntilMillis = millis() + POLL.toMillis();
         }
@@ -156,7 +161,7 @@ public final class LeaseKeeper implements AutoCloseable {
       }
       try {
         List<NetworkRow> rows =
-            coordinator.latestSite().map(LeaseBook::networksOf).orElse(List.of());
+            coordinator.latestNetworks().map(LeaseBook::networksOf).orElse(List.of());
         Map<NetworkId, AddressUse> found = rows.isEmpty() ? Map.of() : containers.on(rows);
         synchronized (book) {
           book.onListed(found, finishedTickets);
@@ -178,8 +183,9 @@ public final class LeaseKeeper implements AutoCloseable {
           coordinator
               .fromLeader()
               .flatMap(
-                  site ->
-                      book.claims(IdleNetworks.marked(site, awaited), coordinator.savedSite())));
+                  wanted ->
+                      book.claims(
+                          IdleNetworks.marked(wanted, awaited), coordinator.savedNetworks())));
     }
   }
 

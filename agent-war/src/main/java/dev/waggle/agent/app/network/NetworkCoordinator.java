@@ -1,9 +1,9 @@
 package dev.waggle.agent.app.network;
 
 import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.FailedNetworks;
 import dev.waggle.agent.core.network.PeerProbes;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
@@ -51,7 +51,7 @@ public final class NetworkCoordinator {
           Set.of(),
           0);
   private Optional<AppliedState> applied = Optional.empty();
-  private Optional<Site> savedSite = Optional.empty();
+  private Optional<DesiredNetworks> savedNetworks = Optional.empty();
   private Optional<LeaseClaims> leases = Optional.empty();
   private final FailedNetworks failedNetworks = new FailedNetworks();
   private boolean hasFullTable;
@@ -91,7 +91,7 @@ public final class NetworkCoordinator {
    */
   @RecordBuilder
   record Desired(
-      Optional<Site> fromLeader,
+      Optional<DesiredNetworks> fromLeader,
       long index,
       boolean left,
       Optional<Self> self,
@@ -113,13 +113,13 @@ public final class NetworkCoordinator {
    * The applied state, which is the keeper's output.
    *
    * @param unsupported why the host cannot support overlay networks
-   * @param site the table in effect, without the networks that are not ready
+   * @param networks the table in effect, without the networks that are not ready
    * @param unready the reason for each network that is not ready
    * @param fault why a newer table could not be applied
    */
   record AppliedState(
       Optional<String> unsupported,
-      Optional<Site> site,
+      Optional<DesiredNetworks> networks,
       Map<NetworkId, String> unready,
       Optional<String> fault,
       Optional<NetworkReport> report) {}
@@ -205,13 +205,14 @@ public final class NetworkCoordinator {
       NetworkTable held =
           desired
               .fromLeader()
-              .filter(site -> !message.whole())
-              .map(Site::table)
+              .filter(wanted -> !message.whole())
+              .map(DesiredNetworks::table)
               .orElse(NetworkTable.EMPTY);
-      Site site =
-          new Site(message.fence().swarm(), self, held.apply(message.put(), message.removed()));
+      DesiredNetworks wanted =
+          new DesiredNetworks(
+              message.fence().swarm(), self, held.apply(message.put(), message.removed()));
       setDesired(
-          desired.with().fromLeader(Optional.of(site)).index(message.fence().index()).build());
+          desired.with().fromLeader(Optional.of(wanted)).index(message.fence().index()).build());
     }
     return hasFullTable;
   }
@@ -276,18 +277,21 @@ public final class NetworkCoordinator {
   }
 
   /** Returns the leader's table, or the saved one until the leader has sent any. */
-  synchronized Optional<Site> latestSite() {
-    return desired.fromLeader().or(() -> savedSite).filter(site -> !desired.hasLeft(site.self()));
+  synchronized Optional<DesiredNetworks> latestNetworks() {
+    return desired
+        .fromLeader()
+        .or(() -> savedNetworks)
+        .filter(wanted -> !desired.hasLeft(wanted.self()));
   }
 
-  /** The rows of {@link #latestSite}; none if there is no table. */
+  /** The rows of {@link #latestNetworks}; none if there is no table. */
   public NetworkTable heldTable() {
-    return latestSite().map(Site::table).orElse(NetworkTable.EMPTY);
+    return latestNetworks().map(DesiredNetworks::table).orElse(NetworkTable.EMPTY);
   }
 
   /** The leader's table, if one has come to this process for this membership. */
-  synchronized Optional<Site> fromLeader() {
-    return desired.fromLeader().filter(site -> !desired.hasLeft(site.self()));
+  synchronized Optional<DesiredNetworks> fromLeader() {
+    return desired.fromLeader().filter(wanted -> !desired.hasLeft(wanted.self()));
   }
 
   /** Publishes the lease claims at once, without waiting for the keeper. */
@@ -308,8 +312,8 @@ public final class NetworkCoordinator {
       throws InterruptedException {
     BooleanSupplier ready =
         () ->
-            appliedSite().stream()
-                .flatMap(site -> site.activeNetworks().stream())
+            appliedNetworks().stream()
+                .flatMap(wanted -> wanted.activeNetworks().stream())
                 .anyMatch(row -> row.id().equals(network));
     waitUntil(
         () -> ready.getAsBoolean() || applied.flatMap(AppliedState::unsupported).isPresent(),
@@ -325,24 +329,24 @@ public final class NetworkCoordinator {
             !inSession
                 || fromLeader().stream()
                     .flatMap(
-                        site ->
-                            site.table().members().stream()
-                                .filter(one -> one.node().equals(site.self())))
+                        wanted ->
+                            wanted.table().members().stream()
+                                .filter(one -> one.node().equals(wanted.self())))
                     .filter(one -> one.isLease() && one.addressOn(network).equals(Optional.of(ip)))
                     .allMatch(lease -> lease.duty() == Duty.DRAINED),
         timeout);
   }
 
-  synchronized Optional<Site> savedSite() {
-    return savedSite;
+  synchronized Optional<DesiredNetworks> savedNetworks() {
+    return savedNetworks;
   }
 
-  synchronized void setSavedSite(Optional<Site> written) {
-    savedSite = written;
+  synchronized void setSavedNetworks(Optional<DesiredNetworks> written) {
+    savedNetworks = written;
   }
 
-  synchronized Optional<Site> appliedSite() {
-    return applied.flatMap(AppliedState::site);
+  synchronized Optional<DesiredNetworks> appliedNetworks() {
+    return applied.flatMap(AppliedState::networks);
   }
 
   /** Blocks until the desired state differs from {@code known}, or the timeout. Returns it. */
@@ -358,7 +362,7 @@ public final class NetworkCoordinator {
       changed = !applied.flatMap(AppliedState::report).equals(state.report());
       applied = Optional.of(state);
       if (state.fault().isEmpty() && state.unsupported().isEmpty()) {
-        state.site().ifPresent(failedNetworks::clearWorking);
+        state.networks().ifPresent(failedNetworks::clearWorking);
       }
       notifyAll();
     }
@@ -394,7 +398,7 @@ public final class NetworkCoordinator {
    */
   synchronized boolean drain(TaskId task, Duration timeout) throws InterruptedException {
     if (desired.ended().contains(task.value())
-        || duty(desired.fromLeader().or(this::appliedSite), task).orElse(Duty.COMING)
+        || duty(desired.fromLeader().or(this::appliedNetworks), task).orElse(Duty.COMING)
             == Duty.COMING) {
       return false;
     }
@@ -405,19 +409,19 @@ public final class NetworkCoordinator {
     waitUntil(
         () ->
             !inSession
-                || Stream.of(desired.fromLeader(), appliedSite())
-                    .allMatch(site -> duty(site, task).orElse(Duty.DRAINED) == Duty.DRAINED),
+                || Stream.of(desired.fromLeader(), appliedNetworks())
+                    .allMatch(wanted -> duty(wanted, task).orElse(Duty.DRAINED) == Duty.DRAINED),
         timeout);
     return true;
   }
 
   private Optional<NetworkId> firstMissing(TaskId task, Map<NetworkId, String> networks) {
     Set<NetworkId> readyNetworks =
-        appliedSite().stream()
-            .flatMap(site -> site.table().networks().stream())
+        appliedNetworks().stream()
+            .flatMap(wanted -> wanted.table().networks().stream())
             .map(NetworkRow::id)
             .collect(Collectors.toSet());
-    boolean known = duty(appliedSite(), task).isPresent();
+    boolean known = duty(appliedNetworks(), task).isPresent();
     return networks.keySet().stream()
         .filter(network -> !known || !readyNetworks.contains(network))
         .findFirst();
@@ -434,8 +438,9 @@ public final class NetworkCoordinator {
         .orElse(DataPlane.IN_PROGRESS);
   }
 
-  private static Optional<Duty> duty(Optional<Site> site, TaskId task) {
-    return site.flatMap(
+  private static Optional<Duty> duty(Optional<DesiredNetworks> wanted, TaskId task) {
+    return wanted
+        .flatMap(
             one ->
                 one.table().members().stream()
                     .filter(member -> member.id().equals(task.value()))

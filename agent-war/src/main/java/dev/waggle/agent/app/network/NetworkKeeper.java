@@ -4,10 +4,10 @@ import dev.waggle.agent.adapter.store.NetworkFile;
 import dev.waggle.agent.app.network.NetworkCoordinator.AppliedState;
 import dev.waggle.agent.app.network.NetworkCoordinator.Desired;
 import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.HostAddresses;
 import dev.waggle.agent.core.network.IdleNetworks;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.core.network.TableCorrections;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.node.Threads;
@@ -54,10 +54,10 @@ public final class NetworkKeeper implements AutoCloseable {
   private final long begunNanos = System.nanoTime();
   private volatile boolean closed;
 
-  private Optional<Site> latestSite = Optional.empty();
-  private Optional<Site> formerSite = Optional.empty();
-  private Optional<Site> savedSite = Optional.empty();
-  private Optional<Site> appliedSite = Optional.empty();
+  private Optional<DesiredNetworks> latestNetworks = Optional.empty();
+  private Optional<DesiredNetworks> formerNetworks = Optional.empty();
+  private Optional<DesiredNetworks> savedNetworks = Optional.empty();
+  private Optional<DesiredNetworks> appliedNetworks = Optional.empty();
   private DataPlane.Result result = DataPlane.Result.NOTHING;
   private Map<NetworkId, String> unready = Map.of();
   private Optional<String> fault = Optional.empty();
@@ -106,9 +106,9 @@ public final class NetworkKeeper implements AutoCloseable {
   }
 
   private void run() {
-    savedSite = file.read();
-    latestSite = savedSite;
-    coordinator.setSavedSite(savedSite);
+    savedNetworks = file.read();
+    latestNetworks = savedNetworks;
+    coordinator.setSavedNetworks(savedNetworks);
     try {
       Desired desired = coordinator.awaitChange(Optional.empty(), Duration.ZERO);
       while (!closed) {
@@ -116,8 +116,8 @@ public final class NetworkKeeper implements AutoCloseable {
         coordinator.markHandled(desired);
         desired = coordinator.awaitChange(Optional.of(desired), nextDelay());
       }
-      saveSite();
-      savedSite.ifPresent(file::compact);
+      saveNetworks();
+      savedNetworks.ifPresent(file::compact);
     } catch (InterruptedException e) {
       LOG.log(Level.DEBUG, "the network thread stops");
     } finally {
@@ -130,14 +130,15 @@ public final class NetworkKeeper implements AutoCloseable {
         && (result.namesPending() || unready.containsValue(DataPlane.IN_PROGRESS))) {
       return SHORT_DELAY;
     }
-    boolean mustRetry = fault.isPresent() || !latestSite.equals(savedSite) || awaitsFirstApply();
+    boolean mustRetry =
+        fault.isPresent() || !latestNetworks.equals(savedNetworks) || awaitsFirstApply();
     return mustRetry ? RETRY_DELAY : Duration.ofNanos(repairAtNanos - System.nanoTime());
   }
 
   /** False on a host that lacks root or a package, so that it is not inspected every second. */
   private boolean awaitsFirstApply() {
-    return latestSite.isPresent()
-        && appliedSite.isEmpty()
+    return latestNetworks.isPresent()
+        && appliedNetworks.isEmpty()
         && (host.supportsNetworks() || fault.isPresent());
   }
 
@@ -151,10 +152,11 @@ public final class NetworkKeeper implements AutoCloseable {
       }
       boolean mayApply =
           desired.fromLeader().isPresent() || now - begunNanos >= LEADER_WAIT.toNanos();
-      if (latestSite.isPresent() && mayApply && host.missingSupport(desired.self()).isEmpty()) {
-        apply(latestSite.get(), desired, repair);
-      } else if (latestSite.isEmpty() && repair) {
-        formerSite.ifPresent(this::clear); // a standalone container may have kept a bridge in use
+      if (latestNetworks.isPresent() && mayApply && host.missingSupport(desired.self()).isEmpty()) {
+        apply(latestNetworks.get(), desired, repair);
+      } else if (latestNetworks.isEmpty() && repair) {
+        formerNetworks.ifPresent(
+            this::clear); // a standalone container may have kept a bridge in use
       }
       if (repair || changed) {
         findLeftovers(desired);
@@ -174,15 +176,15 @@ public final class NetworkKeeper implements AutoCloseable {
           Math.min(PAUSE_FACTOR * (System.nanoTime() - now), 3 * REPAIR_INTERVAL.toNanos());
       repairAtNanos = System.nanoTime() + Math.max(REPAIR_INTERVAL.toNanos(), restNanos);
     }
-    Optional<Site> inEffect =
-        appliedSite.map(
-            site -> site.with(TableCorrections.without(site.table(), unready.keySet())));
+    Optional<DesiredNetworks> inEffect =
+        appliedNetworks.map(
+            wanted -> wanted.with(TableCorrections.without(wanted.table(), unready.keySet())));
     List<String> troubles = troubles(desired);
     Optional<NetworkReport> report = desired.self().map(self -> report(self, desired, troubles));
     coordinator.setApplied(
         new AppliedState(host.missingSupport(desired.self()), inEffect, unready, fault, report));
     if (now - writeAtNanos >= 0) {
-      saveSite();
+      saveNetworks();
     }
   }
 
@@ -192,50 +194,54 @@ public final class NetworkKeeper implements AutoCloseable {
    * @return whether a membership has ended or begun
    */
   private boolean updateMembership(Desired desired) {
-    Optional<Site> endedSite = latestSite.filter(site -> desired.hasLeft(site.self()));
-    if (endedSite.isPresent()) {
+    Optional<DesiredNetworks> endedNetworks =
+        latestNetworks.filter(wanted -> desired.hasLeft(wanted.self()));
+    if (endedNetworks.isPresent()) {
       inspect();
-      clear(endedSite.get());
+      clear(endedNetworks.get());
     }
-    boolean joined = key.updateOwner(desired, latestSite);
-    if (endedSite.isPresent()) {
+    boolean joined = key.updateOwner(desired, latestNetworks);
+    if (endedNetworks.isPresent()) {
       file.deleteTable(); // after the key, because the table identifies the key's owner
-      formerSite = endedSite;
-      latestSite = Optional.empty();
-      savedSite = Optional.empty();
-      appliedSite = Optional.empty();
+      formerNetworks = endedNetworks;
+      latestNetworks = Optional.empty();
+      savedNetworks = Optional.empty();
+      appliedNetworks = Optional.empty();
       appliedIndex = 0;
       result = DataPlane.Result.NOTHING;
       unready = Map.of();
     }
-    latestSite =
-        desired.fromLeader().filter(site -> !desired.hasLeft(site.self())).or(() -> latestSite);
-    return joined || endedSite.isPresent();
+    latestNetworks =
+        desired
+            .fromLeader()
+            .filter(wanted -> !desired.hasLeft(wanted.self()))
+            .or(() -> latestNetworks);
+    return joined || endedNetworks.isPresent();
   }
 
   /** Skipped while a member has no table, since it cannot tell its own rules from leftovers. */
   private void findLeftovers(Desired desired) {
     leftovers =
-        host.supportsNetworks() && (latestSite.isPresent() || desired.left())
-            ? plane.leftovers(latestSite.map(Site::swarm))
+        host.supportsNetworks() && (latestNetworks.isPresent() || desired.left())
+            ? plane.leftovers(latestNetworks.map(DesiredNetworks::swarm))
             : Optional.empty();
   }
 
-  private void clear(Site site) {
+  private void clear(DesiredNetworks wanted) {
     if (host.supportsNetworks()) {
-      plane.apply(site.with(NetworkTable.EMPTY), true);
+      plane.apply(wanted.with(NetworkTable.EMPTY), true);
     }
   }
 
   private void inspect() {
-    host.inspect(Stream.concat(latestSite.stream(), appliedSite.stream()).toList());
+    host.inspect(Stream.concat(latestNetworks.stream(), appliedNetworks.stream()).toList());
   }
 
-  private void apply(Site fromLeader, Desired desired, boolean repair) {
+  private void apply(DesiredNetworks fromLeader, Desired desired, boolean repair) {
     NetworkTable needed = TableCorrections.withoutIdleIngress(fromLeader.table());
     Map<NetworkId, String> missing = new HashMap<>(host.clashes(needed.networks()));
     Set<String> gone = TableCorrections.excludedTasks(needed, desired.ended(), desired.stopping());
-    Site site =
+    DesiredNetworks wanted =
         fromLeader.with(
             TableCorrections.withBestMembers(
                 fromLeader.with(TableCorrections.without(needed, missing.keySet())),
@@ -243,19 +249,19 @@ public final class NetworkKeeper implements AutoCloseable {
                 desired.blind(),
                 desired.reach()));
     if (plane.form() == NetworkForm.MESH) {
-      site = IdleNetworks.marked(site, desired.awaited());
+      wanted = IdleNetworks.marked(wanted, desired.awaited());
     }
     if (repair
         || fault.isPresent()
         || !result.unready().isEmpty()
         || result.namesPending()
         || desired.hints() != appliedHints
-        || !appliedSite.equals(Optional.of(site))) {
-      result = plane.apply(site, repair || appliedSite.isEmpty());
+        || !appliedNetworks.equals(Optional.of(wanted))) {
+      result = plane.apply(wanted, repair || appliedNetworks.isEmpty());
     }
     missing.putAll(result.unready());
     unready = missing;
-    appliedSite = Optional.of(site);
+    appliedNetworks = Optional.of(wanted);
     if (!result.namesPending()) {
       appliedIndex = desired.index(); // confirming the index lets drained tasks stop
     }
@@ -266,9 +272,9 @@ public final class NetworkKeeper implements AutoCloseable {
       NetworkCoordinator.Self self, Desired desired, List<String> troubles) {
     // After a restart, keep reporting the known standalone containers, or DNS would drop them.
     List<MemberRow> standalone =
-        appliedSite.isPresent()
+        appliedNetworks.isPresent()
             ? result.standalone()
-            : latestSite.map(Site::standaloneContainers).orElse(List.of());
+            : latestNetworks.map(DesiredNetworks::standaloneContainers).orElse(List.of());
     return host.report(self)
         .guests(standalone)
         .stopping(desired.stopping().stream().sorted().toList())
@@ -280,7 +286,8 @@ public final class NetworkKeeper implements AutoCloseable {
   /** Collects the current warnings, and logs the new ones. */
   private List<String> troubles(Desired desired) {
     List<String> troubles = new ArrayList<>(fault.stream().toList());
-    for (NetworkRow network : latestSite.map(site -> site.table().networks()).orElse(List.of())) {
+    for (NetworkRow network :
+        latestNetworks.map(wanted -> wanted.table().networks()).orElse(List.of())) {
       Optional.ofNullable(unready.get(network.id()))
           .filter(why -> !why.equals(DataPlane.IN_PROGRESS))
           .ifPresent(why -> troubles.add("network " + network.name() + ": " + why));
@@ -295,10 +302,10 @@ public final class NetworkKeeper implements AutoCloseable {
     return troubles;
   }
 
-  private void saveSite() {
-    if (!latestSite.equals(savedSite)) {
-      savedSite = latestSite.filter(file::write);
-      coordinator.setSavedSite(savedSite);
+  private void saveNetworks() {
+    if (!latestNetworks.equals(savedNetworks)) {
+      savedNetworks = latestNetworks.filter(file::write);
+      coordinator.setSavedNetworks(savedNetworks);
       writeAtNanos = System.nanoTime() + RETRY_DELAY.toNanos();
     }
   }

@@ -50,7 +50,10 @@ final class PeerWatch implements AutoCloseable {
     }
     try {
       List<Check> due =
-          coordinator.appliedSite().map(site -> checks.due(site, hasLeader)).orElse(List.of());
+          coordinator
+              .appliedNetworks()
+              .map(desired -> checks.due(desired, hasLeader))
+              .orElse(List.of());
       if (due.isEmpty()) {
         coordinator.setProbeResults(PeerProbes.UNKNOWN, List.of());
       } else {

@@ -4,7 +4,7 @@ import dev.waggle.agent.adapter.store.NetworkFile;
 import dev.waggle.agent.app.network.NetworkCoordinator.Desired;
 import dev.waggle.agent.app.network.NetworkCoordinator.Self;
 import dev.waggle.agent.core.network.DataPlane;
-import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.model.id.NodeId;
 import java.util.Optional;
 
@@ -25,16 +25,16 @@ final class TunnelKey {
   /**
    * Deletes the key if its membership is over, also one that never got a table.
    *
-   * @param site the saved table, which identifies the owner of an older version's key
+   * @param wanted the saved table, which identifies the owner of an older version's key
    * @return whether a membership begins, which needs a key
    */
-  boolean updateOwner(Desired desired, Optional<Site> site) {
+  boolean updateOwner(Desired desired, Optional<DesiredNetworks> wanted) {
     Optional<NodeId> self = desired.self().map(Self::node);
     boolean joined = self.isPresent() && !self.equals(owner);
     if (desired.left()
         || owner
             .or(file::keyOwner)
-            .or(() -> site.map(Site::self))
+            .or(() -> wanted.map(DesiredNetworks::self))
             .filter(desired::hasLeft)
             .isPresent()) {
       file.deleteKey();

@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.lease;
 
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Machine;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Subnet;
@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Who has which address of one attachable network, as far as this node knows. */
-record Addresses(Site site, NetworkRow row, AddressUse addressUse) {
+record Addresses(DesiredNetworks desired, NetworkRow row, AddressUse addressUse) {
   /** Returns this machine's slice of the subnet, from which the engine assigns addresses itself. */
   Optional<Subnet> slice() {
     return addressUse.range().isPresent()
-        ? addressUse.range().filter(Slices.ofMachine(site, row)::contains)
-        : Slices.forNewNetwork(site, row);
+        ? addressUse.range().filter(Slices.ofMachine(desired, row)::contains)
+        : Slices.forNewNetwork(desired, row);
   }
 
   /** How many more containers the engine can start without a fixed address. */
@@ -40,13 +40,14 @@ record Addresses(Site site, NetworkRow row, AddressUse addressUse) {
 
   /** Whether the address lies in a slice of this machine, even one that the leader wants back. */
   boolean isInSlice(String ip) {
-    return Slices.ofMachine(site, row).stream().anyMatch(slice -> slice.contains(Ipv4.number(ip)));
+    return Slices.ofMachine(desired, row).stream()
+        .anyMatch(slice -> slice.contains(Ipv4.number(ip)));
   }
 
   /** The leases of this machine's nodes. */
   Stream<MemberRow> leases() {
-    List<NodeId> localNodes = Machine.nodes(site);
-    return site.table().members().stream()
+    List<NodeId> localNodes = Machine.nodes(desired);
+    return desired.table().members().stream()
         .filter(member -> member.isLease() && localNodes.contains(member.node()))
         .filter(member -> member.addressOn(row.id()).isPresent());
   }
@@ -60,13 +61,13 @@ record Addresses(Site site, NetworkRow row, AddressUse addressUse) {
     if (ip.equals(row.gateway())) {
       return Optional.of("the gateway");
     }
-    for (ServiceRow service : site.table().services()) {
+    for (ServiceRow service : desired.table().services()) {
       if (service.networks().stream()
           .anyMatch(on -> on.network().equals(row.id()) && on.vip().equals(Optional.of(ip)))) {
         return Optional.of("service " + service.name());
       }
     }
-    return site.table().members().stream()
+    return desired.table().members().stream()
         .filter(member -> member.service().isPresent() && has(member, ip))
         .findFirst()
         .map(task -> "task " + task.names().stream().findFirst().orElse(task.id()));
@@ -74,8 +75,8 @@ record Addresses(Site site, NetworkRow row, AddressUse addressUse) {
 
   /** The other machine that has the address for its standalone containers. */
   Optional<String> otherHolder(String ip) {
-    List<NodeId> localNodes = Machine.nodes(site);
-    for (MemberRow member : site.table().members()) {
+    List<NodeId> localNodes = Machine.nodes(desired);
+    for (MemberRow member : desired.table().members()) {
       if (!localNodes.contains(member.node()) && has(member, ip)) {
         return Optional.of("a container on node " + hostname(member.node()));
       }
@@ -91,7 +92,7 @@ record Addresses(Site site, NetworkRow row, AddressUse addressUse) {
   }
 
   private String hostname(NodeId id) {
-    return site.table().nodes().stream()
+    return desired.table().nodes().stream()
         .filter(node -> node.id().equals(id))
         .findFirst()
         .map(NodeRow::hostname)

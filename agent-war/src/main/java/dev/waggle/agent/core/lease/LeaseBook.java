@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.lease;
 
-import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.LeaseClaims;
@@ -36,8 +36,8 @@ public final class LeaseBook {
   private LeaseClaims lastClaims = LeaseClaims.NONE;
 
   /** The networks that take standalone containers. */
-  public static List<NetworkRow> networksOf(Site site) {
-    return site.table().networks().stream().filter(NetworkRow::attachable).toList();
+  public static List<NetworkRow> networksOf(DesiredNetworks desired) {
+    return desired.table().networks().stream().filter(NetworkRow::attachable).toList();
   }
 
   /** Opens a ticket for an attachment. {@code id} must be random. */
@@ -48,12 +48,13 @@ public final class LeaseBook {
   /**
    * Decides a ticket. Call it again while it returns {@link AttachAnswer.Waiting}.
    *
-   * @param hasLeader whether the node has a session, and the site is from a leader
+   * @param hasLeader whether the node has a session, and the desired state is from a leader
    */
-  public AttachAnswer decide(String id, Optional<Site> site, boolean hasLeader, long nowMillis) {
+  public AttachAnswer decide(
+      String id, Optional<DesiredNetworks> desired, boolean hasLeader, long nowMillis) {
     Ticket ticket = tickets.get(id);
     Optional<Addresses> network =
-        site.stream()
+        desired.stream()
             .flatMap(this::networks)
             .filter(one -> ticket != null && ticket.network().equals(one.row().id()))
             .findFirst();
@@ -70,7 +71,7 @@ public final class LeaseBook {
                 .filter(ip -> usedIps(network.get()).anyMatch(ip::equals))
                 .isPresent(),
             ticketsOn(ticket.network()).filter(Ticket::startsInSlice).count(),
-            networks(network.get().site()).flatMap(this::usedIps).count()
+            networks(network.get().desired()).flatMap(this::usedIps).count()
                 >= LeaseClaims.MAX_ADDRESSES,
             nowMillis);
     AttachAnswer admission = ticket.decide(network.get(), inputs);
@@ -134,17 +135,17 @@ public final class LeaseBook {
    * Returns the claims for the node's report; empty until the engine has been asked about all
    * networks.
    *
-   * @param site from a leader, with its idle networks: an older one may lack a network
-   * @param stored the site that a restart would begin with
+   * @param desired from a leader, with its idle networks: an older one may lack a network
+   * @param stored the desired state that a restart would begin with
    */
-  public Optional<LeaseClaims> claims(Site site, Optional<Site> stored) {
-    if (!networksOf(site).stream().map(NetworkRow::id).allMatch(useByNetwork::containsKey)) {
+  public Optional<LeaseClaims> claims(DesiredNetworks desired, Optional<DesiredNetworks> stored) {
+    if (!networksOf(desired).stream().map(NetworkRow::id).allMatch(useByNetwork::containsKey)) {
       return Optional.empty();
     }
     List<LeaseClaims.Kept> kept = new ArrayList<>();
     List<NetworkId> returned = new ArrayList<>();
     for (Addresses network :
-        networks(site).filter(one -> one.row().leasing().isPresent()).toList()) {
+        networks(desired).filter(one -> one.row().leasing().isPresent()).toList()) {
       List<String> ips = ipsToKeep(network);
       if (!ips.isEmpty()) {
         kept.add(new LeaseClaims.Kept(network.row().id(), ips));
@@ -166,7 +167,7 @@ public final class LeaseBook {
     Set<String> siblingLeases =
         network
             .leases()
-            .filter(lease -> !lease.node().equals(network.site().self()))
+            .filter(lease -> !lease.node().equals(network.desired().self()))
             .flatMap(lease -> lease.addresses().stream())
             .map(MemberRow.Address::ip)
             .collect(Collectors.toSet());
@@ -201,18 +202,18 @@ public final class LeaseBook {
    * Whether this node can give back its slice of the subnet, which the leader has recalled. The
    * recall must be on disk first, or after a crash the older table would offer the slice again.
    */
-  private boolean canReturnSlice(Addresses network, Optional<Site> stored) {
-    Site site = network.site();
+  private boolean canReturnSlice(Addresses network, Optional<DesiredNetworks> stored) {
+    DesiredNetworks desired = network.desired();
     NetworkRow row = network.row();
-    Optional<Subnet> slice = Slices.of(site.self(), row);
+    Optional<Subnet> slice = Slices.of(desired.self(), row);
     boolean isRecalled =
-        row.isRecalledFrom(site.self())
+        row.isRecalledFrom(desired.self())
             && stored.stream()
                 .flatMap(old -> old.table().networks().stream())
-                .anyMatch(old -> old.id().equals(row.id()) && old.isRecalledFrom(site.self()));
+                .anyMatch(old -> old.id().equals(row.id()) && old.isRecalledFrom(desired.self()));
     // Unless the network is idle, the engine may be creating it right now, from an older table.
     Optional<Subnet> range = network.addressUse().range();
-    boolean isUnused = range.isPresent() ? !range.equals(slice) : site.idle().contains(row.id());
+    boolean isUnused = range.isPresent() ? !range.equals(slice) : desired.idle().contains(row.id());
     return isRecalled
         && isUnused
         && slice
@@ -231,8 +232,10 @@ public final class LeaseBook {
     return tickets.values().stream().filter(ticket -> ticket.network().equals(network));
   }
 
-  private Stream<Addresses> networks(Site site) {
-    return networksOf(site).stream()
-        .map(row -> new Addresses(site, row, useByNetwork.getOrDefault(row.id(), AddressUse.NONE)));
+  private Stream<Addresses> networks(DesiredNetworks desired) {
+    return networksOf(desired).stream()
+        .map(
+            row ->
+                new Addresses(desired, row, useByNetwork.getOrDefault(row.id(), AddressUse.NONE)));
   }
 }

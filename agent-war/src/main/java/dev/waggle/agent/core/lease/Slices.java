@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.lease;
 
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Machine;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.protocol.network.NetworkRow;
@@ -13,13 +13,13 @@ public final class Slices {
   private Slices() {}
 
   /** Returns all slices of this machine, including those that the leader has recalled. */
-  public static List<Subnet> ofMachine(Site site, NetworkRow row) {
-    return Machine.nodes(site).stream().flatMap(node -> of(node, row).stream()).toList();
+  public static List<Subnet> ofMachine(DesiredNetworks desired, NetworkRow row) {
+    return Machine.nodes(desired).stream().flatMap(node -> of(node, row).stream()).toList();
   }
 
   /** Returns a slice that is not recalled, as the IP range for a new engine network. */
-  public static Optional<Subnet> forNewNetwork(Site site, NetworkRow row) {
-    return Machine.nodes(site).stream()
+  public static Optional<Subnet> forNewNetwork(DesiredNetworks desired, NetworkRow row) {
+    return Machine.nodes(desired).stream()
         .filter(node -> !row.isRecalledFrom(node))
         .flatMap(node -> of(node, row).stream())
         .findFirst();

@@ -2,8 +2,8 @@ package dev.waggle.agent.core.localnet;
 
 import dev.waggle.agent.core.localnet.TaskAliases.Connected;
 import dev.waggle.agent.core.localnet.TaskAliases.Reconnect;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Machine;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.MemberRow.Duty;
 import dev.waggle.protocol.network.NetworkRow;
@@ -23,12 +23,15 @@ public final class AliasPlan {
    *
    * @param running the running containers, by task id
    */
-  public static List<Reconnect> steps(Site site, Map<String, Connected> running) {
+  public static List<Reconnect> steps(DesiredNetworks desired, Map<String, Connected> running) {
     List<Reconnect> steps = new ArrayList<>();
-    for (MemberRow task : Machine.tasks(site)) {
+    for (MemberRow task : Machine.tasks(desired)) {
       Connected actual = running.get(task.id());
       if (actual != null) {
-        site.table().networks().forEach(on -> step(site, task, actual, on).ifPresent(steps::add));
+        desired
+            .table()
+            .networks()
+            .forEach(on -> step(desired, task, actual, on).ifPresent(steps::add));
       }
     }
     steps.sort(Comparator.comparing(step -> step.aliases().isEmpty()));
@@ -39,17 +42,17 @@ public final class AliasPlan {
    * Whether this node takes the step at once. A task that leaves keeps its aliases until it is
    * drained: by then no forwarder sends to it, and its successor has the names.
    */
-  public static boolean isDue(Site site, Reconnect step) {
-    return step.task().node().equals(site.self()) && step.task().duty() != Duty.LEAVING;
+  public static boolean isDue(DesiredNetworks desired, Reconnect step) {
+    return step.task().node().equals(desired.self()) && step.task().duty() != Duty.LEAVING;
   }
 
   private static Optional<Reconnect> step(
-      Site site, MemberRow task, Connected actual, NetworkRow network) {
+      DesiredNetworks desired, MemberRow task, Connected actual, NetworkRow network) {
     Optional<String> ip = task.addressOn(network.id());
     if (ip.isEmpty()) {
       return Optional.empty();
     }
-    List<String> names = names(site, task, network);
+    List<String> names = names(desired, task, network);
     boolean serves = task.duty() == Duty.SERVING;
     List<String> current = actual.aliases().get(network.id());
     // A reconnect would close the container's host ports, and change the ephemeral ones.
@@ -62,8 +65,8 @@ public final class AliasPlan {
   }
 
   /** Returns the task's aliases: none on ingress, and none once the service is removed. */
-  private static List<String> names(Site site, MemberRow task, NetworkRow network) {
-    return site.table().services().stream()
+  private static List<String> names(DesiredNetworks desired, MemberRow task, NetworkRow network) {
+    return desired.table().services().stream()
         .filter(service -> !network.ingress() && task.service().equals(Optional.of(service.id())))
         .findFirst()
         .map(service -> ServiceAliases.of(service.name(), aliases(service, network)))

@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.localnet;
 
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Machine;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.spec.network.PortProtocol;
@@ -43,11 +43,11 @@ public record Forwarding(String service, List<Target> targets, boolean hasTasks)
    * @param readyTasks ids of the tasks that have finished connecting to their networks
    */
   public static Map<ListenPort, Forwarding> of(
-      Site site, List<NetworkId> ingress, Set<String> readyTasks) {
-    String address = Machine.isOnLoopback(site) ? "127.0.0.1" : "0.0.0.0";
-    List<MemberRow> tasks = Machine.tasks(site);
+      DesiredNetworks desired, List<NetworkId> ingress, Set<String> readyTasks) {
+    String address = Machine.isOnLoopback(desired) ? "127.0.0.1" : "0.0.0.0";
+    List<MemberRow> tasks = Machine.tasks(desired);
     Map<ListenPort, Forwarding> all = new HashMap<>();
-    for (ServiceRow service : site.table().services()) {
+    for (ServiceRow service : desired.table().services()) {
       service.forEachPort(
           (port, loopback) -> {
             if (port.protocol() != PortProtocol.SCTP) {
@@ -63,7 +63,7 @@ public record Forwarding(String service, List<Target> targets, boolean hasTasks)
                       .toList();
               all.put(
                   new ListenPort(
-                      site.swarm(), port.protocol(), loopback.orElse(address), port.published()),
+                      desired.swarm(), port.protocol(), loopback.orElse(address), port.published()),
                   new Forwarding(service.name(), targets, !own.isEmpty()));
             }
           });

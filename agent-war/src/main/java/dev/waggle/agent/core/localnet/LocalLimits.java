@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.localnet;
 
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Machine;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.network.MeshPort;
 import dev.waggle.protocol.network.NetworkRow;
@@ -18,12 +18,12 @@ public final class LocalLimits {
    *
    * @param engineUnreachable whether the engine's networks are out of this node's reach
    */
-  public static List<String> of(Site site, boolean engineUnreachable) {
-    NetworkTable table = site.table();
+  public static List<String> of(DesiredNetworks desired, boolean engineUnreachable) {
+    NetworkTable table = desired.table();
     List<String> lines = new ArrayList<>();
     table.nodes().stream()
         .filter(node -> !table.networks().isEmpty())
-        .filter(Machine.has(site).negate())
+        .filter(Machine.has(desired).negate())
         .findFirst()
         .map(
             node ->

@@ -5,7 +5,7 @@ import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
 import dev.waggle.agent.core.mesh.MeshPlan.Neighbour;
 import dev.waggle.agent.core.network.Bag;
 import dev.waggle.agent.core.network.CollectionDiff;
-import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.protocol.network.MemberRow;
@@ -121,17 +121,17 @@ public final class Endpoints {
     backends = applyDiffs(before.backends, changes.backends, BACKENDS, machine);
   }
 
-  static Endpoints of(Site site) {
-    Layout layout = new Layout(site);
-    return new Endpoints(new Endpoints(layout), layout, site.table().members());
+  static Endpoints of(DesiredNetworks desired) {
+    Layout layout = new Layout(desired);
+    return new Endpoints(new Endpoints(layout), layout, desired.table().members());
   }
 
   /** Incremental {@link #of}. Only the {@link BackendOrder} of large services may differ. */
-  Endpoints next(Site site) {
-    Layout next = layout.matches(site) ? layout : new Layout(site);
+  Endpoints next(DesiredNetworks desired) {
+    Layout next = layout.matches(desired) ? layout : new Layout(desired);
     return next.machines().here().number() == layout.machines().here().number()
-        ? new Endpoints(this, next, site.table().members())
-        : of(site);
+        ? new Endpoints(this, next, desired.table().members())
+        : of(desired);
   }
 
   Layout layout() {

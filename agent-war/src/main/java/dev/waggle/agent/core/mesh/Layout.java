@@ -3,8 +3,8 @@ package dev.waggle.agent.core.mesh;
 import dev.waggle.agent.core.mesh.MeshPlan.Backend;
 import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
 import dev.waggle.agent.core.mesh.MeshPlan.Neighbour;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.Ipv4;
@@ -37,19 +37,19 @@ final class Layout {
   /**
    * @throws NetworkFailure if the table does not name this node
    */
-  Layout(Site site) {
-    self = site.self();
-    nodes = site.table().nodes();
-    rows = site.table().networks();
-    machines = new Machines(site);
+  Layout(DesiredNetworks desired) {
+    self = desired.self();
+    nodes = desired.table().nodes();
+    rows = desired.table().networks();
+    machines = new Machines(desired);
     rows.forEach(network -> networks.put(network.id(), network));
     ingress = rows.stream().filter(NetworkRow::ingress).toList();
   }
 
-  boolean matches(Site site) {
-    return self.equals(site.self())
-        && nodes.equals(site.table().nodes())
-        && rows.equals(site.table().networks());
+  boolean matches(DesiredNetworks desired) {
+    return self.equals(desired.self())
+        && nodes.equals(desired.table().nodes())
+        && rows.equals(desired.table().networks());
   }
 
   Machines machines() {

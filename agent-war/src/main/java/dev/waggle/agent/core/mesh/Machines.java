@@ -1,8 +1,8 @@
 package dev.waggle.agent.core.mesh;
 
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Ipv6;
@@ -41,20 +41,20 @@ public final class Machines {
   /**
    * @throws NetworkFailure if the table does not name this node
    */
-  public Machines(Site site) {
-    List<NodeRow> nodes = site.table().nodes();
+  public Machines(DesiredNetworks desired) {
+    List<NodeRow> nodes = desired.table().nodes();
     Map<String, NodeRow> byAddress = new TreeMap<>();
     nodes.forEach(node -> byAddress.merge(node.address(), node, BinaryOperator.maxBy(NEWER)));
     here =
         nodes.stream()
-            .filter(node -> node.id().equals(site.self()))
+            .filter(node -> node.id().equals(desired.self()))
             .map(self -> byAddress.getOrDefault(self.address(), self))
             .findFirst()
             .orElseThrow(
                 () ->
                     new NetworkFailure(
                         "the managers have not added this node to the overlay networks yet"));
-    Predicate<NodeRow> isHere = Machine.has(site);
+    Predicate<NodeRow> isHere = Machine.has(desired);
     byAddress.keySet().removeIf(address -> Ipv6.isIpv6(address) != hasIpv6());
     for (NodeRow node : nodes) {
       Optional.ofNullable(isHere.test(node) ? here : byAddress.get(node.address()))

@@ -1,8 +1,8 @@
 package dev.waggle.agent.core.mesh;
 
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.spec.network.PortProtocol;
@@ -95,13 +95,13 @@ public record MeshPlan(
   /**
    * @throws NetworkFailure if the table does not name this node
    */
-  public static MeshPlan of(Site site) {
-    return new MeshPlanner(site.table(), Endpoints.of(site)).plan();
+  public static MeshPlan of(DesiredNetworks desired) {
+    return new MeshPlanner(desired.table(), Endpoints.of(desired)).plan();
   }
 
-  /** The plan of another site. Only the members that differ are planned again. */
-  public MeshPlan next(Site site) {
-    return new MeshPlanner(site.table(), endpoints.next(site)).plan();
+  /** The plan of another desired state. Only the members that differ are planned again. */
+  public MeshPlan next(DesiredNetworks desired) {
+    return new MeshPlanner(desired.table(), endpoints.next(desired)).plan();
   }
 
   /** The first ingress network. All machines have it, so replies to their clients go through it. */

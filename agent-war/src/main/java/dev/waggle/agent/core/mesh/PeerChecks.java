@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.mesh;
 
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.PeerProbes;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.network.MemberRow;
@@ -43,7 +43,7 @@ public final class PeerChecks {
   private final Map<Check, Integer> misses = new LinkedHashMap<>();
   private Set<String> reachable = Set.of();
   private boolean hasLeader;
-  private Optional<Site> plannedSite = Optional.empty();
+  private Optional<DesiredNetworks> plannedNetworks = Optional.empty();
 
   /**
    * A probe of one machine.
@@ -70,22 +70,22 @@ public final class PeerChecks {
   /**
    * The checks of the next round.
    *
-   * @param site with only the networks that are in effect
+   * @param desired with only the networks that are in effect
    * @param hasLeader whether a leader reports which machines are alive
    */
-  public List<Check> due(Site site, boolean hasLeader) {
-    if (this.hasLeader != hasLeader || !plannedSite.equals(Optional.of(site))) {
-      Set<Check> all = allChecks(site, hasLeader);
+  public List<Check> due(DesiredNetworks desired, boolean hasLeader) {
+    if (this.hasLeader != hasLeader || !plannedNetworks.equals(Optional.of(desired))) {
+      Set<Check> all = allChecks(desired, hasLeader);
       misses.keySet().retainAll(all);
       all.forEach(check -> misses.putIfAbsent(check, 0));
       reachable =
-          site.table().nodes().stream()
+          desired.table().nodes().stream()
               .filter(NodeRow::reachable)
               .map(NodeRow::address)
               .collect(Collectors.toSet());
     }
     this.hasLeader = hasLeader;
-    plannedSite = Optional.of(site);
+    plannedNetworks = Optional.of(desired);
     List<Check> due = new ArrayList<>();
     misses.forEach(
         (check, count) -> {
@@ -133,13 +133,13 @@ public final class PeerChecks {
         .toList();
   }
 
-  private static Set<Check> allChecks(Site site, boolean hasLeader) {
-    NetworkTable table = site.table();
+  private static Set<Check> allChecks(DesiredNetworks desired, boolean hasLeader) {
+    NetworkTable table = desired.table();
     Set<Check> all = new LinkedHashSet<>();
     if (table.networks().isEmpty()) {
       return all;
     }
-    Machines machines = new Machines(site);
+    Machines machines = new Machines(desired);
     Set<NetworkId> encrypted =
         table.networks().stream()
             .filter(NetworkRow::encrypted)

@@ -43,21 +43,21 @@ public interface Bridges {
   }
 
   /**
-   * Makes the bridges of the site's networks, and removes this swarm's other ones. One that is
+   * Makes the bridges of the desired networks, and removes this swarm's other ones. One that is
    * still in use stays until a later call.
    */
-  Reconciled reconcile(Site site);
+  Reconciled reconcile(DesiredNetworks desired);
 
   /** Runs calls of this interface that may share one list of networks and one of containers. */
   default void withCachedLists(Runnable calls) {
     calls.run();
   }
 
-  /** Returns the running standalone containers on the site's networks, as serving members. */
-  List<MemberRow> standaloneContainers(Site site);
+  /** Returns the running standalone containers on the desired networks, as serving members. */
+  List<MemberRow> standaloneContainers(DesiredNetworks desired);
 
-  /** Checks the running containers against the site. */
-  default Audit audit(Site site, Reconciled kept) {
+  /** Checks the running containers against the desired state. */
+  default Audit audit(DesiredNetworks desired, Reconciled kept) {
     return Audit.CLEAN;
   }
 

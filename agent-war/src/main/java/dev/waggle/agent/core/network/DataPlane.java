@@ -9,20 +9,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Applies a {@link Site}, the node's desired network state, to this host in local or mesh mode.
- * Calls block and come from one thread.
+ * Applies the {@link DesiredNetworks} to this host in local or mesh mode. Calls block and come from
+ * one thread.
  */
 public interface DataPlane {
   /** The reason given for a network that is not ready yet though nothing is wrong. */
   String IN_PROGRESS = "it is being set up on this node";
 
   /**
-   * The result of applying a site.
+   * The result of applying a desired state.
    *
    * @param unready networks that no task can join now, each with the reason
    * @param troubles whatever else does not work, each with what to do about it
-   * @param standalone the standalone containers on the site's networks
-   * @param namesPending whether a resolver was busy and still has older names: apply the site again
+   * @param standalone the standalone containers on the desired networks
+   * @param namesPending whether a resolver was busy and still has older names: apply the desired
+   *     state again
    */
   record Result(
       Map<NetworkId, String> unready,
@@ -52,15 +53,18 @@ public interface DataPlane {
   Optional<String> tunnelKey();
 
   /**
-   * Configures the host to match the site. A site without networks removes everything created for
-   * its swarm, and is cheap if there is nothing to remove.
+   * Configures the host to match the desired state. One without networks removes everything created
+   * for its swarm, and is cheap if there is nothing to remove.
    *
    * @param repair whether to verify and repair the host instead of trusting earlier calls
-   * @throws NetworkFailure if the site is not in effect; the caller retries soon
+   * @throws NetworkFailure if the desired state is not in effect; the caller retries soon
    */
-  Result apply(Site site, boolean repair);
+  Result apply(DesiredNetworks desired, boolean repair);
 
-  /** Sets the listener that is called, on any thread, when the site should be applied again. */
+  /**
+   * Sets the listener that is called, on any thread, when the desired state should be applied
+   * again.
+   */
   void watch(Runnable changed);
 
   /**

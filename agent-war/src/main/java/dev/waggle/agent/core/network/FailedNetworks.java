@@ -20,8 +20,8 @@ public final class FailedNetworks {
     failedAtNanos.put(network, nowNanos);
   }
 
-  public void clearWorking(Site site) {
-    site.activeNetworks().forEach(network -> failedAtNanos.remove(network.id()));
+  public void clearWorking(DesiredNetworks desired) {
+    desired.activeNetworks().forEach(network -> failedAtNanos.remove(network.id()));
   }
 
   public List<NetworkId> recentFailures(long nowNanos) {

@@ -18,21 +18,22 @@ public final class IdleNetworks {
   private IdleNetworks() {}
 
   /**
-   * Returns the site with its idle networks marked, and without ingress if all else is idle.
+   * Returns the desired state with its idle networks marked, and without ingress if all else is
+   * idle.
    *
    * @param awaited the networks that a client is putting a container on
    */
-  public static Site marked(Site site, Set<NetworkId> awaited) {
-    NetworkTable table = site.table();
+  public static DesiredNetworks marked(DesiredNetworks desired, Set<NetworkId> awaited) {
+    NetworkTable table = desired.table();
     // On a shared kernel nothing is idle: this node does not see other nodes' attach requests.
     if (table.nodes().stream()
-        .filter(Machine.has(site))
-        .anyMatch(node -> node.reachable() && !node.id().equals(site.self()))) {
-      return site;
+        .filter(Machine.has(desired))
+        .anyMatch(node -> node.reachable() && !node.id().equals(desired.self()))) {
+      return desired;
     }
     List<NetworkRow> idle = new ArrayList<>(table.networks());
     idle.removeIf(row -> !row.attachable() || row.ingress() || awaited.contains(row.id()));
-    Set<NodeId> here = new HashSet<>(Machine.nodes(site));
+    Set<NodeId> here = new HashSet<>(Machine.nodes(desired));
     for (int i = 0; i < table.members().size() && !idle.isEmpty(); i++) {
       MemberRow member = table.members().get(i);
       if (here.contains(member.node())) {
@@ -42,6 +43,7 @@ public final class IdleNetworks {
     List<NetworkId> ids = idle.stream().map(NetworkRow::id).toList();
     NetworkTable busy = TableCorrections.without(table, Set.copyOf(ids));
     boolean unused = TableCorrections.withoutIdleIngress(busy).networks().isEmpty();
-    return new Site(site.swarm(), site.self(), unused ? table.withNetworks(idle) : table, ids);
+    return new DesiredNetworks(
+        desired.swarm(), desired.self(), unused ? table.withNetworks(idle) : table, ids);
   }
 }

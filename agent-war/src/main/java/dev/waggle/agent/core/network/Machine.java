@@ -17,19 +17,19 @@ public final class Machine {
   private Machine() {}
 
   /** Returns the nodes on this machine, this node first. */
-  public static List<NodeId> nodes(Site site) {
+  public static List<NodeId> nodes(DesiredNetworks desired) {
     return Stream.concat(
-            Stream.of(site.self()),
-            site.table().nodes().stream().filter(has(site)).map(NodeRow::id))
+            Stream.of(desired.self()),
+            desired.table().nodes().stream().filter(has(desired)).map(NodeRow::id))
         .distinct()
         .toList();
   }
 
   /** Returns the tasks and standalone containers on this machine. */
-  public static List<MemberRow> members(Site site) {
-    Set<NodeId> here = new HashSet<>(nodes(site));
+  public static List<MemberRow> members(DesiredNetworks desired) {
+    Set<NodeId> here = new HashSet<>(nodes(desired));
     List<MemberRow> own = new ArrayList<>();
-    for (MemberRow member : site.table().members()) {
+    for (MemberRow member : desired.table().members()) {
       if (here.contains(member.node())) {
         own.add(member);
       }
@@ -37,24 +37,24 @@ public final class Machine {
     return own;
   }
 
-  public static List<MemberRow> tasks(Site site) {
-    return members(site).stream().filter(member -> member.service().isPresent()).toList();
+  public static List<MemberRow> tasks(DesiredNetworks desired) {
+    return members(desired).stream().filter(member -> member.service().isPresent()).toList();
   }
 
   /** Whether a node is on this machine: it has this node's address, or a loopback address. */
-  public static Predicate<NodeRow> has(Site site) {
-    List<String> own = address(site).toList();
+  public static Predicate<NodeRow> has(DesiredNetworks desired) {
+    List<String> own = address(desired).toList();
     return node -> node.address().startsWith(LOOPBACK) || own.contains(node.address());
   }
 
   /** Whether this node has a loopback address. Also true while the table lacks this node. */
-  public static boolean isOnLoopback(Site site) {
-    return address(site).allMatch(own -> own.startsWith(LOOPBACK));
+  public static boolean isOnLoopback(DesiredNetworks desired) {
+    return address(desired).allMatch(own -> own.startsWith(LOOPBACK));
   }
 
-  private static Stream<String> address(Site site) {
-    return site.table().nodes().stream()
-        .filter(row -> row.id().equals(site.self()))
+  private static Stream<String> address(DesiredNetworks desired) {
+    return desired.table().nodes().stream()
+        .filter(row -> row.id().equals(desired.self()))
         .map(NodeRow::address);
   }
 }

@@ -39,12 +39,12 @@ final class MemberRanks {
    */
   private record Group(Optional<ServiceId> service, Optional<NetworkId> network) {}
 
-  MemberRanks(Site site, boolean localDoubted, PeerProbes reach) {
-    site.table().nodes().forEach(node -> nodes.put(node.id(), node));
-    site.table().networks().forEach(network -> networks.put(network.id(), network));
-    this.self = site.self();
-    this.isHere = Machine.has(site);
-    this.hasIngress = site.table().networks().stream().anyMatch(NetworkRow::ingress);
+  MemberRanks(DesiredNetworks desired, boolean localDoubted, PeerProbes reach) {
+    desired.table().nodes().forEach(node -> nodes.put(node.id(), node));
+    desired.table().networks().forEach(network -> networks.put(network.id(), network));
+    this.self = desired.self();
+    this.isHere = Machine.has(desired);
+    this.hasIngress = desired.table().networks().stream().anyMatch(NetworkRow::ingress);
     this.localDoubted = localDoubted;
     this.reach = reach;
   }

@@ -62,9 +62,9 @@ public final class TableCorrections {
    * @param engineDown whether this node's engine does not answer
    */
   public static NetworkTable withBestMembers(
-      Site site, Set<String> ended, boolean engineDown, PeerProbes reach) {
-    NetworkTable table = site.table();
-    MemberRanks ranks = new MemberRanks(site, engineDown, reach);
+      DesiredNetworks desired, Set<String> ended, boolean engineDown, PeerProbes reach) {
+    NetworkTable table = desired.table();
+    MemberRanks ranks = new MemberRanks(desired, engineDown, reach);
     List<MemberRow> fromLeader = table.members();
     List<Integer> suspects = ranks.suspects(fromLeader, ended);
     if (suspects.isEmpty()) {

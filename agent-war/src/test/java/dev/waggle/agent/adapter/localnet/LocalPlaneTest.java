@@ -1,19 +1,19 @@
 package dev.waggle.agent.adapter.localnet;
 
-import static dev.waggle.agent.core.localnet.LocalSites.APP;
-import static dev.waggle.agent.core.localnet.LocalSites.INGRESS;
+import static dev.waggle.agent.core.localnet.LocalTables.APP;
+import static dev.waggle.agent.core.localnet.LocalTables.INGRESS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.agent.core.localnet.LocalSites;
+import dev.waggle.agent.core.localnet.LocalTables;
 import dev.waggle.agent.core.localnet.TaskAliases;
 import dev.waggle.agent.core.localnet.TaskAliases.Connected;
 import dev.waggle.agent.core.localnet.TaskAliases.Reconnect;
 import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.MemberRow.Duty;
@@ -46,7 +46,7 @@ class LocalPlaneTest {
   }
 
   private MemberRow serving(int number, ServerSocket task) {
-    return LocalSites.member(
+    return LocalTables.member(
             number, Duty.SERVING, new MeshPort(PortProtocol.TCP, port, task.getLocalPort()))
         .withAddresses(
             List.of(
@@ -54,11 +54,11 @@ class LocalPlaneTest {
                 MemberRow.Address.of(APP.id(), Loopback.HERE)));
   }
 
-  private Site site(MemberRow... members) {
+  private DesiredNetworks desired(MemberRow... members) {
     NetworkTable table =
-        LocalSites.web(List.of(new MeshPort(PortProtocol.TCP, port, 80)), members).table();
-    return LocalSites.site(
-        table.withNodes(List.of(LocalSites.node(LocalSites.MATE, Loopback.HERE))));
+        LocalTables.web(List.of(new MeshPort(PortProtocol.TCP, port, 80)), members).table();
+    return LocalTables.desired(
+        table.withNodes(List.of(LocalTables.node(LocalTables.MATE, Loopback.HERE))));
   }
 
   @Test
@@ -66,17 +66,18 @@ class LocalPlaneTest {
       throws IOException {
     ServerSocket own = net.listen(0);
     ServerSocket other = net.listen(0);
-    Site site = site(serving(5, own), serving(6, other).withNode(LocalSites.MATE));
+    DesiredNetworks desired =
+        desired(serving(5, own), serving(6, other).withNode(LocalTables.MATE));
     AtomicInteger told = new AtomicInteger();
     plane.watch(told::incrementAndGet);
-    plane.apply(site, true);
-    plane.apply(site, false);
+    plane.apply(desired, true);
+    plane.apply(desired, false);
     assertThat(engine.aliases).containsOnlyKeys(TestTasks.id(5).value());
     net.assertForwards(port, own);
     net.assertForwards(port, own);
     await().until(() -> told.get() > 0);
 
-    plane.apply(site, true);
+    plane.apply(desired, true);
     assertThat(engine.aliases).hasSize(2);
     net.assertForwards(port, other);
   }
@@ -85,10 +86,10 @@ class LocalPlaneTest {
   void a_task_leaves_the_forwarder_while_the_engine_is_silent() throws IOException {
     ServerSocket stays = net.listen(0);
     MemberRow leaves = serving(6, net.listen(0));
-    plane.apply(site(serving(5, stays), leaves), false);
+    plane.apply(desired(serving(5, stays), leaves), false);
     engine.silent = true;
     assertThatThrownBy(
-            () -> plane.apply(site(serving(5, stays), leaves.withDuty(Duty.LEAVING)), true))
+            () -> plane.apply(desired(serving(5, stays), leaves.withDuty(Duty.LEAVING)), true))
         .isInstanceOf(NetworkFailure.class);
     net.assertForwards(port, stays);
     net.assertForwards(port, stays);
@@ -98,7 +99,7 @@ class LocalPlaneTest {
   void a_task_that_has_ended_gets_no_client_whatever_the_table_says() throws IOException {
     ServerSocket lives = net.listen(0);
     engine.ended = TestTasks.id(6).value();
-    plane.apply(site(serving(5, lives), serving(6, net.listen(0))), false);
+    plane.apply(desired(serving(5, lives), serving(6, net.listen(0))), false);
     net.assertForwards(port, lives);
     net.assertForwards(port, lives);
   }
@@ -106,7 +107,7 @@ class LocalPlaneTest {
   @Test
   void nothing_is_forwarded_to_addresses_that_are_not_on_this_host() throws IOException {
     bridgeIsHere = false;
-    assertThat(plane.apply(site(serving(5, net.listen(0))), false).troubles())
+    assertThat(plane.apply(desired(serving(5, net.listen(0))), false).troubles())
         .singleElement()
         .asString()
         .contains("Docker Desktop", "mode=host");
@@ -141,7 +142,7 @@ class LocalPlaneTest {
     }
 
     @Override
-    public Reconciled reconcile(Site site) {
+    public Reconciled reconcile(DesiredNetworks desired) {
       if (silent) {
         throw new NetworkFailure("the engine does not answer");
       }
@@ -149,7 +150,7 @@ class LocalPlaneTest {
     }
 
     @Override
-    public List<MemberRow> standaloneContainers(Site site) {
+    public List<MemberRow> standaloneContainers(DesiredNetworks desired) {
       return List.of();
     }
 

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.waggle.agent.adapter.mesh.BridgeRequests.BridgeOutcome;
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges.Reconciled;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.protocol.network.NetworkTable;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BridgeRequestsTest {
   private static final Duration BUDGET = Duration.ofSeconds(60);
-  private static final Site SITE = Shop.site(1, Shop.TABLE);
+  private static final DesiredNetworks DESIRED = Shop.desired(1, Shop.TABLE);
   private static final Audit FACTS =
       new Audit(
           Map.of("10.200.1.11", "aa:eb:39:5e:f3:b9"),
@@ -30,7 +30,7 @@ class BridgeRequestsTest {
           List.of("docker0"),
           List.of());
 
-  private final FakeBridges engine = new FakeBridges(site -> Reconciled.NOTHING);
+  private final FakeBridges engine = new FakeBridges(desired -> Reconciled.NOTHING);
   private final Path directory;
   private BridgeRequests orders;
 
@@ -44,42 +44,42 @@ class BridgeRequestsTest {
     orders.close();
   }
 
-  private BridgeOutcome delivered(Site site, Predicate<BridgeOutcome> awaited) {
-    return await().atMost(BUDGET).until(() -> orders.request(site, false), awaited);
+  private BridgeOutcome delivered(DesiredNetworks desired, Predicate<BridgeOutcome> awaited) {
+    return await().atMost(BUDGET).until(() -> orders.request(desired, false), awaited);
   }
 
   @Test
   void the_engines_facts_outlast_a_restart_of_the_node_until_the_engine_answers() {
     engine.audit = Optional.of(FACTS);
-    delivered(SITE, one -> one.audit().equals(FACTS));
+    delivered(DESIRED, one -> one.audit().equals(FACTS));
     orders.close();
     engine.stop();
 
     orders = new BridgeRequests(engine, directory);
 
-    assertThat(orders.request(SITE, true).audit()).isEqualTo(FACTS);
-    assertThat(delivered(SITE, one -> one.fault().isPresent()).audit()).isEqualTo(FACTS);
+    assertThat(orders.request(DESIRED, true).audit()).isEqualTo(FACTS);
+    assertThat(delivered(DESIRED, one -> one.fault().isPresent()).audit()).isEqualTo(FACTS);
     engine.audit = Optional.of(Audit.CLEAN);
     engine.start();
-    orders.request(SITE, true);
-    delivered(SITE, one -> one.audit().equals(Audit.CLEAN));
+    orders.request(DESIRED, true);
+    delivered(DESIRED, one -> one.audit().equals(Audit.CLEAN));
   }
 
   @Test
   void the_first_rules_after_an_upgrade_know_the_engines_facts() {
     engine.audit = Optional.of(FACTS);
 
-    assertThat(orders.request(SITE, true).audit()).isEqualTo(FACTS);
+    assertThat(orders.request(DESIRED, true).audit()).isEqualTo(FACTS);
   }
 
   @Test
   void a_failing_audit_holds_up_no_network_and_leaves_the_last_facts() {
     engine.audit = Optional.of(FACTS);
-    delivered(SITE.with(NetworkTable.EMPTY), one -> one.audit().equals(FACTS));
+    delivered(DESIRED.with(NetworkTable.EMPTY), one -> one.audit().equals(FACTS));
     engine.audit = Optional.empty();
 
     BridgeOutcome delivery =
-        delivered(SITE, one -> one.fault().isPresent() || !one.covered().isEmpty());
+        delivered(DESIRED, one -> one.fault().isPresent() || !one.covered().isEmpty());
 
     assertThat(delivery.covered()).hasSameSizeAs(Shop.TABLE.networks());
     assertThat(delivery.audit()).isEqualTo(FACTS);
@@ -100,7 +100,7 @@ class BridgeRequestsTest {
       await().atMost(BUDGET).until(() -> woken.get() > before);
     }
     engine.start();
-    delivered(SITE, one -> !one.covered().isEmpty());
+    delivered(DESIRED, one -> !one.covered().isEmpty());
     await().atMost(BUDGET).until(() -> !orders.mayBeRestarting());
   }
 }

@@ -2,9 +2,9 @@ package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.json.EngineJson;
 import dev.waggle.protocol.network.MemberRow;
 import java.nio.file.Path;
@@ -20,11 +20,11 @@ final class FakeBridges implements Bridges {
   /** A file with the {@link DnsClients}. Without the file this acts as the process runtime. */
   volatile Optional<Path> clients = Optional.empty();
 
-  private final Function<Site, Reconciled> maker;
+  private final Function<DesiredNetworks, Reconciled> maker;
   private volatile boolean stopped;
   private volatile Runnable broken = () -> {};
 
-  FakeBridges(Function<Site, Reconciled> maker) {
+  FakeBridges(Function<DesiredNetworks, Reconciled> maker) {
     this.maker = maker;
   }
 
@@ -42,20 +42,20 @@ final class FakeBridges implements Bridges {
   }
 
   @Override
-  public Reconciled reconcile(Site site) {
+  public Reconciled reconcile(DesiredNetworks desired) {
     if (stopped) {
       throw new NetworkFailure("the engine does not answer");
     }
-    return maker.apply(site);
+    return maker.apply(desired);
   }
 
   @Override
-  public List<MemberRow> standaloneContainers(Site site) {
+  public List<MemberRow> standaloneContainers(DesiredNetworks desired) {
     return List.of();
   }
 
   @Override
-  public Audit audit(Site site, Reconciled kept) {
+  public Audit audit(DesiredNetworks desired, Reconciled kept) {
     return audit.orElseThrow(() -> new NetworkFailure("the engine lists no containers"));
   }
 

@@ -313,7 +313,7 @@ class KernelDualStackIT extends MeshContract {
   @Test
   void the_mtu_of_a_router_advertisement_counts() {
     world.sh("host3", "sysctl -qw net.ipv6.conf.eth0.mtu=1480");
-    String found = machines.host(3).ipv6Mtus(Shop.site(3, Shop.TABLE));
+    String found = machines.host(3).ipv6Mtus(Shop.desired(3, Shop.TABLE));
     world.sh("host3", "sysctl -qw net.ipv6.conf.eth0.mtu=1500");
     assertThat(found).isEqualTo("1480");
   }

@@ -123,7 +123,7 @@ class KernelHostsIT {
   @Test
   void while_the_engine_restarts_the_rules_return_to_its_chains_without_a_check()
       throws IOException {
-    machines.host(1).engine(MeshHost.Step.STOP_ENGINE, Shop.site(1, Shop.TABLE));
+    machines.host(1).engine(MeshHost.Step.STOP_ENGINE, Shop.desired(1, Shop.TABLE));
     try {
       // Twice: the break itself causes one check.
       for (int flush = 0; flush < 2; flush++) {
@@ -135,7 +135,7 @@ class KernelHostsIT {
       }
       portAnswers("host9", 1);
     } finally {
-      machines.host(1).engine(MeshHost.Step.START_ENGINE, Shop.site(1, Shop.TABLE));
+      machines.host(1).engine(MeshHost.Step.START_ENGINE, Shop.desired(1, Shop.TABLE));
     }
   }
 
@@ -162,7 +162,7 @@ class KernelHostsIT {
         .atMost(BUDGET)
         .untilAsserted(
             () -> {
-              assertThat(machines.host(3).checkPeers(Shop.site(3, Shop.TABLE))).isEmpty();
+              assertThat(machines.host(3).checkPeers(Shop.desired(3, Shop.TABLE))).isEmpty();
               assertThat(machines.apply(1, Shop.TABLE, true)).isEqualTo(expected);
             });
   }
@@ -284,7 +284,7 @@ class KernelHostsIT {
     repair(1);
 
     assertThat(world.peer("web1", "ask 10.200.1.6 80")).isEqualTo("refused");
-    assertThat(machines.host(2).checkPeers(Shop.site(2, Shop.TABLE))).isEmpty();
+    assertThat(machines.host(2).checkPeers(Shop.desired(2, Shop.TABLE))).isEmpty();
   }
 
   @Test

@@ -69,7 +69,7 @@ class KernelIpv6OnlyIT {
           .isEqualTo("shopdb sees " + network + "14");
       assertThat(world.peer("blogdb", "again big 1000000")).startsWith("shopdb");
     }
-    assertThat(machines.host(1).checkPeers(Shop.site(1, TABLE))).isEmpty();
+    assertThat(machines.host(1).checkPeers(Shop.desired(1, TABLE))).isEmpty();
   }
 
   @Test

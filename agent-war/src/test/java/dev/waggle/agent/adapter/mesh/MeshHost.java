@@ -5,8 +5,8 @@ import dev.waggle.agent.core.mesh.PeerChecks;
 import dev.waggle.agent.core.mesh.PeerChecks.Check;
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.DnsClients;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.os.Programs;
 import dev.waggle.json.EngineJson;
 import dev.waggle.node.Threads;
@@ -55,7 +55,7 @@ final class MeshHost implements AutoCloseable {
   private final String key;
 
   /** A request to the other JVM, sent as one line of JSON. */
-  record Asked(Site site, boolean repair, Step step) {}
+  record Asked(DesiredNetworks desired, boolean repair, Step step) {}
 
   enum Step {
     APPLY,
@@ -131,24 +131,29 @@ final class MeshHost implements AutoCloseable {
         .strip();
   }
 
-  /** Applies the site and returns the reported and logged problems; empty if there are none. */
-  String apply(Site site, boolean repair) {
-    return ask(new Asked(site, repair, Step.APPLY));
+  /**
+   * Applies the desired state and returns the reported and logged problems; empty if there are
+   * none.
+   */
+  String apply(DesiredNetworks desired, boolean repair) {
+    return ask(new Asked(desired, repair, Step.APPLY));
   }
 
   /** Does one round of {@link PeerChecks}; returns the addresses that gave no answer. */
-  String checkPeers(Site site) {
-    return ask(new Asked(site, false, Step.CHECK_PEERS));
+  String checkPeers(DesiredNetworks desired) {
+    return ask(new Asked(desired, false, Step.CHECK_PEERS));
   }
 
   /** Returns the MTU that the host detects for each of its IPv6 addresses. */
-  String ipv6Mtus(Site site) {
-    return ask(new Asked(site, false, Step.IPV6_MTUS));
+  String ipv6Mtus(DesiredNetworks desired) {
+    return ask(new Asked(desired, false, Step.IPV6_MTUS));
   }
 
-  /** Runs a step. While the engine is stopped, the plane reapplies the last site on demand. */
-  void engine(Step step, Site site) {
-    ask(new Asked(site, false, step));
+  /**
+   * Runs a step. While the engine is stopped, the plane reapplies the last desired state on demand.
+   */
+  void engine(Step step, DesiredNetworks desired) {
+    ask(new Asked(desired, false, step));
   }
 
   private String ask(Asked asked) {
@@ -181,7 +186,7 @@ final class MeshHost implements AutoCloseable {
     engine.clients = Optional.of(directory.resolve(CLIENTS));
     engine.audit = Optional.of(Audit.CLEAN.with(List.of(PROXIED), List.of(PROJECT)));
     MeshPlane plane = new MeshPlane(engine, directory.resolve("key"));
-    AtomicReference<Site> last = new AtomicReference<>();
+    AtomicReference<DesiredNetworks> last = new AtomicReference<>();
     Executor keeper = Executors.newSingleThreadExecutor(work -> Threads.daemon("keeper", work));
     plane.watch(
         () ->
@@ -201,7 +206,7 @@ final class MeshHost implements AutoCloseable {
       synchronized (plane) {
         switch (asked.step()) {
           case APPLY -> {
-            last.set(asked.site());
+            last.set(asked.desired());
             apply(plane, asked);
           }
           case REFRESH -> {
@@ -210,7 +215,7 @@ final class MeshHost implements AutoCloseable {
             done.await();
           }
           case CHECK_PEERS -> {
-            List<Check> due = new PeerChecks().due(asked.site(), true);
+            List<Check> due = new PeerChecks().due(asked.desired(), true);
             due.removeAll(TcpProbes.probe(due));
             due.forEach(check -> System.out.println(check.to()));
           }
@@ -224,12 +229,12 @@ final class MeshHost implements AutoCloseable {
   }
 
   private static void apply(MeshPlane plane, Asked asked) throws InterruptedException {
-    DataPlane.Result result = plane.apply(asked.site(), asked.repair());
+    DataPlane.Result result = plane.apply(asked.desired(), asked.repair());
     for (int tries = 0;
         (result.namesPending() || !result.unready().isEmpty()) && tries < 300;
         tries++) {
       Thread.sleep(100);
-      result = plane.apply(asked.site(), false);
+      result = plane.apply(asked.desired(), false);
     }
     result.unready().values().forEach(System.out::println);
     result.troubles().forEach(System.out::println);

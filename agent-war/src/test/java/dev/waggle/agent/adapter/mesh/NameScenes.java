@@ -267,7 +267,7 @@ final class NameScenes {
 
   private void setDnsClients(Optional<DnsClients> clients) throws IOException {
     machines.host(1).setDnsClients(clients);
-    machines.host(1).engine(MeshHost.Step.REFRESH, Shop.site(1, Shop.TABLE));
+    machines.host(1).engine(MeshHost.Step.REFRESH, Shop.desired(1, Shop.TABLE));
     assertThat(machines.apply(1, Shop.TABLE, false)).isEmpty();
   }
 }

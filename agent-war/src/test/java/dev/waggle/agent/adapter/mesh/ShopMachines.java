@@ -95,7 +95,7 @@ final class ShopMachines implements AutoCloseable {
         table.nodes().stream()
             .map(node -> node.withTunnelKey(Optional.of(host(node.number()).tunnelKey())))
             .toList();
-    return host(machine).apply(Shop.site(machine, table.withNodes(keyed)), repair);
+    return host(machine).apply(Shop.desired(machine, table.withNodes(keyed)), repair);
   }
 
   /** Sends a DNS query from a task to its gateway. */

@@ -2,8 +2,8 @@ package dev.waggle.agent.adapter.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.node.FileStamp;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.NetworkTable;
@@ -18,10 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests storing a large network table with a separate file of changes. */
 class NetworkFileTest {
   private static final NetworkTable LARGE = Shop.withServices(260);
-  private static final Site FIRST = Shop.site(1, LARGE);
-  private static final Site SECOND =
+  private static final DesiredNetworks FIRST = Shop.desired(1, LARGE);
+  private static final DesiredNetworks SECOND =
       FIRST.with(Shop.with(LARGE, "web1", row -> row.withDuty(MemberRow.Duty.LEAVING)));
-  private static final Site THIRD =
+  private static final DesiredNetworks THIRD =
       FIRST.with(SECOND.table().apply(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
 
   private final Path data;
@@ -37,7 +37,7 @@ class NetworkFileTest {
     file.write(FIRST);
   }
 
-  private Optional<Site> afterRestart() {
+  private Optional<DesiredNetworks> afterRestart() {
     return new NetworkFile(data).read();
   }
 
@@ -90,19 +90,19 @@ class NetworkFileTest {
     assertThat(afterRestart()).isEmpty();
   }
 
-  private Site grow() {
-    Site site = FIRST;
+  private DesiredNetworks grow() {
+    DesiredNetworks desired = FIRST;
     for (int services : List.of(600, 1_000, 1_001)) {
-      site = FIRST.with(Shop.withServices(services));
-      file.write(site);
+      desired = FIRST.with(Shop.withServices(services));
+      file.write(desired);
     }
-    return site;
+    return desired;
   }
 
   @Test
   void a_deployment_writes_each_row_once() throws IOException {
     String stamp = FileStamp.of(table);
-    Site grown = grow();
+    DesiredNetworks grown = grow();
 
     assertThat(FileStamp.of(table)).isEqualTo(stamp);
     assertThat(Files.size(table.resolveSibling("network-changes.2.json"))).isLessThan(2_000);
@@ -122,7 +122,7 @@ class NetworkFileTest {
   void a_deleted_link_is_made_up_for_with_the_next_change() throws IOException {
     grow();
     Files.delete(changes);
-    Site next = FIRST.with(Shop.withServices(1_002));
+    DesiredNetworks next = FIRST.with(Shop.withServices(1_002));
     file.write(next);
 
     assertThat(afterRestart()).contains(next);

@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 import dev.waggle.agent.adapter.store.NetworkFile;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.HostAddresses;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
@@ -231,7 +231,7 @@ class NetworkKeeperTest {
 
     await()
         .atMost(BUDGET)
-        .until(() -> coordinator.report().isEmpty() && coordinator.appliedSite().isEmpty());
+        .until(() -> coordinator.report().isEmpty() && coordinator.appliedNetworks().isEmpty());
     assertThat(new NetworkFile(data).tunnelKey()).doesNotExist();
   }
 
@@ -311,7 +311,7 @@ class NetworkKeeperTest {
 
   private void inEffect() {
     tell(7, Shop.TABLE);
-    await().atMost(BUDGET).until(() -> coordinator.appliedSite().isPresent());
+    await().atMost(BUDGET).until(() -> coordinator.appliedNetworks().isPresent());
   }
 
   private void tell(long index, NetworkTable table) {
@@ -356,11 +356,11 @@ class NetworkKeeperTest {
     }
 
     @Override
-    public DataPlane.Result apply(Site site, boolean repair) {
+    public DataPlane.Result apply(DesiredNetworks desired, boolean repair) {
       if (failing) {
         throw new NetworkFailure("nft: no");
       }
-      inKernel = Optional.of(site.table());
+      inKernel = Optional.of(desired.table());
       return new DataPlane.Result(Map.of(), List.of(), List.of(), owesNames);
     }
 

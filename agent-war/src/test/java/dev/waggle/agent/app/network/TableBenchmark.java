@@ -6,8 +6,8 @@ import dev.waggle.agent.adapter.mesh.HostSurvey;
 import dev.waggle.agent.adapter.mesh.MeshPlane;
 import dev.waggle.agent.adapter.store.NetworkFile;
 import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.DnsClients;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
@@ -123,8 +123,11 @@ public final class TableBenchmark {
     coordinator.onTable(new ManagerMessage.Networks(fence, whole, put, removed), node(0).id());
     while (coordinator.report().filter(report -> report.applied() == index).isEmpty()
         || !coordinator.brokenNetworks().isEmpty()
-        || coordinator.appliedSite().filter(site -> site.table().networks().size() == 2).isEmpty()
-        || !coordinator.savedSite().equals(coordinator.fromLeader())) {
+        || coordinator
+            .appliedNetworks()
+            .filter(desired -> desired.table().networks().size() == 2)
+            .isEmpty()
+        || !coordinator.savedNetworks().equals(coordinator.fromLeader())) {
       Thread.sleep(100);
     }
     for (long before = -1; before != Cost.resolverNanos(); Thread.sleep(100)) {
@@ -213,12 +216,12 @@ public final class TableBenchmark {
   /** The process runtime's bridges, with DNS served as it is for a Docker Engine. */
   private record EngineLike(Bridges real) implements Bridges {
     @Override
-    public Reconciled reconcile(Site site) {
-      return real.reconcile(site);
+    public Reconciled reconcile(DesiredNetworks desired) {
+      return real.reconcile(desired);
     }
 
     @Override
-    public List<MemberRow> standaloneContainers(Site site) {
+    public List<MemberRow> standaloneContainers(DesiredNetworks desired) {
       return List.of();
     }
 

@@ -7,9 +7,9 @@ import dev.waggle.agent.core.lease.AddressUse.State;
 import dev.waggle.agent.core.lease.AttachAnswer.Granted;
 import dev.waggle.agent.core.lease.AttachAnswer.Refused;
 import dev.waggle.agent.core.lease.AttachAnswer.Waiting;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.IdleNetworks;
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Lease;
 import dev.waggle.model.net.LeaseClaims;
@@ -62,9 +62,9 @@ class LeaseBookTest {
         Map.of(FRONT, new AddressUse(range, standaloneEndpoints)), book.finishedTickets(0));
   }
 
-  private Site site() {
+  private DesiredNetworks desired() {
     NetworkTable put = NetworkTable.EMPTY.withNetworks(List.of(row)).withMembers(leases);
-    return IdleNetworks.marked(Shop.site(3, base.apply(put, List.of())), book.awaitedNetworks());
+    return IdleNetworks.marked(Shop.desired(3, base.apply(put, List.of())), book.awaitedNetworks());
   }
 
   private void lease(int node, String ip, String request) {
@@ -78,11 +78,11 @@ class LeaseBookTest {
   }
 
   private AttachAnswer decide(String id, long millis) {
-    return book.decide(id, Optional.of(site()), led, millis);
+    return book.decide(id, Optional.of(desired()), led, millis);
   }
 
   private LeaseClaims claims() {
-    return book.claims(site(), Optional.of(site())).orElseThrow();
+    return book.claims(desired(), Optional.of(desired())).orElseThrow();
   }
 
   private List<String> kept() {
@@ -132,7 +132,7 @@ class LeaseBookTest {
     open("t", "", Step.CREATE);
     assertThat(book.finishedTickets(LeaseBook.TICKET_MILLIS - 1)).isEmpty();
     assertThat(book.finishedTickets(LeaseBook.TICKET_MILLIS)).containsExactly("t");
-    assertThat(new LeaseBook().claims(site(), Optional.empty())).isEmpty();
+    assertThat(new LeaseBook().claims(desired(), Optional.empty())).isEmpty();
   }
 
   @Test
@@ -249,16 +249,16 @@ class LeaseBookTest {
   @Test
   void a_recalled_slice_is_returned_only_if_the_engine_can_never_hand_it_out() {
     base = Shop.TABLE.withMembers(List.of());
-    Site beforeTheRecall = site();
+    DesiredNetworks beforeTheRecall = desired();
     leasing(true, List.of(), List.of());
     assertThat(claims().returned()).as("the engine has it").isEmpty();
-    assertThat(Slices.forNewNetwork(site(), row)).isEmpty();
+    assertThat(Slices.forNewNetwork(desired(), row)).isEmpty();
 
     range = Optional.empty();
     engine(List.of(at("10.200.1.249", State.CREATED)));
     assertThat(claims().returned()).as("a container has an address of it").isEmpty();
     engine(List.of());
-    assertThat(book.claims(site(), Optional.of(beforeTheRecall)).orElseThrow().returned())
+    assertThat(book.claims(desired(), Optional.of(beforeTheRecall)).orElseThrow().returned())
         .isEmpty();
     assertThat(claims().returned()).containsExactly(FRONT);
     base = Shop.TABLE;
@@ -267,16 +267,16 @@ class LeaseBookTest {
 
   @Test
   void a_network_is_idle_without_a_task_a_lease_or_a_ticket_here() {
-    assertThat(site().idle()).isEmpty();
+    assertThat(desired().idle()).isEmpty();
     base = NetworkTable.EMPTY.withNodes(Shop.TABLE.nodes()).withNetworks(List.of(Shop.INGRESS));
-    assertThat(site().activeNetworks()).as("not even ingress").isEmpty();
+    assertThat(desired().activeNetworks()).as("not even ingress").isEmpty();
     lease(1, IP, "");
-    assertThat(site().idle()).containsExactly(FRONT);
+    assertThat(desired().idle()).containsExactly(FRONT);
     open("t", "", Step.CREATE);
-    assertThat(site().idle()).isEmpty();
+    assertThat(desired().idle()).isEmpty();
     book.complete("t");
     engine(List.of());
     lease(3, "10.200.1.51", "t");
-    assertThat(site().idle()).isEmpty();
+    assertThat(desired().idle()).isEmpty();
   }
 }

@@ -1,13 +1,13 @@
 package dev.waggle.agent.core.localnet;
 
-import static dev.waggle.agent.core.localnet.LocalSites.APP;
-import static dev.waggle.agent.core.localnet.LocalSites.INGRESS;
-import static dev.waggle.agent.core.localnet.LocalSites.member;
+import static dev.waggle.agent.core.localnet.LocalTables.APP;
+import static dev.waggle.agent.core.localnet.LocalTables.INGRESS;
+import static dev.waggle.agent.core.localnet.LocalTables.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.localnet.TaskAliases.Connected;
 import dev.waggle.agent.core.localnet.TaskAliases.Reconnect;
-import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.MemberRow.Duty;
 import java.util.List;
@@ -38,10 +38,14 @@ class AliasPlanTest {
       """)
   void aliases_follow_the_duty(Duty duty, boolean named, boolean hostPorts, String given) {
     MemberRow task = member(5, duty);
-    Site site = LocalSites.web(List.of(), task);
-    List<Reconnect> steps = AliasPlan.steps(site, Map.of(task.id(), connected(named, hostPorts)));
+    DesiredNetworks desired = LocalTables.web(List.of(), task);
+    List<Reconnect> steps =
+        AliasPlan.steps(desired, Map.of(task.id(), connected(named, hostPorts)));
     assertThat(
-            steps.stream().filter(s -> AliasPlan.isDue(site, s)).map(Reconnect::aliases).toList())
+            steps.stream()
+                .filter(s -> AliasPlan.isDue(desired, s))
+                .map(Reconnect::aliases)
+                .toList())
         .hasToString(given);
   }
 
@@ -51,7 +55,7 @@ class AliasPlanTest {
     MemberRow next = member(6, Duty.SERVING);
     Map<String, Connected> running =
         Map.of(old.id(), connected(true, false), next.id(), connected(false, false));
-    assertThat(AliasPlan.steps(LocalSites.web(List.of(), old, next), running))
+    assertThat(AliasPlan.steps(LocalTables.web(List.of(), old, next), running))
         .extracting(Reconnect::task)
         .containsExactly(next, old);
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Tests how the first machine reacts to changed or unusual network tables. */
 class MeshChangesTest {
   private static MeshPlan plan(NetworkTable table) {
-    return MeshPlan.of(Shop.site(1, table));
+    return MeshPlan.of(Shop.desired(1, table));
   }
 
   private static RuleTable rules(NetworkTable table) {

@@ -17,7 +17,7 @@ class PeerChecksTest {
 
   private void rounds(int count, NetworkTable table, boolean led, String silent) {
     for (int i = 0; i < count; i++) {
-      List<Check> due = checks.due(Shop.site(1, table), led);
+      List<Check> due = checks.due(Shop.desired(1, table), led);
       checks.recordResults(
           due,
           due.stream()

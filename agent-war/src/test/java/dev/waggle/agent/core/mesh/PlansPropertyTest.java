@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.mesh.Wiring.DeviceAddress;
 import dev.waggle.agent.core.network.Audit;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.PeerProbes;
 import dev.waggle.agent.core.network.RandomTables;
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.core.network.TableCorrections;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.NetworkTable;
@@ -44,14 +44,14 @@ class PlansPropertyTest {
   @Tag(SeedShare.TAG)
   void the_steps_between_plans_lead_to_the_plan_of_the_last_table(long seed) {
     RandomTables tables = new RandomTables(seed);
-    MeshPlan plan = MeshPlan.of(Shop.site(1, tables.table()));
+    MeshPlan plan = MeshPlan.of(Shop.desired(1, tables.table()));
     RuleTable rules = rules(plan, Optional.empty());
     Kernel kernel = new Kernel(plan, rules);
     for (int step = 0; step < 20; step++) {
-      Site told = Shop.site(1, tables.next());
-      Site site =
+      DesiredNetworks told = Shop.desired(1, tables.next());
+      DesiredNetworks desired =
           told.with(TableCorrections.withBestMembers(told, Set.of(), false, PeerProbes.UNKNOWN));
-      MeshPlan next = plan.next(site);
+      MeshPlan next = plan.next(desired);
       RuleTable nextRules = rules(next, Optional.of(rules));
       kernel.load(nextRules.updateScript(rules));
       PlannedWiring before = wiring(plan);
@@ -60,7 +60,7 @@ class PlansPropertyTest {
               .stepsFrom(before, before.devices())
               .orElseGet(() -> new Rewiring(before.full(), wiring(next).full())));
 
-      MeshPlan anew = MeshPlan.of(site);
+      MeshPlan anew = MeshPlan.of(desired);
       RuleTable rulesAnew = rules(anew, Optional.empty());
       Kernel fresh = new Kernel(anew, rulesAnew);
       assertThat(kernel.withoutTurns()).as("step %s", step).isEqualTo(fresh.withoutTurns());
@@ -94,11 +94,11 @@ class PlansPropertyTest {
                             List.of(MemberRow.Address.of(Shop.FRONT.id(), "10.200.1." + i))))
             .toList();
     NetworkTable large = Shop.TABLE.apply(NetworkTable.EMPTY.withMembers(tasks), List.of());
-    MeshPlan plan = MeshPlan.of(Shop.site(1, large));
+    MeshPlan plan = MeshPlan.of(Shop.desired(1, large));
     RuleTable rules = rules(plan, Optional.empty());
 
     MeshPlan next =
-        plan.next(Shop.site(1, large.apply(NetworkTable.EMPTY, List.of(tasks.get(90).id()))));
+        plan.next(Shop.desired(1, large.apply(NetworkTable.EMPTY, List.of(tasks.get(90).id()))));
 
     assertThat(rules(next, Optional.of(rules)).updateScript(rules).lines())
         .filteredOn(line -> line.contains(" element "))
@@ -108,7 +108,7 @@ class PlansPropertyTest {
 
   @Test
   void entries_that_a_listing_doubts_are_set_as_they_should_be_by_now() {
-    PlannedWiring listed = wiring(MeshPlan.of(Shop.site(1, Shop.TABLE)));
+    PlannedWiring listed = wiring(MeshPlan.of(Shop.desired(1, Shop.TABLE)));
     Map<DeviceAddress, String> arp = new HashMap<>(listed.full().arp());
     arp.remove(new DeviceAddress("wx-front0000000", "10.200.1.12"));
     arp.remove(new DeviceAddress("wx-front0000000", "10.200.1.14"));
@@ -116,7 +116,7 @@ class PlansPropertyTest {
     NetworkTable later = Shop.TABLE.apply(NetworkTable.EMPTY, List.of(Shop.id("web2")));
 
     Rewiring steps =
-        wiring(MeshPlan.of(Shop.site(1, later)))
+        wiring(MeshPlan.of(Shop.desired(1, later)))
             .repairSteps(listed.differences(arp, listed.full().fdb()));
 
     assertThat(steps.ip())

@@ -26,7 +26,7 @@ class PlayedMeshTest extends MeshContract {
   @Override
   protected void applyTable(NetworkTable told) {
     table = told;
-    plans = Stream.of(1, 2, 3).map(machine -> MeshPlan.of(Shop.site(machine, told))).toList();
+    plans = Stream.of(1, 2, 3).map(machine -> MeshPlan.of(Shop.desired(machine, told))).toList();
   }
 
   @Override

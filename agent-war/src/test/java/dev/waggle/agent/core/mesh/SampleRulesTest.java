@@ -3,7 +3,7 @@ package dev.waggle.agent.core.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.network.Audit;
-import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NetworkId;
@@ -63,13 +63,14 @@ class SampleRulesTest {
             .slices(Map.of())
             .build();
     MeshPlan.Backend task = new MeshPlan.Backend("10.0.0.3", 80, node.address(), List.of());
-    Site site = new Site(new ClusterId(id), self, NetworkTable.EMPTY.withNodes(List.of(node)));
+    DesiredNetworks desired =
+        new DesiredNetworks(new ClusterId(id), self, NetworkTable.EMPTY.withNodes(List.of(node)));
     MeshPlan plan =
         new MeshPlan(
-            new Machines(site),
+            new Machines(desired),
             List.of(ingress),
             List.of(),
-            Endpoints.of(site),
+            Endpoints.of(desired),
             List.of(),
             List.of(
                 new MeshPlan.Published(

@@ -313,7 +313,7 @@ class ViewsTest {
   private static Views views(
       NetworkTable table, Optional<DnsClients> engine, boolean canRefuse, Set<Detour> detoured) {
     return new Views(
-        MeshPlan.of(Shop.site(2, table)),
+        MeshPlan.of(Shop.desired(2, table)),
         table.services(),
         DnsCatalog.EMPTY.next(table),
         new Views.Host(engine, OF_HOST, canRefuse, detoured));

@@ -10,7 +10,7 @@ class FailedNetworksTest {
   void one_that_has_left_the_table_is_remembered_for_a_while() {
     FailedNetworks networks = new FailedNetworks();
     networks.recordFailure(Shop.FRONT.id(), 0);
-    networks.clearWorking(Shop.site(1, NetworkTable.EMPTY));
+    networks.clearWorking(Shop.desired(1, NetworkTable.EMPTY));
 
     assertThat(networks.recentFailures(FailedNetworks.RETENTION.toNanos()))
         .containsExactly(Shop.FRONT.id());

@@ -78,8 +78,8 @@ public final class Shop {
     return new NodeId(id("node" + machine));
   }
 
-  public static Site site(int machine, NetworkTable table) {
-    return new Site(SWARM, node(machine), table);
+  public static DesiredNetworks desired(int machine, NetworkTable table) {
+    return new DesiredNetworks(SWARM, node(machine), table);
   }
 
   public static MemberRow member(NetworkTable table, String name) {

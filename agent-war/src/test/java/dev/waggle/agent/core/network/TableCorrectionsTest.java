@@ -15,7 +15,7 @@ class TableCorrectionsTest {
   private static List<String> leaving(
       NetworkTable table, Set<String> ended, Map<String, Boolean> alive) {
     return TableCorrections.withBestMembers(
-            Shop.site(1, table), ended, false, new PeerProbes(alive, alive))
+            Shop.desired(1, table), ended, false, new PeerProbes(alive, alive))
         .members()
         .stream()
         .filter(member -> member.duty() == Duty.LEAVING)
@@ -56,7 +56,7 @@ class TableCorrectionsTest {
   }
 
   private static List<String> serving(NetworkTable table, boolean blind, PeerProbes reach) {
-    return TableCorrections.withBestMembers(Shop.site(1, table), Set.of(), blind, reach)
+    return TableCorrections.withBestMembers(Shop.desired(1, table), Set.of(), blind, reach)
         .members()
         .stream()
         .filter(member -> member.duty() == Duty.SERVING)

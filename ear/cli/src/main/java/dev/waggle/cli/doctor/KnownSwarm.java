@@ -64,7 +64,7 @@ record KnownSwarm(
     NodeIdentity identity = self.get();
     // A worker's identity lists the managers as of its last certificate, so it may be stale.
     List<ManagerAddress> fromAgent =
-        identity.seat().isPresent() ? List.of() : new AgentDirectory(data).managers();
+        identity.raftMember().isPresent() ? List.of() : new AgentDirectory(data).managers();
     NetworkTable savedTable = savedTable(data);
     return new KnownSwarm(
         self,
@@ -101,12 +101,12 @@ record KnownSwarm(
   }
 
   boolean isManager() {
-    return self.flatMap(NodeIdentity::seat).isPresent();
+    return self.flatMap(NodeIdentity::raftMember).isPresent();
   }
 
   /** Returns a manager's Raft address. Empty on a worker, which does not use Raft. */
   Optional<Endpoint> raftOf(NodeId manager) {
-    return self.flatMap(NodeIdentity::seat).map(RaftSeat::voters).orElse(List.of()).stream()
+    return self.flatMap(NodeIdentity::raftMember).map(RaftSeat::voters).orElse(List.of()).stream()
         .filter(voter -> voter.raftId().startsWith(manager.value() + "."))
         .map(voter -> Endpoint.of(voter.addr()))
         .findFirst();

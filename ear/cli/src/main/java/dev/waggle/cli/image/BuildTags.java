@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * The tags of one command's builds in the manager's engine. Each build has a tag of its own until
  * it is stored, so concurrent deploys cannot swap images. Errors are ignored: a missing tag costs a
- * pull, and the next build removes one too many.
+ * pull, and the next build removes a leftover tag.
  */
 final class BuildTags {
   private static final String PREFIX = "waggle-build.invalid/";

@@ -50,22 +50,22 @@ final class ServiceSteps {
   private Step compare(Service old, Service target) {
     List<String> differences =
         Differences.between(comparable(old, docker), comparable(target, waggle));
-    Pins pins = Pins.of(old.spec(), target.spec(), docker, waggle);
-    return existingStep(target, pins, differences.isEmpty())
-        .withNotes(pins.notes())
+    NodeIdConstraints constraints = NodeIdConstraints.of(old.spec(), target.spec(), docker, waggle);
+    return existingStep(target, constraints, differences.isEmpty())
+        .withNotes(constraints.notes())
         .withNotes(differences);
   }
 
-  private Step existingStep(Service target, Pins pins, boolean same) {
+  private Step existingStep(Service target, NodeIdConstraints constraints, boolean same) {
     if (StoppedServices.isStarting(target.spec()) && !plan.stopped()) {
-      return StartPlan.step(target.withSpec(pins.spec()), true, waggle);
+      return StartPlan.step(target.withSpec(constraints.spec()), true, waggle);
     }
-    if (!pins.spec().equals(target.spec())) {
+    if (!constraints.spec().equals(target.spec())) {
       return Step.of(Kind.SERVICE, target.name(), Action.UPDATE, "pin by the new id")
-          .withWrites(Step.Write.update(target, pins.spec()));
+          .withWrites(Step.Write.update(target, constraints.spec()));
     }
     boolean stopped = StoppedServices.isStopped(target.spec());
-    Action unchanged = stopped || pins.unresolved() ? Action.LATER : Action.SAME;
+    Action unchanged = stopped || constraints.unresolved() ? Action.LATER : Action.SAME;
     return Step.of(
         Kind.SERVICE, target.name(), same ? unchanged : Action.DIFFERS, stopped ? "stopped" : "");
   }
@@ -83,8 +83,9 @@ final class ServiceSteps {
   }
 
   private Step missingStep(Service old) {
-    Pins pins = Pins.ofNewService(portable(old, docker), docker, waggle);
-    ServiceSpec spec = pins.spec();
+    NodeIdConstraints constraints =
+        NodeIdConstraints.ofNewService(portable(old, docker), docker, waggle);
+    ServiceSpec spec = constraints.spec();
     Optional<String> refusal =
         SpecValidator.service(spec)
             .map(Violation::text)
@@ -107,7 +108,7 @@ final class ServiceSteps {
       return Step.of(Kind.SERVICE, old.name(), Action.WAITS, "for " + unmet);
     }
     return createStep(old, spec)
-        .withNotes(pins.notes())
+        .withNotes(constraints.notes())
         .withNotes(ServiceNotes.of(old))
         .withNotes(
             needs.stream()

@@ -31,7 +31,9 @@ final class StartPlan {
         .map(
             service ->
                 step(service, names.contains(service.name()), waggle)
-                    .withNotes(Pins.unsatisfiable(StoppedServices.start(service.spec()), waggle)))
+                    .withNotes(
+                        NodeIdConstraints.unsatisfiable(
+                            StoppedServices.start(service.spec()), waggle)))
         .toList();
   }
 

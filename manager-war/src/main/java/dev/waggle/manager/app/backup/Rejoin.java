@@ -144,7 +144,7 @@ public final class Rejoin implements AutoCloseable {
               + address
               + " has no leader: nothing was changed. Stop the restored manager, restart the original managers, and try again when they have one");
     }
-    if (self.seat().isPresent() && !self.epoch().equals(status.epoch())) {
+    if (self.raftMember().isPresent() && !self.epoch().equals(status.epoch())) {
       throw conflict("this node is a manager of the restored swarm: demote it there first");
     }
     RestoreClient client = new RestoreClient(owner.tls());
@@ -165,7 +165,7 @@ public final class Rejoin implements AutoCloseable {
     // While the agent follows the restored swarm, a renewal would raise the epoch again.
     files.awaitEpochBelow(restoredEpoch);
     NodeIdentity next = self.withEpoch(status.epoch()).withManagers(List.of(original.manager()));
-    if (self.seat().isEmpty()) {
+    if (self.raftMember().isEmpty()) {
       owner.replace(self, next);
     }
   }

@@ -71,7 +71,7 @@ public final class RestoreCalls implements AutoCloseable {
   Optional<String> warning() {
     return current
         .localState()
-        .flatMap(CallList::rivalWarning)
+        .flatMap(CallList::originalSwarmWarning)
         .or(() -> self.get().flatMap(node -> readList(node, list -> list.warning(absentNodes()))));
   }
 

@@ -76,17 +76,19 @@ final class ManagerStart implements AutoCloseable {
   }
 
   private RaftConfig config(NodeIdentity self, boolean mayHaveNoLog) {
-    RaftSeat seat = self.seat().orElseThrow();
+    RaftSeat member = self.raftMember().orElseThrow();
     InetSocketAddress bind = Addressing.socketAddress(self.listeners().raft());
     return new RaftConfig(
         home.raftDirectory(),
-        seat.raftId(),
-        seat.voters().stream().map(RaftSeat.Voter::raftId).toList(),
+        member.raftId(),
+        member.voters().stream().map(RaftSeat.Voter::raftId).toList(),
         bind,
-        Stream.concat(addresses(seat.voters()).stream(), Stream.of(bind)).distinct().toList(),
+        Stream.concat(addresses(member.voters()).stream(), Stream.of(bind)).distinct().toList(),
         RaftConfig.group(self.clusterId(), self.epoch()),
         Optional.of(tls()),
-        seat.isAlone() ? RaftTuning.DEFAULT.withJoinTimeout(SOLE_JOIN_TIMEOUT) : RaftTuning.DEFAULT,
+        member.isAlone()
+            ? RaftTuning.DEFAULT.withJoinTimeout(SOLE_JOIN_TIMEOUT)
+            : RaftTuning.DEFAULT,
         acceptCut,
         mayHaveNoLog);
   }

@@ -83,7 +83,7 @@ final class NodeQueries implements NodeLoop.Answers {
       return q.answer(
           new AddressCheck(
               addresses.currentListeners(self),
-              self.seat().isPresent() && addresses.isGone(self.listeners())));
+              self.raftMember().isPresent() && addresses.isGone(self.listeners())));
     } else if (query instanceof CheckDisk q) {
       return q.answer(runtime.space().poll());
     } else if (query instanceof ConfiguredJoin q) {

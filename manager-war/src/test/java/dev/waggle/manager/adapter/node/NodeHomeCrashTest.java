@@ -90,9 +90,9 @@ class NodeHomeCrashTest {
   @Test
   void a_voter_list_is_the_old_one_or_the_new_one() throws IOException {
     NodeIdentity next =
-        Homes.IDENTITY.withSeat(
+        Homes.IDENTITY.withRaftMember(
             Homes.IDENTITY
-                .seat()
+                .raftMember()
                 .orElseThrow()
                 .withVoters(List.of(new RaftSeat.Voter("x.1", "10.56.0.2:2378"))));
     killEverywhere(
@@ -142,7 +142,7 @@ class NodeHomeCrashTest {
 
   @Test
   void a_worker_keeps_no_log_aside_whichever_version_demoted_it() throws IOException {
-    NodeIdentity worker = Homes.RENEWED.withRole(Role.WORKER).withSeat(Optional.empty());
+    NodeIdentity worker = Homes.RENEWED.withRole(Role.WORKER).withRaftMember(Optional.empty());
     Path directory = prepared(NodeHomeCrashTest::becomeManager);
     try (NodeHome home = open(directory, new QuickDisk())) {
       home.setRaftAside(Instant.EPOCH);

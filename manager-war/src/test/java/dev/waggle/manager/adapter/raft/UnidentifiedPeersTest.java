@@ -41,7 +41,7 @@ class UnidentifiedPeersTest {
   }
 
   @Test
-  void the_oldest_of_the_largest_crowd_leaves() {
+  void at_the_limit_the_oldest_connection_of_the_address_with_the_most_is_closed() {
     Socket alone = enters(address(1));
     Socket first = enters(address(2));
     for (int i = 2; i < UnidentifiedPeers.MAX_PEERS; i++) {

@@ -94,7 +94,7 @@ class JoinClientTest {
     assertThat(granted.certificate().root()).isEqualTo(swarm.authority.root());
     assertThat(granted.grant().managers())
         .containsExactly(new ManagerAddress(Swarm.NODE, "10.56.0.1:2377"));
-    assertThat(granted.grant().seat()).isEmpty();
+    assertThat(granted.grant().raftMember()).isEmpty();
   }
 
   /** Forks a JVM to set the pool size: with two processors, Java 17 would not use the pool. */
@@ -138,7 +138,7 @@ class JoinClientTest {
   void a_manager_is_told_its_seat() throws Exception {
     Granted<JoinGrant> granted = granted(client.join(address(), request(tokens.manager()), key));
     assertThat(granted.grant().role()).isEqualTo(Role.MANAGER);
-    assertThat(granted.grant().seat().orElseThrow().raftId()).isEqualTo(NEW_NODE + ".1");
+    assertThat(granted.grant().raftMember().orElseThrow().raftId()).isEqualTo(NEW_NODE + ".1");
     assertThat(granted.grant().epoch()).isEqualTo(new Epoch(1, "abc"));
   }
 

@@ -205,7 +205,8 @@ public record Cluster(
    * @param restoredAt empty until the restored manager first leads; a later {@code
    *     --force-new-cluster} sets it again
    * @param holding whether task orchestration is paused, because nodes have not rejoined yet
-   * @param rival host and port of a manager of the original swarm that was seen with a leader
+   * @param originalManager host and port of a manager of the original swarm that was seen with a
+   *     leader
    * @param rehearsal whether this swarm is only a copy for inspection
    */
   @RecordBuilder
@@ -213,7 +214,7 @@ public record Cluster(
       Instant takenAt,
       Optional<Instant> restoredAt,
       boolean holding,
-      Optional<String> rival,
+      Optional<String> originalManager,
       boolean rehearsal)
       implements ClusterRestorationBuilder.With {}
 

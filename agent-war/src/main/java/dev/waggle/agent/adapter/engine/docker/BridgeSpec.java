@@ -1,8 +1,8 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import dev.waggle.agent.core.lease.Slices;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Devices;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.net.EngineNetworkNames;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.Subnet;
@@ -19,10 +19,10 @@ import java.util.TreeMap;
  * The desired configuration of the engine's bridge network for one overlay on this machine. A slice
  * is the part of the overlay's subnet from which one node's engine may assign addresses.
  *
- * @param site this node's desired network state
+ * @param desired this node's desired network state
  * @param unprotected see {@link #mustBeUnprotected}
  */
-record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotected) {
+record BridgeSpec(DesiredNetworks desired, NetworkRow row, NetworkForm form, boolean unprotected) {
   private static final String MTU = "com.docker.network.driver.mtu";
   private static final String BRIDGE = "com.docker.network.bridge.";
   private static final String GATEWAY_MODE = BRIDGE + "gateway_mode_ipv4";
@@ -100,7 +100,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
 
   private boolean servesPorts() {
     return row.ingress()
-        && site.table().services().stream().anyMatch(service -> !service.allPorts().isEmpty());
+        && desired.table().services().stream().anyMatch(service -> !service.allPorts().isEmpty());
   }
 
   /** Whether the network predates the upgrade to engine 28, whose firewall then blocks it. */
@@ -121,7 +121,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
    * all, the engine would assign the tasks' addresses.
    */
   private String range() {
-    return Slices.forNewNetwork(site, row).map(Subnet::toString).orElse(emptyRange());
+    return Slices.forNewNetwork(desired, row).map(Subnet::toString).orElse(emptyRange());
   }
 
   private String emptyRange() {
@@ -130,11 +130,12 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
 
   /** Whether the range is a slice of this machine, even one that the leader wants back. */
   private boolean isSlice(String range) {
-    return Slices.ofMachine(site, row).stream().anyMatch(slice -> slice.toString().equals(range));
+    return Slices.ofMachine(desired, row).stream()
+        .anyMatch(slice -> slice.toString().equals(range));
   }
 
   boolean isIdle() {
-    return site.idle().contains(row.id());
+    return desired.idle().contains(row.id());
   }
 
   private Map<String, String> options() {
@@ -160,7 +161,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
   private Map<String, String> labels() {
     Map<String, String> labels = new TreeMap<>();
     labels.put(OverlayLabels.NETWORK, row.id().value());
-    labels.put(OverlayLabels.SWARM, site.swarm().value());
+    labels.put(OverlayLabels.SWARM, desired.swarm().value());
     labels.put(OverlayLabels.NAME, row.name());
     labels.put(OverlayLabels.FORM, formLabel());
     row.pools().ifPresent(pools -> labels.put(PoolsLabel.NAME, PoolsLabel.text(pools)));

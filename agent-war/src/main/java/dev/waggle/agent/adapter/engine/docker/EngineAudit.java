@@ -3,8 +3,8 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.core.network.Audit;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Devices;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Ipv6Pool;
@@ -36,7 +36,7 @@ final class EngineAudit {
    *
    * @param overlays swarm network ids by engine network name
    */
-  Audit of(Site site, Map<String, NetworkId> overlays) {
+  Audit of(DesiredNetworks desired, Map<String, NetworkId> overlays) {
     if (overlays.isEmpty()) {
       return Audit.CLEAN;
     }
@@ -44,7 +44,10 @@ final class EngineAudit {
     List<Audit.Proxied> proxied = new ArrayList<>();
     List<String> unpaired = new ArrayList<>();
     Map<NetworkId, Ipv6Pool> ipv6 = new HashMap<>();
-    site.table().networks().forEach(row -> row.ipv6().ifPresent(pool -> ipv6.put(row.id(), pool)));
+    desired
+        .table()
+        .networks()
+        .forEach(row -> row.ipv6().ifPresent(pool -> ipv6.put(row.id(), pool)));
     for (JsonNode summary : queries.runningContainers()) {
       for (Map.Entry<String, JsonNode> assigned : ContainerEndpoint.allOf(summary).properties()) {
         Optional.ofNullable(overlays.get(assigned.getKey()))
@@ -63,7 +66,9 @@ final class EngineAudit {
             .flatMap(network -> network.bridge().stream())
             .filter(name -> DEVICE.matcher(name).matches() && !Devices.is(Devices.BRIDGES, name))
             .toList();
-    return Audit.ofTasks(site.table(), running).with(proxied, bridges).withMoreTroubles(unpaired);
+    return Audit.ofTasks(desired.table(), running)
+        .with(proxied, bridges)
+        .withMoreTroubles(unpaired);
   }
 
   /** Warns if the IPv6 address is not the one derived from the endpoint's IPv4 address. */

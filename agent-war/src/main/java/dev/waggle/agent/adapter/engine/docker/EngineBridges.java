@@ -3,10 +3,10 @@ package dev.waggle.agent.adapter.engine.docker;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.core.network.PinnedName;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.OverlayLabels;
@@ -70,17 +70,17 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
-  public Reconciled reconcile(Site site) {
-    List<NetworkRow> rows = site.table().networks();
+  public Reconciled reconcile(DesiredNetworks wanted) {
+    List<NetworkRow> rows = wanted.table().networks();
     try {
       if (!rows.isEmpty()) {
         events.subscribe();
       }
       boolean unprotected = !rows.isEmpty() && BridgeSpec.mustBeUnprotected(form, queries);
       List<BridgeSpec> desired =
-          rows.stream().map(row -> new BridgeSpec(site, row, form, unprotected)).toList();
-      onDemand.setAttachable(site.table().localNetworks());
-      List<EngineNetwork> all = removeUnwanted(site, desired);
+          rows.stream().map(row -> new BridgeSpec(wanted, row, form, unprotected)).toList();
+      onDemand.setAttachable(wanted.table().localNetworks());
+      List<EngineNetwork> all = removeUnwanted(wanted, desired);
       Map<NetworkId, String> refusals = new HashMap<>();
       for (BridgeSpec spec : desired) {
         if (!spec.isIdle() && EngineNetwork.find(spec.row().id(), all).isEmpty()) {
@@ -92,7 +92,7 @@ final class EngineBridges implements Bridges {
       events.setNetworks(all);
       return new Reconciled(
           whyUnready(desired, all, refusals),
-          ids(site, all),
+          ids(wanted, all),
           names(rows, all),
           blockedWarning(desired, all));
     } catch (EngineFailure e) {
@@ -101,18 +101,18 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
-  public List<MemberRow> standaloneContainers(Site site) {
+  public List<MemberRow> standaloneContainers(DesiredNetworks wanted) {
     try {
-      return StandaloneMembers.of(site, queries);
+      return StandaloneMembers.of(wanted, queries);
     } catch (EngineFailure e) {
       throw new NetworkFailure(e.text(), e);
     }
   }
 
   @Override
-  public Audit audit(Site site, Reconciled kept) {
+  public Audit audit(DesiredNetworks wanted, Reconciled kept) {
     try {
-      return auditor.of(site, kept.names());
+      return auditor.of(wanted, kept.names());
     } catch (EngineFailure e) {
       throw new NetworkFailure(e.text(), e);
     }
@@ -154,13 +154,13 @@ final class EngineBridges implements Bridges {
   }
 
   /** Removes the swarm's outdated and unneeded networks, and returns the remaining networks. */
-  private List<EngineNetwork> removeUnwanted(Site site, List<BridgeSpec> desired) {
+  private List<EngineNetwork> removeUnwanted(DesiredNetworks wanted, List<BridgeSpec> desired) {
     List<EngineNetwork> remaining = new ArrayList<>();
-    idleSinceNanos.keySet().retainAll(site.idle());
-    site.idle().forEach(id -> idleSinceNanos.putIfAbsent(id, System.nanoTime()));
+    idleSinceNanos.keySet().retainAll(wanted.idle());
+    wanted.idle().forEach(id -> idleSinceNanos.putIfAbsent(id, System.nanoTime()));
     for (EngineNetwork network : queries.networks()) {
       boolean unwanted =
-          network.label(OverlayLabels.SWARM).equals(site.swarm().value())
+          network.label(OverlayLabels.SWARM).equals(wanted.swarm().value())
               && desired.stream()
                   .noneMatch(
                       spec ->
@@ -182,7 +182,7 @@ final class EngineBridges implements Bridges {
   private boolean hasExpired(BridgeSpec spec) {
     Long since = idleSinceNanos.get(spec.row().id());
     return since != null
-        && (spec.row().isRecalledFrom(spec.site().self())
+        && (spec.row().isRecalledFrom(spec.wanted().self())
             || System.nanoTime() - since >= IDLE_TIMEOUT.toNanos());
   }
 
@@ -208,9 +208,9 @@ final class EngineBridges implements Bridges {
     }
   }
 
-  private static Set<String> ids(Site site, List<EngineNetwork> all) {
+  private static Set<String> ids(DesiredNetworks wanted, List<EngineNetwork> all) {
     return all.stream()
-        .filter(network -> network.label(OverlayLabels.SWARM).equals(site.swarm().value()))
+        .filter(network -> network.label(OverlayLabels.SWARM).equals(wanted.swarm().value()))
         .map(EngineNetwork::id)
         .collect(Collectors.toSet());
   }

@@ -2,7 +2,7 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
-import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.Ipv4;
@@ -25,12 +25,14 @@ final class StandaloneMembers {
   private StandaloneMembers() {}
 
   /** Returns the containers sorted by id. Makes no request if no network is attachable. */
-  static List<MemberRow> of(Site site, EngineQueries queries) {
+  static List<MemberRow> of(DesiredNetworks desired, EngineQueries queries) {
     // Networks with a local driver are included so that the leader knows that they are in use.
     List<NetworkId> attachable =
         Stream.concat(
-                site.table().networks().stream().filter(NetworkRow::attachable).map(NetworkRow::id),
-                site.table().localNetworks().stream().map(Network::id))
+                desired.table().networks().stream()
+                    .filter(NetworkRow::attachable)
+                    .map(NetworkRow::id),
+                desired.table().localNetworks().stream().map(Network::id))
             .toList();
     if (attachable.isEmpty()) {
       return List.of();
@@ -41,9 +43,9 @@ final class StandaloneMembers {
       EngineNetwork.find(id, all).ifPresent(found -> networks.put(found.id(), id));
     }
     return queries.runningContainers().stream()
-        .filter(summary -> isStandalone(site, summary, addresses(summary, networks)))
+        .filter(summary -> isStandalone(desired, summary, addresses(summary, networks)))
         .flatMap(summary -> queries.container(EngineAnswers.id(summary)).stream())
-        .map(inspection -> memberRow(site.self(), inspection, addresses(inspection, networks)))
+        .map(inspection -> memberRow(desired.self(), inspection, addresses(inspection, networks)))
         .filter(row -> !row.addresses().isEmpty())
         .sorted(Comparator.comparing(MemberRow::id))
         .toList();
@@ -59,12 +61,12 @@ final class StandaloneMembers {
 
   /** Also checks the address, because labels can be copied and a task's container renamed. */
   private static boolean isStandalone(
-      Site site, JsonNode summary, List<MemberRow.Address> addresses) {
+      DesiredNetworks desired, JsonNode summary, List<MemberRow.Address> addresses) {
     if (addresses.isEmpty() || ContainerName.isTaskContainer(summary)) {
       return false;
     }
     MemberRow.Address first = addresses.get(0);
-    return site.table().members().stream()
+    return desired.table().members().stream()
         .filter(member -> member.service().isPresent())
         .noneMatch(task -> task.addressOn(first.network()).equals(Optional.of(first.ip())));
   }

@@ -2,9 +2,9 @@ package dev.waggle.agent.adapter.engine.process;
 
 import dev.waggle.agent.adapter.engine.process.HostLinks.Link;
 import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.NetworkRow;
@@ -24,16 +24,16 @@ final class ProcessBridges implements Bridges {
   }
 
   @Override
-  public Reconciled reconcile(Site site) {
-    String owner = "waggle:" + site.swarm().value();
+  public Reconciled reconcile(DesiredNetworks desired) {
+    String owner = "waggle:" + desired.swarm().value();
     List<Link> links = host.links();
-    removeUnused(site, owner, links);
-    if (site.activeNetworks().isEmpty()) {
+    removeUnused(desired, owner, links);
+    if (desired.activeNetworks().isEmpty()) {
       return Reconciled.NOTHING;
     }
 
     Map<NetworkId, String> failed = new HashMap<>();
-    for (NetworkRow network : site.activeNetworks()) {
+    for (NetworkRow network : desired.activeNetworks()) {
       List<String> steps = steps(network, owner, links);
       try {
         if (!steps.isEmpty()) {
@@ -46,9 +46,9 @@ final class ProcessBridges implements Bridges {
     return Reconciled.of(failed);
   }
 
-  private void removeUnused(Site site, String owner, List<Link> links) {
+  private void removeUnused(DesiredNetworks desired, String owner, List<Link> links) {
     Set<String> used = new HashSet<>();
-    site.activeNetworks().forEach(network -> used.add(Devices.bridge(network.id())));
+    desired.activeNetworks().forEach(network -> used.add(Devices.bridge(network.id())));
     links.stream().filter(ProcessBridges::isOfTask).forEach(link -> used.add(link.master()));
     links.stream()
         .filter(link -> link.alias().equals(owner) && !used.contains(link.name()))
@@ -75,7 +75,7 @@ final class ProcessBridges implements Bridges {
   }
 
   @Override
-  public List<MemberRow> standaloneContainers(Site site) {
+  public List<MemberRow> standaloneContainers(DesiredNetworks desired) {
     return List.of();
   }
 

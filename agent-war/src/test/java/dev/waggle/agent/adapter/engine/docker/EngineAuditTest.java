@@ -2,9 +2,9 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import static dev.waggle.agent.adapter.engine.docker.Attached.task;
 import static dev.waggle.agent.adapter.engine.docker.Attached.to;
-import static dev.waggle.agent.core.localnet.LocalSites.APP;
-import static dev.waggle.agent.core.localnet.LocalSites.INGRESS;
-import static dev.waggle.agent.core.localnet.LocalSites.site;
+import static dev.waggle.agent.core.localnet.LocalTables.APP;
+import static dev.waggle.agent.core.localnet.LocalTables.INGRESS;
+import static dev.waggle.agent.core.localnet.LocalTables.desired;
 import static dev.waggle.protocol.network.NetworkForm.MESH;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,10 +15,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.agent.core.localnet.LocalSites;
+import dev.waggle.agent.core.localnet.LocalTables;
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges;
-import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.network.MemberRow.Duty;
@@ -69,7 +69,7 @@ class EngineAuditTest {
   private static String bridge(NetworkRow row, boolean unprotected) {
     ObjectNode listed =
         new ObjectMapper()
-            .valueToTree(new BridgeSpec(site(row), row, MESH, unprotected).settings());
+            .valueToTree(new BridgeSpec(desired(row), row, MESH, unprotected).settings());
     return listed.put("Id", row.name() + "-id").put("Name", row.name()).toString();
   }
 
@@ -92,33 +92,33 @@ class EngineAuditTest {
     answers("GET /containers/c1/json", container);
   }
 
-  private Audit audit(Site site) {
-    return bridges.audit(site, keep(site));
+  private Audit audit(DesiredNetworks desired) {
+    return bridges.audit(desired, keep(desired));
   }
 
-  private Bridges.Reconciled keep(Site site) {
-    Bridges.Reconciled kept = bridges.reconcile(site);
+  private Bridges.Reconciled keep(DesiredNetworks desired) {
+    Bridges.Reconciled kept = bridges.reconcile(desired);
     assertThat(kept.unready()).as("networks that no task can join").isEmpty();
     return kept;
   }
 
-  private static Site withTask(Duty duty) {
-    return LocalSites.web(List.of(), LocalSites.member(5, duty));
+  private static DesiredNetworks withTask(Duty duty) {
+    return LocalTables.web(List.of(), LocalTables.member(5, duty));
   }
 
   @Test
   void one_pass_lists_networks_and_containers_once_and_the_next_lists_them_again() {
-    Site site = withTask(Duty.SERVING);
+    DesiredNetworks desired = withTask(Duty.SERVING);
     runsWith("10.9.1.5", RANDOM_MAC);
-    keep(site);
+    keep(desired);
     for (int pass = 0; pass < 2; pass++) {
       answering.asked.clear();
       bridges.withCachedLists(
           () -> {
-            Bridges.Reconciled kept = keep(site);
+            Bridges.Reconciled kept = keep(desired);
             bridges.dnsClients(kept);
-            bridges.standaloneContainers(site);
-            assertThat(bridges.audit(site, kept).strangeMacs()).containsValue(RANDOM_MAC);
+            bridges.standaloneContainers(desired);
+            assertThat(bridges.audit(desired, kept).strangeMacs()).containsValue(RANDOM_MAC);
           });
       assertThat(answering.asked).containsOnlyOnce("GET /networks", "GET /containers/json");
     }
@@ -126,12 +126,12 @@ class EngineAuditTest {
 
   @Test
   void a_wrong_mac_address_is_noted_and_the_task_runs_on() {
-    Site site = withTask(Duty.SERVING);
+    DesiredNetworks desired = withTask(Duty.SERVING);
     runsWith("10.9.1.5", "02:42:0a:09:01:05");
-    assertThat(audit(site).strangeMacs()).isEmpty();
+    assertThat(audit(desired).strangeMacs()).isEmpty();
 
     runsWith("10.9.1.5", RANDOM_MAC);
-    Audit audit = audit(site);
+    Audit audit = audit(desired);
     assertThat(audit.strangeMacs()).isEqualTo(Map.of("10.9.1.5", RANDOM_MAC));
     assertThat(audit.troubles()).isEmpty();
     assertThat(answering.asked).allMatch(request -> request.startsWith("GET "));
@@ -186,7 +186,7 @@ class EngineAuditTest {
         [{'Id':'g','NetworkSettings':{'Networks':{'app':{'IPAddress':'10.9.1.9'}}},
           'Ports':[{'PrivatePort':80,'PublicPort':8080,'Type':'tcp'},{'PrivatePort':22,'Type':'tcp'}]}]""");
 
-    Audit audit = audit(site(APP));
+    Audit audit = audit(desired(APP));
 
     assertThat(audit.proxied()).containsExactly(new Audit.Proxied("10.9.1.9", "tcp", 80));
     assertThat(audit.bridges()).containsExactly("br-0123456789ab", "shop0");
@@ -199,7 +199,7 @@ class EngineAuditTest {
         List.of(bridge(INGRESS, true), bridge(APP, true)).toString().replace("inhibit", "other"));
     answers("DELETE /networks/app-id", "");
 
-    bridges.reconcile(LocalSites.web(List.of(new MeshPort(PortProtocol.TCP, 8080, 80))));
+    bridges.reconcile(LocalTables.web(List.of(new MeshPort(PortProtocol.TCP, 8080, 80))));
 
     assertThat(answering.asked)
         .contains("DELETE /networks/app-id")
@@ -213,7 +213,7 @@ class EngineAuditTest {
     answers("GET /events", "");
     bridges.watch(() -> {});
     bridges.whenWatchBreaks(breaks::incrementAndGet);
-    bridges.reconcile(site(INGRESS, APP));
+    bridges.reconcile(desired(INGRESS, APP));
     await().atMost(Duration.ofSeconds(60)).until(() -> breaks.get() == 1);
   }
 
@@ -222,7 +222,7 @@ class EngineAuditTest {
     hasBridges(false, INGRESS, APP);
     Stream.of("ingress", "app")
         .forEach(name -> answering.answers("DELETE /networks/" + name + "-id", 403, "{}"));
-    assertThat(keep(site(INGRESS, APP)).troubles())
+    assertThat(keep(desired(INGRESS, APP)).troubles())
         .singleElement()
         .asString()
         .contains("before engine 28 (ingress, app)", "drain this node");
@@ -233,7 +233,7 @@ class EngineAuditTest {
   void an_idle_bridge_from_before_engine_28_is_recreated() {
     hasBridges(false, INGRESS);
     answers("DELETE /networks/ingress-id", "");
-    bridges.reconcile(site(INGRESS));
+    bridges.reconcile(desired(INGRESS));
     assertThat(answering.asked)
         .containsSubsequence("DELETE /networks/ingress-id", "POST /networks/create");
     assertThat(answering.bodies).last().asString().contains("nat-unprotected");
@@ -254,7 +254,7 @@ class EngineAuditTest {
     NetworkRow open = APP.withAttachable(true);
     hasBridges(false, open);
     answers("GET /containers/json", "[{'Id':'g','NetworkSettings':{'Networks':{'app':{}}}}]");
-    assertThat(keep(site(open)).troubles()).hasSize(1);
+    assertThat(keep(desired(open)).troubles()).hasSize(1);
     engine.create(task(5, to(open, 5)));
     assertThat(answering.asked).noneMatch(request -> request.startsWith("DELETE "));
   }
@@ -263,7 +263,7 @@ class EngineAuditTest {
   void an_engine_before_28_keeps_its_bridges() {
     answering.speaks(ENGINE_27);
     hasBridges(false, INGRESS, APP);
-    assertThat(keep(site(INGRESS, APP)).troubles()).isEmpty();
+    assertThat(keep(desired(INGRESS, APP)).troubles()).isEmpty();
     engine.create(TASK);
     assertThat(answering.asked).noneMatch(request -> request.startsWith("DELETE "));
   }

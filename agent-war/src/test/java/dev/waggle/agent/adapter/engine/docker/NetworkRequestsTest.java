@@ -2,9 +2,9 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import static dev.waggle.agent.adapter.engine.docker.Attached.task;
 import static dev.waggle.agent.adapter.engine.docker.Attached.to;
-import static dev.waggle.agent.core.localnet.LocalSites.APP;
-import static dev.waggle.agent.core.localnet.LocalSites.INGRESS;
-import static dev.waggle.agent.core.localnet.LocalSites.site;
+import static dev.waggle.agent.core.localnet.LocalTables.APP;
+import static dev.waggle.agent.core.localnet.LocalTables.INGRESS;
+import static dev.waggle.agent.core.localnet.LocalTables.desired;
 import static dev.waggle.protocol.network.NetworkForm.LOCAL;
 import static dev.waggle.protocol.network.NetworkForm.MESH;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,9 +12,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.core.lease.AddressUse;
-import dev.waggle.agent.core.localnet.LocalSites;
+import dev.waggle.agent.core.localnet.LocalTables;
 import dev.waggle.agent.core.network.Bridges;
-import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.network.MemberRow;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the network requests for each engine version, and the handling of the responses. */
 class NetworkRequestsTest {
-  private static final NetworkRow VAULT = LocalSites.network(2, "vault").withInternal(true);
+  private static final NetworkRow VAULT = LocalTables.network(2, "vault").withInternal(true);
   private static final String NAMESERVER = ",'DNSConfig':{'Nameservers':['192.0.2.53']}";
 
   private final AnsweringEngine answering = new AnsweringEngine();
@@ -87,7 +87,7 @@ class NetworkRequestsTest {
       String api, NetworkForm form, boolean opened) {
     answering.speaks(api);
     answers("GET /networks", "[]");
-    engine.enableNetworks(form).bridges().reconcile(site(INGRESS));
+    engine.enableNetworks(form).bridges().reconcile(desired(INGRESS));
     assertThat(lastBody()).contains("bridge.name':'wb-000wwwwwwwww'", "'IPRange':'10.9.0.1/32'");
     assertThat(lastBody().contains("gateway_mode_ipv4':'nat-unprotected'")).isEqualTo(opened);
     assertThat(lastBody().contains("enable_icc':'false'")).isEqualTo(form == LOCAL);
@@ -96,17 +96,18 @@ class NetworkRequestsTest {
   @Test
   void an_idle_network_is_not_created_and_a_recalled_slice_is_not_begun() {
     answers("GET /networks", "[]");
-    Site own = site(APP);
+    DesiredNetworks own = desired(APP);
     NetworkRow sliced = APP.withSlices(Map.of(own.self().value(), "10.9.1.192/29"));
     Bridges bridges = engine.enableNetworks(MESH).bridges();
-    Site idle = new Site(own.swarm(), own.self(), site(sliced).table(), List.of(APP.id()));
+    DesiredNetworks idle =
+        new DesiredNetworks(own.swarm(), own.self(), desired(sliced).table(), List.of(APP.id()));
     assertThat(bridges.reconcile(idle).unready()).isEmpty();
     assertThat(answering.bodies).noneMatch(body -> body.contains("IPRange"));
 
-    bridges.reconcile(site(sliced));
+    bridges.reconcile(desired(sliced));
     assertThat(lastBody()).contains("'IPRange':'10.9.1.192/29'");
     NetworkRow.Leasing recall = new NetworkRow.Leasing(List.of(own.self()), List.of(), List.of());
-    bridges.reconcile(site(sliced.withLeasing(Optional.of(recall))));
+    bridges.reconcile(desired(sliced.withLeasing(Optional.of(recall))));
     assertThat(lastBody()).contains("'IPRange':'10.9.1.1/32'");
   }
 
@@ -251,12 +252,12 @@ class NetworkRequestsTest {
     answers("GET /containers/json", "[" + standalone + "]");
     answers("GET /containers/g/json", standalone);
     Bridges bridges = engine.enableNetworks(MESH).bridges();
-    Site open = site(APP.withAttachable(true));
+    DesiredNetworks open = desired(APP.withAttachable(true));
     assertThat(bridges.standaloneContainers(open).get(0).addresses().get(0).mac())
         .contains("7a:01:02:03:04:05");
 
-    List<MemberRow> tasks = List.of(LocalSites.member(9, MemberRow.Duty.SERVING));
-    assertThat(bridges.standaloneContainers(site(open.table().withMembers(tasks)))).isEmpty();
+    List<MemberRow> tasks = List.of(LocalTables.member(9, MemberRow.Duty.SERVING));
+    assertThat(bridges.standaloneContainers(desired(open.table().withMembers(tasks)))).isEmpty();
   }
 
   @Test

@@ -3,9 +3,9 @@ package dev.waggle.agent.adapter.engine.docker;
 import static dev.waggle.agent.adapter.engine.docker.Attached.task;
 import static dev.waggle.agent.adapter.engine.docker.Attached.to;
 import static dev.waggle.agent.adapter.engine.docker.Attached.toLocal;
-import static dev.waggle.agent.core.localnet.LocalSites.APP;
-import static dev.waggle.agent.core.localnet.LocalSites.INGRESS;
-import static dev.waggle.agent.core.localnet.LocalSites.site;
+import static dev.waggle.agent.core.localnet.LocalTables.APP;
+import static dev.waggle.agent.core.localnet.LocalTables.INGRESS;
+import static dev.waggle.agent.core.localnet.LocalTables.desired;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -17,11 +17,11 @@ import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.localnet.AliasPlan;
-import dev.waggle.agent.core.localnet.LocalSites;
+import dev.waggle.agent.core.localnet.LocalTables;
 import dev.waggle.agent.core.localnet.TaskAliases;
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges;
-import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.model.net.EngineNetworkNames;
 import dev.waggle.model.net.Ipv4;
@@ -102,9 +102,10 @@ class NetworksEngineIT {
 
   /** Engines 28.0 to 29.2 draw a MAC address at random when a container is connected again. */
   private List<String> macsKnownToTheMesh(int task) {
-    Site site = LocalSites.web(List.of(), LocalSites.member(task, MemberRow.Duty.SERVING));
-    Audit audit = bridges.audit(site, bridges.reconcile(site));
-    return site.table().members().get(0).addresses().stream()
+    DesiredNetworks desired =
+        LocalTables.web(List.of(), LocalTables.member(task, MemberRow.Duty.SERVING));
+    Audit audit = bridges.audit(desired, bridges.reconcile(desired));
+    return desired.table().members().get(0).addresses().stream()
         .map(MemberRow.Address::ip)
         .map(ip -> audit.strangeMacs().getOrDefault(ip, Ipv4.mac(ip)))
         .toList();
@@ -125,7 +126,7 @@ class NetworksEngineIT {
     AssignedTask task =
         Attached.withHostPort(task(5, to(INGRESS, 5), to(APP, 5), toLocal("bridge", "bridge", "")));
     assertThatThrownBy(() -> engine.create(task)).isInstanceOf(EngineFailure.Unclear.class);
-    assertThat(bridges.reconcile(site(INGRESS, APP)).unready()).isEmpty();
+    assertThat(bridges.reconcile(desired(INGRESS, APP)).unready()).isEmpty();
     assertThat(engine.create(task)).isEqualTo(engine.create(task));
 
     ContainerView running = engine.start(task);
@@ -140,7 +141,7 @@ class NetworksEngineIT {
   @Test
   void a_start_waits_for_an_address_that_is_held_and_for_networks_that_were_pruned()
       throws IOException {
-    bridges.reconcile(site(INGRESS, APP));
+    bridges.reconcile(desired(INGRESS, APP));
     AssignedTask holder = task(4, to(APP, 5));
     AssignedTask task = task(5, to(INGRESS, 5), to(APP, 5));
     run(holder);
@@ -149,24 +150,24 @@ class NetworksEngineIT {
 
     docker("network prune -f; docker network create zz-ingress");
     assertThatThrownBy(() -> engine.start(task)).isInstanceOf(EngineFailure.Unclear.class);
-    assertThat(bridges.reconcile(site(INGRESS, APP)).unready()).isEmpty();
+    assertThat(bridges.reconcile(desired(INGRESS, APP)).unready()).isEmpty();
     assertThat(addresses(engine.start(task)))
         .contains("10.9.0.5/24", "10.9.1.5/24")
         .contains(macsKnownToTheMesh(5))
         .doesNotContain("inet 172.");
 
     stop(task);
-    bridges.reconcile(site());
+    bridges.reconcile(desired());
     assertThat(networks()).as("the user's own stays").containsExactly("zz-ingress");
   }
 
   @Test
   void a_network_in_use_stays_beside_its_successor_and_keeps_its_subnet() throws IOException {
-    bridges.reconcile(site(APP));
+    bridges.reconcile(desired(APP));
     AssignedTask old = task(5, to(APP, 5));
     run(old);
     NetworkRow moved = APP.withSubnet("10.9.3.0/24").withGateway("10.9.3.1");
-    Site next = site(moved, LocalSites.network(2, "app"));
+    DesiredNetworks next = desired(moved, LocalTables.network(2, "app"));
     assertThat(bridges.reconcile(next).unready()).containsOnlyKeys(APP.id());
     assertThat(networks()).containsExactly("app", "app-002wwwwwwwww");
     AssignedTask task = task(6, to(moved, 6));
@@ -180,15 +181,15 @@ class NetworksEngineIT {
   @Test
   void from_engine_28_on_an_older_bridge_is_told_while_in_use_and_recreated_when_idle()
       throws IOException {
-    Site site = site(APP);
+    DesiredNetworks desired = desired(APP);
     boolean upgraded = docker("version -f {{.Server.APIVersion}}").compareTo("1.48") >= 0;
     Map<String, Object> old =
-        new TreeMap<>(new BridgeSpec(site, APP, NetworkForm.MESH, false).settings());
+        new TreeMap<>(new BridgeSpec(desired, APP, NetworkForm.MESH, false).settings());
     old.put("Name", "app");
     EngineSocket.of(dockerd.orElseThrow().address())
         .post("/networks/create", new ObjectMapper().writeValueAsString(old));
     docker(STANDALONE.formatted("--ip 10.9.1.4"));
-    Bridges.Reconciled inUse = bridges.reconcile(site);
+    Bridges.Reconciled inUse = bridges.reconcile(desired);
     assertThat(inUse.unready()).isEmpty();
     assertThat(inUse.troubles()).hasSize(upgraded ? 1 : 0);
     AssignedTask task = task(5, to(APP, 5));
@@ -196,7 +197,7 @@ class NetworksEngineIT {
 
     docker("rm -f guest");
     stop(task);
-    Bridges.Reconciled idle = bridges.reconcile(site);
+    Bridges.Reconciled idle = bridges.reconcile(desired);
     assertThat(idle.unready()).isEmpty();
     assertThat(idle.troubles()).isEmpty();
     assertThat(docker("network inspect app").contains("nat-unprotected")).isEqualTo(upgraded);
@@ -205,18 +206,18 @@ class NetworksEngineIT {
   @Test
   void a_subnet_that_the_engine_has_already_is_told() throws IOException {
     docker("network create --subnet 10.9.1.0/25 mine");
-    assertThat(bridges.reconcile(site(INGRESS, APP)).unready()).containsOnlyKeys(APP.id());
+    assertThat(bridges.reconcile(desired(INGRESS, APP)).unready()).containsOnlyKeys(APP.id());
   }
 
   @Test
   void standalone_containers_get_addresses_of_the_slice_only_and_are_told() throws IOException {
-    bridges.reconcile(site(APP.withAttachable(true)));
+    bridges.reconcile(desired(APP.withAttachable(true)));
     assertThat(docker(STANDALONE.formatted("--rm"))).contains("no available IPv4 addresses");
-    bridges.reconcile(site(OPEN));
+    bridges.reconcile(desired(OPEN));
     run(task(5, to(APP, 5)));
     String id = docker(STANDALONE.formatted("-h box --network-alias db"));
 
-    List<MemberRow> standalone = bridges.standaloneContainers(site(OPEN));
+    List<MemberRow> standalone = bridges.standaloneContainers(desired(OPEN));
     assertThat(standalone).extracting(MemberRow::id).containsExactly(id);
     assertThat(standalone.get(0).names()).containsExactly("guest", "box", id.substring(0, 12));
     String mac = docker("exec guest cat /sys/class/net/eth0/address");
@@ -227,13 +228,13 @@ class NetworksEngineIT {
 
   @Test
   void another_mtu_waits_for_a_stopped_standalone_container() throws IOException {
-    bridges.reconcile(site(OPEN));
+    bridges.reconcile(desired(OPEN));
     docker(STANDALONE.formatted("") + "; docker stop -t 0 guest");
-    assertThat(bridges.reconcile(site(OPEN.withMtu(1300))).unready()).isEmpty();
+    assertThat(bridges.reconcile(desired(OPEN.withMtu(1300))).unready()).isEmpty();
     assertThat(docker("start guest")).isEqualTo("guest");
 
     docker("rm -f guest");
-    bridges.reconcile(site(OPEN.withMtu(1300)));
+    bridges.reconcile(desired(OPEN.withMtu(1300)));
     assertThat(docker("network inspect -f {{.Options}} app")).contains("mtu:1300");
   }
 
@@ -241,7 +242,7 @@ class NetworksEngineIT {
   void the_watch_tells_of_networks_and_standalone_containers_but_not_of_tasks() throws IOException {
     AtomicInteger told = new AtomicInteger();
     bridges.watch(told::incrementAndGet);
-    bridges.reconcile(site(OPEN));
+    bridges.reconcile(desired(OPEN));
     await().until(() -> told.get() == 1);
     run(task(5, to(APP, 5)));
     docker(STANDALONE.formatted(""));
@@ -251,8 +252,8 @@ class NetworksEngineIT {
   @Test
   void a_standalone_container_is_found_when_the_watch_has_told_of_it() throws IOException {
     AtomicInteger found = new AtomicInteger();
-    bridges.watch(() -> found.set(bridges.standaloneContainers(site(OPEN)).size()));
-    bridges.reconcile(site(OPEN));
+    bridges.watch(() -> found.set(bridges.standaloneContainers(desired(OPEN)).size()));
+    bridges.reconcile(desired(OPEN));
     docker(STANDALONE.formatted(""));
     await().until(() -> found.get() == 1);
   }
@@ -261,11 +262,11 @@ class NetworksEngineIT {
   void nodes_that_share_the_engine_make_one_network_and_leave_it_alone() throws IOException {
     Bridges mates = engine.bridges();
     Map<String, String> slices =
-        Map.of(TestTasks.NODE.value(), "10.9.1.248/29", LocalSites.MATE.value(), "10.9.1.240/29");
-    Site own = site(INGRESS, OPEN.withSlices(slices));
-    Site theirs = new Site(own.swarm(), LocalSites.MATE, own.table());
+        Map.of(TestTasks.NODE.value(), "10.9.1.248/29", LocalTables.MATE.value(), "10.9.1.240/29");
+    DesiredNetworks own = desired(INGRESS, OPEN.withSlices(slices));
+    DesiredNetworks theirs = new DesiredNetworks(own.swarm(), LocalTables.MATE, own.table());
     Bridges behind = engine.bridges();
-    behind.reconcile(site());
+    behind.reconcile(desired());
     CompletableFuture<?> race = CompletableFuture.runAsync(() -> mates.reconcile(theirs));
     bridges.reconcile(own);
     race.join();
@@ -276,14 +277,14 @@ class NetworksEngineIT {
     assertThat(mates.reconcile(theirs).unready()).isEmpty();
     assertThat(engine.bridges().reconcile(own).unready()).isEmpty();
     assertThat(engine.bridges().reconcile(theirs).unready()).isEmpty();
-    behind.reconcile(site());
+    behind.reconcile(desired());
     assertThat(docker("network ls -q")).isEqualTo(made);
     assertThat(addresses(run(task(5, to(INGRESS, 5), to(APP, 5))))).contains("10.9.1.5/24");
   }
 
   @Test
   void aliases_come_and_go_and_a_network_that_was_taken_away_comes_back() throws IOException {
-    bridges.reconcile(site(INGRESS, APP));
+    bridges.reconcile(desired(INGRESS, APP));
     ContainerView task = run(task(5, to(INGRESS, 5), to(APP, 5)));
     String lookUp = "exec " + task.id() + " busybox nslookup -type=a tasks.www.";
     TaskAliases aliases = engine.aliases();
@@ -300,9 +301,9 @@ class NetworksEngineIT {
   }
 
   private static int reconnects(TaskAliases aliases, MemberRow.Duty duty) {
-    Site site = LocalSites.web(List.of(), LocalSites.member(5, duty));
+    DesiredNetworks desired = LocalTables.web(List.of(), LocalTables.member(5, duty));
     List<TaskAliases.Reconnect> steps =
-        AliasPlan.steps(site, aliases.connections(site.table().members()));
+        AliasPlan.steps(desired, aliases.connections(desired.table().members()));
     steps.forEach(step -> assertThat(aliases.reconnect(step)).isEmpty());
     return steps.size();
   }
@@ -311,8 +312,9 @@ class NetworksEngineIT {
   void a_network_of_a_local_driver_stays_for_a_standalone_container_and_goes_after_it()
       throws IOException {
     Network lan = toLocal("lan", "bridge", ",'ConfigFrom':{'Network':'plan'}").network();
-    Site without = new Site(TestTasks.SWARM, TestTasks.NODE, NetworkTable.EMPTY);
-    Site with = without.with(NetworkTable.EMPTY.withLocalNetworks(List.of(lan)));
+    DesiredNetworks without =
+        new DesiredNetworks(TestTasks.SWARM, TestTasks.NODE, NetworkTable.EMPTY);
+    DesiredNetworks with = without.with(NetworkTable.EMPTY.withLocalNetworks(List.of(lan)));
     String standIn = EngineNetworkNames.withId("lan", lan.key());
     docker("network create --config-only --subnet 10.9.8.0/24 plan");
     try {

@@ -9,8 +9,8 @@ import dev.waggle.agent.adapter.engine.EngineContractTest;
 import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.core.TestTasks;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Devices;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.ClusterId;
@@ -107,7 +107,7 @@ class ProcessNetworksIT {
 
   @Test
   void a_bridge_stays_while_a_task_is_on_it_and_another_swarms_for_ever() {
-    engine.bridges().reconcile(site(new ClusterId("x".repeat(25)), INNER));
+    engine.bridges().reconcile(desired(new ClusterId("x".repeat(25)), INNER));
     keep(OUTER);
     AssignedTask task = started("exec sleep 100", OUTER);
     engine.start(task);
@@ -146,7 +146,8 @@ class ProcessNetworksIT {
 
   @Test
   void a_bridge_that_cannot_be_made_does_not_hold_up_the_others() {
-    assertThat(engine.bridges().reconcile(site(TestTasks.SWARM, INNER.withMtu(1), OUTER)).unready())
+    assertThat(
+            engine.bridges().reconcile(desired(TestTasks.SWARM, INNER.withMtu(1), OUTER)).unready())
         .containsOnlyKeys(INNER.id());
     assertThat(host.links()).map(HostLinks.Link::name).contains(bridge(OUTER));
   }
@@ -161,11 +162,12 @@ class ProcessNetworksIT {
   }
 
   private void keep(NetworkRow... networks) {
-    assertThat(engine.bridges().reconcile(site(TestTasks.SWARM, networks)).unready()).isEmpty();
+    assertThat(engine.bridges().reconcile(desired(TestTasks.SWARM, networks)).unready()).isEmpty();
   }
 
-  private static Site site(ClusterId swarm, NetworkRow... networks) {
-    return new Site(swarm, TestTasks.NODE, NetworkTable.EMPTY.withNetworks(List.of(networks)));
+  private static DesiredNetworks desired(ClusterId swarm, NetworkRow... networks) {
+    return new DesiredNetworks(
+        swarm, TestTasks.NODE, NetworkTable.EMPTY.withNetworks(List.of(networks)));
   }
 
   private List<String> masters() {

@@ -137,7 +137,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
   private static boolean followsEarlierEpoch(Hello hello, ClusterState state) {
     return state
         .cluster()
-        .filter(swarm -> hello.life().orElse(Long.MAX_VALUE) < swarm.bookkeeping().epoch())
+        .filter(swarm -> hello.epoch().orElse(Long.MAX_VALUE) < swarm.bookkeeping().epoch())
         .isPresent();
   }
 

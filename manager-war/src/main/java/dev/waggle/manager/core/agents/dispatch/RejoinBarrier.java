@@ -33,11 +33,11 @@ final class RejoinBarrier {
    * rejoin} it names this epoch. The refusal also hides from a node that it was removed here.
    */
   static boolean belongsToOriginal(ClusterState state, Hello hello) {
-    return hello.life().isEmpty()
+    return hello.epoch().isEmpty()
         && state
             .cluster()
             .flatMap(swarm -> swarm.bookkeeping().restoration())
-            .flatMap(Cluster.Restoration::rival)
+            .flatMap(Cluster.Restoration::originalManager)
             .isPresent()
         && state
             .nodes()

@@ -106,7 +106,7 @@ public final class BackupCommands {
   /** Notes that the backup's swarm still runs, with a manager at that host and port. */
   public static Command<ClusterId> recordOriginalRunning(String addr) {
     return (draft, context) -> {
-      updateRestoration(draft, was -> was.withRival(Optional.of(addr)));
+      updateRestoration(draft, was -> was.withOriginalManager(Optional.of(addr)));
       return Verdict.accepted(draft.state().cluster().orElseThrow().id());
     };
   }

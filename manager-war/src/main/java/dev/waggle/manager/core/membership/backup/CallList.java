@@ -42,7 +42,7 @@ public final class CallList {
   public static List<Node> nodesToCall(ClusterState state, Instant now) {
     boolean isCalling =
         restoration(state)
-            .filter(last -> last.rival().isEmpty() && !last.rehearsal())
+            .filter(last -> last.originalManager().isEmpty() && !last.rehearsal())
             .filter(last -> now.isBefore(last.restoredAt().orElse(now).plus(CALL_PERIOD)))
             .isPresent();
     return isCalling ? missing(state).toList() : List.of();
@@ -57,9 +57,9 @@ public final class CallList {
   }
 
   /** Warns if nodes are missing and calls have stopped because the original swarm still ran. */
-  public static Optional<String> rivalWarning(ClusterState state) {
+  public static Optional<String> originalSwarmWarning(ClusterState state) {
     return restoration(state)
-        .flatMap(Cluster.Restoration::rival)
+        .flatMap(Cluster.Restoration::originalManager)
         .filter(any -> missing(state).findAny().isPresent())
         .map(
             addr ->

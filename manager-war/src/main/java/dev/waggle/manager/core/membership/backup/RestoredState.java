@@ -75,8 +75,8 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
             ? RoleCommands.readmit(self.id())
             : ClusterCommands.admit(self);
     String raftId = admission.decide(draft, context).orThrow().raftId().orElseThrow();
-    RaftSeat.Voter seat = new RaftSeat.Voter(raftId, self.raftAddr().orElseThrow());
-    RoleCommands.forceNewEpoch(self.id(), epoch, self.clusterAddr(), seat)
+    RaftSeat.Voter voter = new RaftSeat.Voter(raftId, self.raftAddr().orElseThrow());
+    RoleCommands.forceNewEpoch(self.id(), epoch, self.clusterAddr(), voter)
         .decide(draft, context)
         .orThrow();
     ClusterCommands.recordRenewal(self.id(), self.certificatePem(), self.raftAddr())

@@ -71,11 +71,11 @@ public final class ClusterCommands {
             id,
             node -> {
               Node.Bookkeeping internal = node.bookkeeping();
-              Optional<String> seat = internal.raftId();
+              Optional<String> raftId = internal.raftId();
               Node.Bookkeeping withAddr =
-                  seat.isEmpty()
+                  raftId.isEmpty()
                       ? internal
-                      : internal.withRaft(seat, raftAddr.or(internal::raftAddr));
+                      : internal.withRaft(raftId, raftAddr.or(internal::raftAddr));
               draft.put(
                   node.withBookkeeping(
                           withAddr

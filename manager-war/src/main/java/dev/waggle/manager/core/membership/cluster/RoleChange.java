@@ -39,17 +39,21 @@ public sealed interface RoleChange {
     NodeIdentity updated = grant.managers().isEmpty() ? self : self.withManagers(grant.managers());
     if (grant.role() == Role.WORKER) {
       NodeIdentity worker = updated.withEpoch(grant.epoch());
-      return self.seat().isEmpty()
+      return self.raftMember().isEmpty()
           ? new SameRole(worker)
           : new NewRole(worker.withRole(Role.WORKER, Optional.empty()).withStage(Stage.MEMBER));
     }
-    Optional<RaftSeat> seat = grant.seat();
+    Optional<RaftSeat> member = grant.raftMember();
     boolean same =
-        self.seat().map(RaftSeat::raftId).equals(seat.map(RaftSeat::raftId)) || seat.isEmpty();
+        self.raftMember().map(RaftSeat::raftId).equals(member.map(RaftSeat::raftId))
+            || member.isEmpty();
     return same
         ? new SameRole(self)
         : new NewRole(
-            updated.withEpoch(grant.epoch()).withRole(Role.MANAGER, seat).withStage(Stage.SEATING));
+            updated
+                .withEpoch(grant.epoch())
+                .withRole(Role.MANAGER, member)
+                .withStage(Stage.SEATING));
   }
 
   /**
@@ -59,9 +63,9 @@ public sealed interface RoleChange {
    */
   private static boolean deletesLogWithoutDemotion(NodeIdentity self, RenewGrant grant) {
     long ownEpoch = self.epoch().count();
-    return self.seat().isPresent()
+    return self.raftMember().isPresent()
         && grant.epoch().count() > ownEpoch
-        && (grant.role() == Role.WORKER || grant.seat().isPresent())
+        && (grant.role() == Role.WORKER || grant.raftMember().isPresent())
         && grant.demotedEpoch().orElse(Long.MAX_VALUE) <= ownEpoch;
   }
 }

@@ -67,10 +67,10 @@ public final class RoleCommands {
    * manager even if it was being demoted, since no other could promote it.
    *
    * @param self the forcing manager; refused if its node was removed
-   * @param seat its raft id and current Raft address
+   * @param voter its raft id and current Raft address
    */
   public static Command<NodeId> forceNewEpoch(
-      NodeId self, long epoch, String clusterAddr, RaftSeat.Voter seat) {
+      NodeId self, long epoch, String clusterAddr, RaftSeat.Voter voter) {
     return (draft, context) ->
         ClusterCommands.withCluster(
             draft,
@@ -88,7 +88,7 @@ public final class RoleCommands {
                           .filter(other -> other.bookkeeping().raftId().isPresent())
                           .toList()
                           .forEach(other -> draft.put(withoutRaftId(other, context)));
-                      draft.put(asVoter(node, clusterAddr, seat, context));
+                      draft.put(asVoter(node, clusterAddr, voter, context));
                       // The other managers may have ended console sessions in the meantime.
                       draft.state().consoleSessions().stream().toList().forEach(draft::remove);
                       // They may also have taken a move back, so that its copy is outdated.
@@ -110,7 +110,7 @@ public final class RoleCommands {
         internal
             .restoration()
             .map(was -> was.withRestoredAt(was.restoredAt().map(then -> context.wallClock())))
-            .map(was -> was.withRival(Optional.empty()));
+            .map(was -> was.withOriginalManager(Optional.empty()));
     return internal.withEpoch(epoch).withRestoration(restarted);
   }
 
@@ -149,12 +149,12 @@ public final class RoleCommands {
   }
 
   private static Node asVoter(
-      Node node, String clusterAddr, RaftSeat.Voter seat, DecisionContext context) {
+      Node node, String clusterAddr, RaftSeat.Voter voter, DecisionContext context) {
     Node.Bookkeeping updated =
         node.bookkeeping()
             .withObservedRole(Role.MANAGER)
             .withMembership(Node.Bookkeeping.ACCEPTED)
-            .withRaft(Optional.of(seat.raftId()), Optional.of(seat.addr()))
+            .withRaft(Optional.of(voter.raftId()), Optional.of(voter.addr()))
             .withClusterAddr(clusterAddr);
     NodeSpec wanted =
         node.spec().wantedRole() == Role.MANAGER ? node.spec() : node.spec().withRole(Role.MANAGER);

@@ -114,7 +114,7 @@ final class AddressWatch implements Flows.Watch {
     return flow()
         .show(
             Notice.ADDRESS,
-            self.seat()
+            self.raftMember()
                 .filter(any -> machine.isAddressMissing())
                 .map(
                     any ->
@@ -128,7 +128,9 @@ final class AddressWatch implements Flows.Watch {
   }
 
   private static boolean hasNoRaftPeers(NodeIdentity self) {
-    return self.seat().map(seat -> seat.isAlone() && self.otherManagers().isEmpty()).orElse(true);
+    return self.raftMember()
+        .map(member -> member.isAlone() && self.otherManagers().isEmpty())
+        .orElse(true);
   }
 
   /** Whether the state has this manager at other addresses than those that it listens on. */
@@ -138,7 +140,7 @@ final class AddressWatch implements Flows.Watch {
         .filter(any -> node.facts().hasLeader())
         .flatMap(state -> state.nodes().get(self.nodeId()))
         .map(Node::bookkeeping)
-        .filter(internal -> internal.raftId().equals(self.seat().map(RaftSeat::raftId)))
+        .filter(internal -> internal.raftId().equals(self.raftMember().map(RaftSeat::raftId)))
         .filter(
             internal ->
                 !internal.clusterAddr().equals(Optional.of(self.listeners().advertise()))

@@ -107,7 +107,7 @@ final class EpochWatch implements Flows.Watch {
     // A restored swarm has its own warning.
     boolean explained =
         superseded
-            .or(() -> node.facts().appliedState().flatMap(CallList::rivalWarning))
+            .or(() -> node.facts().appliedState().flatMap(CallList::originalSwarmWarning))
             .isPresent();
     NodeIdentity next = node.self().withNotOurs(rule.foreignEpochs(peers));
     return (next.equals(node.self()) ? flow() : flow().run(new Save(next)))

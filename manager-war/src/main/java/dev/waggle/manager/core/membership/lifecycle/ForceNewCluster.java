@@ -107,12 +107,13 @@ final class ForceNewCluster {
   private static NodeIdentity asSoleManager(
       LocalNode node, Listeners listeners, AgentReport agent) {
     NodeIdentity self = node.self();
-    RaftSeat seat = self.seat().orElseThrow();
+    RaftSeat member = self.raftMember().orElseThrow();
     return self.withEpoch(self.stage() == Stage.FORCING ? self.epoch() : nextEpoch(node, agent))
         .withStage(Stage.FORCING)
         .withListeners(listeners)
         .withManagers(List.of(new ManagerAddress(self.nodeId(), listeners.advertise())))
-        .withSeat(seat.withVoters(List.of(new RaftSeat.Voter(seat.raftId(), listeners.raft()))));
+        .withRaftMember(
+            member.withVoters(List.of(new RaftSeat.Voter(member.raftId(), listeners.raft()))));
   }
 
   /**
@@ -173,7 +174,7 @@ final class ForceNewCluster {
             self.nodeId(),
             self.epoch().count(),
             self.listeners().advertise(),
-            new RaftSeat.Voter(self.seat().orElseThrow().raftId(), self.listeners().raft()));
+            new RaftSeat.Voter(self.raftMember().orElseThrow().raftId(), self.listeners().raft()));
     return flow()
         .run(new StartLog(self, LogStart.FORCED))
         .mark(Step.OPENED)

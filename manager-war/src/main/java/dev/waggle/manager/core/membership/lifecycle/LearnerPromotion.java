@@ -76,11 +76,11 @@ final class LearnerPromotion {
 
   /** Saved before the node may vote, so that a missing log counts as damage from then on. */
   private static NodeIdentity withSelfAsVoter(NodeIdentity self) {
-    RaftSeat seat = self.seat().orElseThrow();
-    RaftSeat.Voter own = new RaftSeat.Voter(seat.raftId(), self.listeners().raft());
-    return seat.includesSelf()
+    RaftSeat member = self.raftMember().orElseThrow();
+    RaftSeat.Voter own = new RaftSeat.Voter(member.raftId(), self.listeners().raft());
+    return member.includesSelf()
         ? self
-        : self.withSeat(
-            seat.withVoters(Stream.concat(seat.voters().stream(), Stream.of(own)).toList()));
+        : self.withRaftMember(
+            member.withVoters(Stream.concat(member.voters().stream(), Stream.of(own)).toList()));
   }
 }

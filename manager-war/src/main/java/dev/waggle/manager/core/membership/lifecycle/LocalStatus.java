@@ -96,7 +96,7 @@ public record LocalStatus(
 
   private Optional<List<Object>> membership() {
     return identity.map(
-        self -> List.of(self.nodeId(), self.epoch(), self.seat().map(RaftSeat::raftId)));
+        self -> List.of(self.nodeId(), self.epoch(), self.raftMember().map(RaftSeat::raftId)));
   }
 
   /** Returns log lines for the errors and warnings that are new, so each is logged once. */
@@ -119,7 +119,7 @@ public record LocalStatus(
     boolean opens =
         state instanceof Starting
             || ((state instanceof Learner || state instanceof Forcing) && facts.log().isEmpty());
-    return opens && identity.flatMap(NodeIdentity::seat).isPresent() && !facts.isLocked();
+    return opens && identity.flatMap(NodeIdentity::raftMember).isPresent() && !facts.isLocked();
   }
 
   /** Returns the node's most important error, or an empty string. */
@@ -141,7 +141,7 @@ public record LocalStatus(
   }
 
   private LocalSwarm describeMember(NodeIdentity self, NodeFacts facts) {
-    boolean manager = self.seat().isPresent();
+    boolean manager = self.raftMember().isPresent();
     boolean isMember = self.stage() == Stage.MEMBER && !(state instanceof Forcing);
     Optional<OpenLog> log = facts.log();
     String error = error(facts);

@@ -29,7 +29,7 @@ final class LogRecovery {
   static Flow begin(LocalNode node, DamagedLogException damage) {
     NodeIdentity self = node.self();
     String problem = String.valueOf(damage.getMessage());
-    if (self.seat().filter(RaftSeat::isAlone).isPresent()) {
+    if (self.raftMember().filter(RaftSeat::isAlone).isPresent()) {
       throw new RaftStartException(
           "%s, and this is the only manager: restore %s from a backup, or remove it to start over"
               .formatted(problem, node.facts().directory()),
@@ -47,8 +47,9 @@ final class LogRecovery {
         .ask(new SurveyManagers(node.self()), voters -> advise(node, damage, voters))
         .ask(
             new NewSeat(node.self()),
-            seat ->
-                seat.map(granted -> copyLog(node, granted))
+            member ->
+                member
+                    .map(granted -> copyLog(node, granted))
                     .orElseGet(() -> flow().pause(RETRY).then(() -> requestRaftId(node, damage))));
   }
 
@@ -59,9 +60,9 @@ final class LogRecovery {
             new Recovering(damage + ". This manager needs a leader to get a new copy. " + advice));
   }
 
-  private static Flow copyLog(LocalNode node, RaftSeat seat) {
+  private static Flow copyLog(LocalNode node, RaftSeat member) {
     return flow()
-        .run(new Save(node.self().withSeat(seat).withStage(Stage.SEATING)))
+        .run(new Save(node.self().withRaftMember(member).withStage(Stage.SEATING)))
         .then(() -> LearnerPromotion.begin(node));
   }
 }

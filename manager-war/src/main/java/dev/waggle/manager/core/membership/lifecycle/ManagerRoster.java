@@ -57,10 +57,10 @@ public record ManagerRoster(List<ManagerAddress> managers, List<RaftSeat.Voter> 
    */
   Optional<NodeIdentity> applyTo(NodeIdentity identity) {
     return identity
-        .seat()
-        .map(seat -> seat.withVoters(voters))
+        .raftMember()
+        .map(member -> member.withVoters(voters))
         .filter(RaftSeat::includesSelf)
-        .map(seat -> identity.withManagers(managers).withSeat(seat))
+        .map(member -> identity.withManagers(managers).withRaftMember(member))
         // An identity that looks like an unfinished init would lose its log at a locked start.
         .filter(next -> !next.equals(identity) && !SwarmFounding.isUnfinished(next));
   }
@@ -73,12 +73,15 @@ public record ManagerRoster(List<ManagerAddress> managers, List<RaftSeat.Voter> 
             self.managers().stream()
                 .map(one -> one.nodeId().equals(own.nodeId()) ? own : one)
                 .toList());
-    return moved.withSeat(self.seat().map(seat -> withOwnAddr(seat, self.listeners().raft())));
+    return moved.withRaftMember(
+        self.raftMember().map(member -> withOwnAddr(member, self.listeners().raft())));
   }
 
-  private static RaftSeat withOwnAddr(RaftSeat seat, String addr) {
-    RaftSeat.Voter own = new RaftSeat.Voter(seat.raftId(), addr);
-    return seat.withVoters(
-        seat.voters().stream().map(one -> one.raftId().equals(own.raftId()) ? own : one).toList());
+  private static RaftSeat withOwnAddr(RaftSeat member, String addr) {
+    RaftSeat.Voter own = new RaftSeat.Voter(member.raftId(), addr);
+    return member.withVoters(
+        member.voters().stream()
+            .map(one -> one.raftId().equals(own.raftId()) ? own : one)
+            .toList());
   }
 }

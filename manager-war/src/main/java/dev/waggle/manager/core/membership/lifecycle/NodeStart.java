@@ -81,7 +81,7 @@ final class NodeStart {
       return flow().enter(new Locked()).then(() -> announceLocked(self));
     } else if (self.stage() == Stage.FORCING) {
       return ForceNewCluster.resume(node);
-    } else if (self.seat().isEmpty() || self.stage() != Stage.MEMBER) {
+    } else if (self.raftMember().isEmpty() || self.stage() != Stage.MEMBER) {
       return startCertified(node);
     }
     // Check before the log opens: two managers of an earlier epoch could form a quorum.
@@ -111,7 +111,7 @@ final class NodeStart {
   /** Continues from a stored certificate: as a worker, or as a manager that has no vote yet. */
   static Flow startCertified(LocalNode node) {
     NodeIdentity self = node.self();
-    if (self.seat().isPresent()) {
+    if (self.raftMember().isPresent()) {
       return LearnerPromotion.begin(node);
     }
     return open(self)
@@ -127,22 +127,22 @@ final class NodeStart {
   /** Closes what is open, and opens the cluster port and a manager's log. */
   static Flow open(NodeIdentity self) {
     Flow port = openPort(self);
-    return self.seat()
-        .map(seat -> port.run(new StartLog(self, logStart(self, seat))))
+    return self.raftMember()
+        .map(member -> port.run(new StartLog(self, logStart(self, member))))
         .orElse(port)
         .mark(Step.OPENED);
   }
 
   static Flow openPort(NodeIdentity self) {
-    return flow().run(new Close(self.seat().isPresent())).run(new OpenClusterPort(self));
+    return flow().run(new Close(self.raftMember().isPresent())).run(new OpenClusterPort(self));
   }
 
   /**
    * The Raft log may be missing only if no other node relies on it: this manager has not yet stored
    * itself among the voters, or its init is unfinished.
    */
-  private static LogStart logStart(NodeIdentity self, RaftSeat seat) {
-    boolean neverVoted = seat.isAlone() ? self.stage() == Stage.ISSUED : !seat.includesSelf();
+  private static LogStart logStart(NodeIdentity self, RaftSeat member) {
+    boolean neverVoted = member.isAlone() ? self.stage() == Stage.ISSUED : !member.includesSelf();
     return neverVoted ? LogStart.EXISTING_OR_EMPTY : LogStart.EXISTING;
   }
 
@@ -159,7 +159,7 @@ final class NodeStart {
   static Flow onFailure(LocalNode node, RuntimeException cause) {
     return flow()
         .log(Level.DEBUG, "a step of this node's lifecycle failed", cause)
-        .run(new Close(node.status().identity().flatMap(NodeIdentity::seat).isPresent()))
+        .run(new Close(node.status().identity().flatMap(NodeIdentity::raftMember).isPresent()))
         .onFailure(e -> flow().log(Level.WARNING, "cannot close the log and the ports", e))
         .enter(new Failed(String.valueOf(cause.getMessage())))
         .refuse(cause)

@@ -37,7 +37,7 @@ public record Preconditions(LocalStatus status, NodeFacts facts) {
       throw unavailable(LocalSwarm.IS_LOCKED);
     }
     NodeIdentity self = status.identity().orElseThrow(() -> unavailable(LocalSwarm.IN_NO_SWARM));
-    if (self.seat().isEmpty()) {
+    if (self.raftMember().isEmpty()) {
       throw unavailable(LocalSwarm.IS_WORKER);
     }
     if (self.rehearsal()) {
@@ -61,7 +61,7 @@ public record Preconditions(LocalStatus status, NodeFacts facts) {
       return new LeaveRule.Locked();
     }
     // A manager whose log does not open has data to lose all the same.
-    return status.identity().flatMap(NodeIdentity::seat).isEmpty()
+    return status.identity().flatMap(NodeIdentity::raftMember).isEmpty()
         ? new LeaveRule.Worker()
         : new LeaveRule.Manager(
             local.controlAvailable(),

@@ -68,7 +68,7 @@ final class Renewal implements Flows.Watch {
   /** Workers poll fast, since users wait for promotions. Demotions take effect without a poll. */
   @Override
   public Duration period() {
-    boolean isManager = node.status().identity().flatMap(NodeIdentity::seat).isPresent();
+    boolean isManager = node.status().identity().flatMap(NodeIdentity::raftMember).isPresent();
     if (!isManager || !timing.isFarOff(now())) {
       return PERIOD;
     }
@@ -102,7 +102,7 @@ final class Renewal implements Flows.Watch {
     NodeIdentity self = node.self();
     boolean changed = current.isEmpty() || !lastIdentity.equals(Optional.of(self));
     Flow read = changed ? flow().ask(new ReadCertificate(), this::onCertificate) : flow();
-    if (changed || (self.seat().isEmpty() && node.isPast(fenceDueNanos))) {
+    if (changed || (self.raftMember().isEmpty() && node.isPast(fenceDueNanos))) {
       read = read.ask(new AgentFence(), fence -> onAgentFence(fence, self));
     }
     return read.ask(new AgentRole(), this::decide);
@@ -194,7 +194,7 @@ final class Renewal implements Flows.Watch {
   /** Reports an expired certificate, but only on a worker: a manager shows "no leader" instead. */
   private Flow reportExpiry(RenewalRound round) {
     return round.hasExpired()
-            && node.self().seat().isEmpty()
+            && node.self().raftMember().isEmpty()
             && ++failedRounds >= ROUNDS_BEFORE_ERROR
         ? flow().show(Notice.EXPIRED, Optional.of(EXPIRED))
         : flow();
@@ -218,7 +218,7 @@ final class Renewal implements Flows.Watch {
       return flow()
           .log(Level.INFO, "this node is a " + target.role().apiName() + " now")
           .enter(new Switching(target))
-          .run(new Close(target.seat().isPresent()))
+          .run(new Close(target.raftMember().isPresent()))
           .mark(Step.CLOSED)
           .run(
               new SaveRole(

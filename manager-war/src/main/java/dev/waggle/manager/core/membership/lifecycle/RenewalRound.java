@@ -89,7 +89,7 @@ final class RenewalRound {
     boolean agentIsAhead =
         agent.fence().filter(highest -> highest.epoch() > self.epoch().count()).isPresent();
     Stream<List<ManagerAddress>> order =
-        self.seat().isPresent()
+        self.raftMember().isPresent()
             ? Stream.of(self.otherManagers(), List.of(own), agentIsAhead ? List.of() : current)
             : Stream.of(agent.restored().stream().toList(), current, self.otherManagers());
     return order.flatMap(List::stream).distinct().toList();
@@ -181,16 +181,16 @@ final class RenewalRound {
     }
     // Another epoch could delete a manager's log, so accept it only from managers in the identity.
     if (purpose == Purpose.ROLE_CHECK
-        || (self.seat().isPresent() && !self.managers().contains(from))) {
+        || (self.raftMember().isPresent() && !self.managers().contains(from))) {
       return true;
     }
     boolean ownHasLeader =
-        self.seat().isPresent()
+        self.raftMember().isPresent()
             ? node.facts().hasLeader()
             : fence.filter(highest -> highest.epoch() < offered.count()).isPresent()
                 && !(hasExpired() && timing.onlyOtherEpochAnswers(node.facts().nanos()));
     return ownHasLeader
-        || (self.seat().isEmpty() && refusedEpochs.contains(offered.count()))
+        || (self.raftMember().isEmpty() && refusedEpochs.contains(offered.count()))
         || self.notOurs().contains(offered);
   }
 
@@ -208,7 +208,7 @@ final class RenewalRound {
    * A manager trusts only the root CA in its Raft log, because --force-new-cluster would use it.
    */
   static boolean mayTrust(LocalNode node, String trust) {
-    return node.self().seat().isEmpty()
+    return node.self().raftMember().isEmpty()
         || node.facts()
             .appliedState()
             .flatMap(ClusterState::cluster)

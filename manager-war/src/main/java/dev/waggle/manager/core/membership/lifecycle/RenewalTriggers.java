@@ -21,7 +21,8 @@ final class RenewalTriggers {
 
   void onAgentFence(Optional<Fence> highest, NodeIdentity self) {
     fence =
-        highest.filter(agent -> self.seat().isEmpty() && agent.swarm().equals(self.clusterId()));
+        highest.filter(
+            agent -> self.raftMember().isEmpty() && agent.swarm().equals(self.clusterId()));
     if (fence.filter(agent -> agent.epoch() <= self.epoch().count()).isPresent()) {
       lastSharedEpoch = self.epoch().count();
     }
@@ -57,12 +58,12 @@ final class RenewalTriggers {
   private static boolean roleDiffers(Node stored, NodeIdentity self) {
     Optional<String> claimed = stored.bookkeeping().raftId();
     return stored.role() != self.role()
-        || (claimed.isPresent() && !claimed.equals(self.seat().map(RaftSeat::raftId)));
+        || (claimed.isPresent() && !claimed.equals(self.raftMember().map(RaftSeat::raftId)));
   }
 
   /** Whether this manager started the epoch, and still has a certificate from the previous one. */
   private static boolean isUncertified(Node stored, NodeIdentity self) {
-    return self.seat().filter(RaftSeat::isAlone).isPresent()
+    return self.raftMember().filter(RaftSeat::isAlone).isPresent()
         && stored.bookkeeping().certifiedEpoch().orElse(1) < self.epoch().count();
   }
 }

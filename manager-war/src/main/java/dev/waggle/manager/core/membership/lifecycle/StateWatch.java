@@ -42,7 +42,7 @@ final class StateWatch implements Flows.Watch {
     ManagerRoster roster = ManagerRoster.of(state);
     // A state that is still being copied may know fewer managers than the disk.
     List<RaftSeat.Voter> all =
-        Stream.concat(roster.voters().stream(), self.seat().orElseThrow().voters().stream())
+        Stream.concat(roster.voters().stream(), self.raftMember().orElseThrow().voters().stream())
             .distinct()
             .toList();
     Flow base = flow().run(new ConnectManagers(all)).run(new FollowAutolock());

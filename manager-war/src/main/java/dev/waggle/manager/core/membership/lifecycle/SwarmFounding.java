@@ -48,13 +48,13 @@ final class SwarmFounding {
 
   private static Flow restore(LocalNode node, ClusterState state) {
     return flow()
-        .run(new WriteLog(node.self().seat().orElseThrow().raftId(), state))
+        .run(new WriteLog(node.self().raftMember().orElseThrow().raftId(), state))
         .mark(Step.CLUSTER_WRITTEN)
         .then(() -> openAndLead(node));
   }
 
   static boolean isUnfinished(NodeIdentity self) {
-    return self.stage() == Stage.ISSUED && self.seat().filter(RaftSeat::isAlone).isPresent();
+    return self.stage() == Stage.ISSUED && self.raftMember().filter(RaftSeat::isAlone).isPresent();
   }
 
   /**

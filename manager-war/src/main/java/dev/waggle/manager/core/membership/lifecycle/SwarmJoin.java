@@ -67,10 +67,10 @@ final class SwarmJoin {
         .enter(state)
         .run(new GreetAsJoining(join))
         .then(() -> requestGrant(state, FIRST_TIMEOUT))
-        .then(() -> node.self().seat().isEmpty() ? NodeStart.startCertified(node) : flow())
+        .then(() -> node.self().raftMember().isEmpty() ? NodeStart.startCertified(node) : flow())
         // A joining manager may soon vote, so its later failures must not delete its membership.
         .branch(
-            () -> node.self().seat().isPresent() ? LearnerPromotion.begin(node) : flow(),
+            () -> node.self().raftMember().isPresent() ? LearnerPromotion.begin(node) : flow(),
             failure -> NodeStart.discard(node).then(() -> onAborted.apply(failure)));
   }
 
@@ -107,7 +107,7 @@ final class SwarmJoin {
             Stage.ISSUED,
             grant.epoch(),
             grant.managers(),
-            grant.seat(),
+            grant.raftMember(),
             granted.listeners(),
             Place.NONE);
     return flow()

@@ -41,7 +41,7 @@ final class SwarmLeave {
   static Flow resume(LocalNode node) {
     return flow()
         .enter(new Leaving())
-        .then(() -> node.self().seat().isPresent() ? NodeStart.open(node.self()) : flow())
+        .then(() -> node.self().raftMember().isPresent() ? NodeStart.open(node.self()) : flow())
         .onFailure(
             failure ->
                 flow().log(Level.INFO, "leaving the swarm without opening the Raft log", failure))

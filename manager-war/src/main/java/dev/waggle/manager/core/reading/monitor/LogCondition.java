@@ -12,8 +12,8 @@ import java.util.Optional;
  * The condition of an open Raft log and of what depends on it.
  *
  * @param state this manager's copy
- * @param shown on the leader, the node states that {@code docker node ls} shows instead of the
- *     stored ones
+ * @param displayedNodeStates on the leader, the node states that {@code docker node ls} shows
+ *     instead of the stored ones
  * @param stall for how long the Raft thread or the control loop has not finished a step
  * @param commits how long this manager's proposals took to commit
  * @param failedProposals the number of proposals that did not commit
@@ -21,7 +21,7 @@ import java.util.Optional;
 public record LogCondition(
     RaftStatus status,
     ClusterState state,
-    Map<NodeId, ShownStatus> shown,
+    Map<NodeId, ShownStatus> displayedNodeStates,
     Duration stall,
     Histogram commits,
     long failedProposals,

@@ -89,8 +89,9 @@ public record ManagerCondition(LocalSwarm local, Optional<LogCondition> log) {
     metrics.addAll(
         SwarmMetrics.counts(
             log.map(LogCondition::state).orElseGet(ClusterState::empty),
-            log.map(LogCondition::shown).orElse(Map.of())));
-    log.ifPresent(open -> metrics.addAll(SwarmMetrics.details(open.state(), open.shown())));
+            log.map(LogCondition::displayedNodeStates).orElse(Map.of())));
+    log.ifPresent(
+        open -> metrics.addAll(SwarmMetrics.details(open.state(), open.displayedNodeStates())));
     return metrics;
   }
 

@@ -208,12 +208,13 @@ class RestoredSwarmTest {
     swarm.pass(20);
     assertThat(called(Duration.ZERO)).isEmpty();
     assertThat(List.of(state("n2"), state("n3"))).containsExactly(NodeState.READY, NodeState.DOWN);
-    assertThat(CallList.rivalWarning(swarm.state()).orElseThrow()).contains("old:2377", "upgrade");
+    assertThat(CallList.originalSwarmWarning(swarm.state()).orElseThrow())
+        .contains("old:2377", "upgrade");
 
     n3.follows = OptionalLong.of(swarm.state().cluster().orElseThrow().bookkeeping().epoch());
     swarm.pass(6);
     assertThat(state("n3")).isEqualTo(NodeState.READY);
-    assertThat(CallList.rivalWarning(swarm.state())).isEmpty();
+    assertThat(CallList.originalSwarmWarning(swarm.state())).isEmpty();
   }
 
   @Test

@@ -73,7 +73,7 @@ class RoleChangeTest {
     NodeIdentity next = became(WORKER, grant(Role.MANAGER, seat(5), FIRST));
 
     assertThat(next.role()).isEqualTo(Role.MANAGER);
-    assertThat(next.seat()).isEqualTo(seat(5));
+    assertThat(next.raftMember()).isEqualTo(seat(5));
     assertThat(next.stage()).isEqualTo(Stage.SEATING);
     assertThat(next.stage().isMember()).as("its tasks run on").isTrue();
     assertThat(next.managers()).isEqualTo(MANAGERS);
@@ -84,7 +84,7 @@ class RoleChangeTest {
     NodeIdentity next = became(MANAGER, grant(Role.WORKER, Optional.empty(), FIRST));
 
     assertThat(next.role()).isEqualTo(Role.WORKER);
-    assertThat(next.seat()).isEmpty();
+    assertThat(next.raftMember()).isEmpty();
     assertThat(next.stage()).isEqualTo(Stage.MEMBER);
   }
 
@@ -92,7 +92,7 @@ class RoleChangeTest {
   void another_identity_in_the_log_begins_anew() {
     NodeIdentity next = became(MANAGER, grant(Role.MANAGER, seat(7), FIRST));
 
-    assertThat(next.seat()).isEqualTo(seat(7));
+    assertThat(next.raftMember()).isEqualTo(seat(7));
     assertThat(next.stage()).isEqualTo(Stage.SEATING);
   }
 
@@ -102,7 +102,7 @@ class RoleChangeTest {
         .isEqualTo(new SameRole(MANAGER));
     NodeIdentity next = became(MANAGER, grant(Role.WORKER, Optional.empty(), SECOND));
     assertThat(next.epoch()).isEqualTo(SECOND);
-    assertThat(next.seat()).isEmpty();
+    assertThat(next.raftMember()).isEmpty();
   }
 
   private static RenewGrant later(Role role, Optional<RaftSeat> seat, long demotedEpoch) {
@@ -126,9 +126,9 @@ class RoleChangeTest {
       assertThat(RoleChange.of(MANAGER, later(Role.MANAGER, seat(7), demoted)))
           .isInstanceOf(Foreign.class);
     }
-    assertThat(became(MANAGER, later(Role.WORKER, Optional.empty(), 2)).seat()).isEmpty();
-    assertThat(became(MANAGER, later(Role.MANAGER, seat(7), 2)).seat()).isEqualTo(seat(7));
-    assertThat(became(WORKER, later(Role.MANAGER, seat(7), 0)).seat()).isEqualTo(seat(7));
+    assertThat(became(MANAGER, later(Role.WORKER, Optional.empty(), 2)).raftMember()).isEmpty();
+    assertThat(became(MANAGER, later(Role.MANAGER, seat(7), 2)).raftMember()).isEqualTo(seat(7));
+    assertThat(became(WORKER, later(Role.MANAGER, seat(7), 0)).raftMember()).isEqualTo(seat(7));
   }
 
   @Test

@@ -35,12 +35,14 @@ final class Members {
   static final RaftSeat NEW_SEAT = new RaftSeat("a.4", List.of(SECOND, THIRD));
   static final NodeIdentity WORKER = Identities.WORKER.withManagers(List.of(OTHER));
   static final NodeIdentity ALONE =
-      Identities.MANAGER.withManagers(List.of(OWN)).withSeat(new RaftSeat("a.1", List.of(ME)));
+      Identities.MANAGER
+          .withManagers(List.of(OWN))
+          .withRaftMember(new RaftSeat("a.1", List.of(ME)));
   static final NodeIdentity MANAGER =
       ALONE
           .withManagers(List.of(OWN, OTHER))
-          .withSeat(new RaftSeat("a.1", List.of(ME, SECOND, THIRD)));
-  static final NodeIdentity LEARNER = MANAGER.withSeat(NEW_SEAT);
+          .withRaftMember(new RaftSeat("a.1", List.of(ME, SECOND, THIRD)));
+  static final NodeIdentity LEARNER = MANAGER.withRaftMember(NEW_SEAT);
 
   static final NodeRequest LEAVE = new NodeRequest.Leave(true);
   static final NodeRequest FORCE = new NodeRequest.Force(Optional.empty(), Optional.empty());
@@ -79,7 +81,7 @@ final class Members {
             OWN.addr(),
             self.epoch(),
             self.managers(),
-            self.seat(),
+            self.raftMember(),
             Optional.empty());
     return new JoinAnswer.Granted(grant, credentials, self.listeners());
   }
@@ -93,7 +95,7 @@ final class Members {
             root,
             self.epoch(),
             self.managers(),
-            self.seat(),
+            self.raftMember(),
             Optional.empty(),
             OptionalLong.empty());
     return Optional.of(new Issued(grant, next, validity(next)));

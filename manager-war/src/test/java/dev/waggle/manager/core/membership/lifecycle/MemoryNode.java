@@ -96,7 +96,7 @@ public final class MemoryNode implements NodeFacts {
       if (logDamaged) {
         throw new DamagedLogException("entry 6 is damaged", new IOException());
       }
-      log = Optional.of(new MemoryLog(this, start.identity().seat().orElseThrow()));
+      log = Optional.of(new MemoryLog(this, start.identity().raftMember().orElseThrow()));
     } else if (action instanceof StopLog) {
       log = Optional.empty();
     } else if (action instanceof SetLogAside) {

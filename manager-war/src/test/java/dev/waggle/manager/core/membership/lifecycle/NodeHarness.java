@@ -224,7 +224,7 @@ final class NodeHarness {
   /** Asserts that no operation is half done: state, disk, port and log agree. */
   void assertWhole() {
     Optional<NodeIdentity> self = facts.identity();
-    boolean manages = self.flatMap(NodeIdentity::seat).isPresent();
+    boolean manages = self.flatMap(NodeIdentity::raftMember).isPresent();
     LocalNodeState member = manages ? new Manager() : new Worker();
     assertThat(state()).isEqualTo(self.isPresent() ? member : new Inactive());
     assertThat(status().identity()).isEqualTo(self);

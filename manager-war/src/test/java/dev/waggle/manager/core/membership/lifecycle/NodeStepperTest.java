@@ -111,7 +111,7 @@ class NodeStepperTest {
   void the_watches_start_over_when_node_id_epoch_or_raft_id_change() {
     assertThat(startsOverAs(MANAGER.withNodeId(new NodeId("n".repeat(25))))).isTrue();
     assertThat(startsOverAs(MANAGER.withEpoch(new Epoch(2, "def")))).isTrue();
-    assertThat(startsOverAs(MANAGER.withSeat(NEW_SEAT))).isTrue();
+    assertThat(startsOverAs(MANAGER.withRaftMember(NEW_SEAT))).isTrue();
     assertThat(startsOverAs(MANAGER.withManagers(List.of(OTHER)))).isFalse();
   }
 

@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.localnet;
 
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Rows of a swarm whose nodes share one machine. Network N has the subnet 10.9.N.0/24. */
-public final class LocalSites {
+public final class LocalTables {
   public static final NodeId MATE = new NodeId("m".repeat(25));
   public static final ServiceId WEB = new ServiceId("v".repeat(25));
   public static final NetworkRow INGRESS = network(0, "ingress").withIngress(true);
   public static final NetworkRow APP = network(1, "app");
 
-  private LocalSites() {}
+  private LocalTables() {}
 
   public static NetworkRow network(int number, String name) {
     String net = "10.9." + number;
@@ -61,24 +61,24 @@ public final class LocalSites {
         List.of());
   }
 
-  public static Site site(NetworkRow... networks) {
+  public static DesiredNetworks desired(NetworkRow... networks) {
     List<NodeRow> nodes = List.of(node(MATE, "10.8.0.1"), node(TestTasks.NODE, "10.8.0.1"));
-    return site(NetworkTable.EMPTY.withNodes(nodes).withNetworks(List.of(networks)));
+    return desired(NetworkTable.EMPTY.withNodes(nodes).withNetworks(List.of(networks)));
   }
 
-  public static Site site(NetworkTable table) {
-    return new Site(TestTasks.SWARM, TestTasks.NODE, table);
+  public static DesiredNetworks desired(NetworkTable table) {
+    return new DesiredNetworks(TestTasks.SWARM, TestTasks.NODE, table);
   }
 
   /** The service {@code web}, also called {@code www}, on {@link #INGRESS} and {@link #APP}. */
-  public static Site web(List<MeshPort> ports, MemberRow... members) {
+  public static DesiredNetworks web(List<MeshPort> ports, MemberRow... members) {
     List<ServiceRow.Presence> networks =
         List.of(
             new ServiceRow.Presence(INGRESS.id(), Optional.empty(), List.of()),
             new ServiceRow.Presence(APP.id(), Optional.empty(), List.of("www")));
     ServiceRow web = new ServiceRow(WEB, "web", Optional.empty(), true, networks, ports, List.of());
-    return site(
-        site(INGRESS, APP).table().withServices(List.of(web)).withMembers(List.of(members)));
+    return desired(
+        desired(INGRESS, APP).table().withServices(List.of(web)).withMembers(List.of(members)));
   }
 
   /** A task of {@code web} on this node, whose addresses end in its number. */

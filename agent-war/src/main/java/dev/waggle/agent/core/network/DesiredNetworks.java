@@ -15,17 +15,18 @@ import java.util.List;
  *     be gone are not marked as serving.
  * @param idle attachable networks that get no bridge, and keep one only for a stopped container
  */
-public record Site(ClusterId swarm, NodeId self, NetworkTable table, List<NetworkId> idle) {
-  public Site {
+public record DesiredNetworks(
+    ClusterId swarm, NodeId self, NetworkTable table, List<NetworkId> idle) {
+  public DesiredNetworks {
     idle = List.copyOf(idle);
   }
 
-  public Site(ClusterId swarm, NodeId self, NetworkTable table) {
+  public DesiredNetworks(ClusterId swarm, NodeId self, NetworkTable table) {
     this(swarm, self, table, List.of());
   }
 
-  public Site with(NetworkTable other) {
-    return new Site(swarm, self, other, idle);
+  public DesiredNetworks with(NetworkTable other) {
+    return new DesiredNetworks(swarm, self, other, idle);
   }
 
   /** The networks that must have a bridge. */

@@ -18,10 +18,10 @@ import java.util.Optional;
  * @param notes descriptions of the changed and the unresolved constraints
  * @param unresolved whether any constraint is unresolved
  */
-record Pins(ServiceSpec spec, List<String> notes, boolean unresolved) {
+record NodeIdConstraints(ServiceSpec spec, List<String> notes, boolean unresolved) {
 
   /** Translates the constraints of a service that does not exist in this swarm yet. */
-  static Pins ofNewService(ServiceSpec copy, Inventory docker, Inventory waggle) {
+  static NodeIdConstraints ofNewService(ServiceSpec copy, Inventory docker, Inventory waggle) {
     List<String> interim =
         Constraints.of(copy).stream()
             .map(one -> excludes(one) ? Constraints.byHostname(one, docker) : one)
@@ -36,7 +36,8 @@ record Pins(ServiceSpec spec, List<String> notes, boolean unresolved) {
   }
 
   /** Translates the constraints that the spec {@code target} took from Docker's {@code source}. */
-  static Pins of(ServiceSpec source, ServiceSpec target, Inventory docker, Inventory waggle) {
+  static NodeIdConstraints of(
+      ServiceSpec source, ServiceSpec target, Inventory docker, Inventory waggle) {
     List<String> constraints = new ArrayList<>(Constraints.of(target));
     List<String> notes = new ArrayList<>();
     boolean unresolved = false;
@@ -80,7 +81,7 @@ record Pins(ServiceSpec spec, List<String> notes, boolean unresolved) {
           .map(node -> updateCommand(interim, key + node.id(), target))
           .ifPresent(notes::add);
     }
-    return new Pins(Constraints.replace(target, constraints), notes, unresolved);
+    return new NodeIdConstraints(Constraints.replace(target, constraints), notes, unresolved);
   }
 
   /** Returns notes on the {@code node.id==} constraints that match no node of this swarm. */
