@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.StreamSupport;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
@@ -174,6 +175,27 @@ class EngineBreakerIT {
     assertNothingTwice();
     assertThat(node.api().send("DELETE", "/services/waiting", "").status()).isEqualTo(200);
     eventually("its containers are gone").until(() -> engine.containers().size() == REPLICAS);
+  }
+
+  @Test
+  void the_pull_before_an_update_is_repeated_until_its_order_is_withdrawn() throws IOException {
+    create("updated");
+    Map<String, String> before = awaitRunning("updated");
+    engine.become(FailureMode.NO_PULLS);
+    long version = node.api().get("/services/updated").json().at("/Version/Index").asLong();
+    String next = SPEC.formatted("updated", REPLICAS).replace("\"web\"", "\"web:2\"");
+    assertThat(node.api().post("/services/updated/update?version=" + version, next).status())
+        .isEqualTo(200);
+    eventually("more pulls than the default of @Retry").until(() -> engine.brokenPulls() > 5);
+    assertThat(awaitRunning("updated")).isEqualTo(before);
+
+    assertThat(node.api().send("DELETE", "/services/updated", "").status()).isEqualTo(200);
+    eventually("its containers are gone").until(() -> engine.containers().size() == REPLICAS);
+    AtomicInteger seen = new AtomicInteger();
+    eventually("the pulls end")
+        .during(Duration.ofSeconds(3))
+        .until(() -> seen.getAndSet(engine.brokenPulls()) == seen.get());
+    engine.become(FailureMode.WELL);
   }
 
   private static void assertNothingTwice() {

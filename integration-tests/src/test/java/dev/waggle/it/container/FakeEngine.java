@@ -42,6 +42,8 @@ final class FakeEngine implements AutoCloseable {
     FAILING,
     /** Never answers a request to create a container, and answers all else. */
     STALLING,
+    /** Closes the connection on pulls, and answers all other requests. */
+    NO_PULLS,
     /** Answers 500 to every request. */
     BROKEN,
     /** Takes requests and does not answer. */
@@ -76,6 +78,7 @@ final class FakeEngine implements AutoCloseable {
   private final List<Long> creations = new CopyOnWriteArrayList<>();
   private final List<String> starts = new CopyOnWriteArrayList<>();
   private final AtomicInteger stalled = new AtomicInteger();
+  private final AtomicInteger brokenPulls = new AtomicInteger();
   private Optional<Channel> listener = Optional.empty();
   private volatile FailureMode failureMode = FailureMode.WELL;
   private int made;
@@ -145,6 +148,11 @@ final class FakeEngine implements AutoCloseable {
     return stalled.get();
   }
 
+  /** How many pulls {@link FailureMode#NO_PULLS} has ended. */
+  int brokenPulls() {
+    return brokenPulls.get();
+  }
+
   /** Returns the container id of each start request. */
   List<String> starts() {
     return List.copyOf(starts);
@@ -163,8 +171,14 @@ final class FakeEngine implements AutoCloseable {
       case BROKEN -> Reply.error(500, "the store is damaged");
       case FAILING -> creates ? Reply.END : done(what, query, body);
       case STALLING -> creates ? stall() : done(what, query, body);
+      case NO_PULLS -> what.equals("POST /images/create") ? breakPull() : done(what, query, body);
       case WELL -> done(what, query, body);
     };
+  }
+
+  private Reply breakPull() {
+    brokenPulls.incrementAndGet();
+    return Reply.END;
   }
 
   private Reply stall() {
