@@ -367,7 +367,7 @@ final class AgentLoop
             disks.warnings(engineDirectories(), nowMillis()).stream(),
             images.sweeper().warning().stream(),
             volumes.warning().stream(),
-            remark.filter(text -> nowMillis() < remarkUntilMillis).stream())
+            nowMillis() < remarkUntilMillis ? remark.stream() : Stream.<String>empty())
         .flatMap(some -> some)
         .reduce((one, another) -> one + "; " + another);
   }

@@ -43,13 +43,12 @@ final class MachineShutdown {
       SwarmLink swarm,
       boolean engineAnswers,
       long nowMillis) {
-    handover
-        .filter(any -> finished.getCount() > 0)
-        .flatMap(
-            own ->
-                own.step(
-                    tasks, volumes, swarm.reporter(), swarm.heldTable(), engineAnswers, nowMillis))
-        .ifPresent(this::end);
+    if (handover.isPresent() && finished.getCount() > 0) {
+      handover
+          .get()
+          .step(tasks, volumes, swarm.reporter(), swarm.heldTable(), engineAnswers, nowMillis)
+          .ifPresent(this::end);
+    }
   }
 
   private void end(Handover.End end) {

@@ -34,11 +34,12 @@ public record LastLeader(
    * the uptime of a paused virtual machine may stand still.
    */
   public Instant corrected(Instant now) {
-    return uptimeSeconds
-        .filter(any -> isOfThisBoot())
-        .flatMap(then -> uptime().map(up -> now.minusSeconds(up - then)))
-        .filter(at::isAfter)
-        .orElse(at);
+    return isOfThisBoot()
+        ? uptimeSeconds
+            .flatMap(then -> uptime().map(up -> now.minusSeconds(up - then)))
+            .filter(at::isAfter)
+            .orElse(at)
+        : at;
   }
 
   private static Optional<Long> uptime() {

@@ -32,7 +32,7 @@ public record LockSetting(Optional<String> key, long epoch, long index, List<Str
     Cluster.Bookkeeping state = cluster.bookkeeping();
     boolean wasOff = state.heldUnlockKeys().contains("");
     return new LockSetting(
-        state.unlockKey().filter(key -> !wasOff),
+        wasOff ? Optional.empty() : state.unlockKey(),
         state.epoch(),
         cluster.version().index(),
         wasOff ? List.of() : state.heldUnlockKeys());

@@ -158,14 +158,12 @@ public final class LocalPlane implements DataPlane {
     }
     List<String> troubles = new ArrayList<>();
     for (Reconnect step : due) {
-      aliases
-          .reconnect(step)
-          .filter(why -> step.task().duty() == Duty.SERVING)
-          .map(
-              why ->
-                  "task %s cannot join network %s: %s"
-                      .formatted(step.task().id(), step.network().name(), why))
-          .ifPresent(troubles::add);
+      Optional<String> why = aliases.reconnect(step);
+      if (why.isPresent() && step.task().duty() == Duty.SERVING) {
+        troubles.add(
+            "task %s cannot join network %s: %s"
+                .formatted(step.task().id(), step.network().name(), why.get()));
+      }
     }
     if (repair) {
       deferredSteps = pendingSteps;

@@ -167,17 +167,13 @@ final class BridgeRequests {
   }
 
   private synchronized void resubmit() {
-    lastRequest
-        .filter(desired -> !thread.isShutdown())
-        .ifPresent(
-            desired -> {
-              if (queued.put(desired.swarm(), desired) == null) {
-                thread.execute(
-                    () ->
-                        Optional.ofNullable(queued.remove(desired.swarm()))
-                            .ifPresent(newest -> bridges.withCachedLists(() -> execute(newest))));
-              }
-            });
+    DesiredNetworks desired = lastRequest.orElse(null);
+    if (desired != null && !thread.isShutdown() && queued.put(desired.swarm(), desired) == null) {
+      thread.execute(
+          () ->
+              Optional.ofNullable(queued.remove(desired.swarm()))
+                  .ifPresent(newest -> bridges.withCachedLists(() -> execute(newest))));
+    }
   }
 
   private void execute(DesiredNetworks desired) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -108,11 +109,10 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
   }
 
   static String failureReason(Programs.ExitResult failed, Confinement confinement) {
-    return confinement
-        .dnsmasqProblem()
-        .filter(any -> failed.err().contains("Permission denied"))
-        .map(cause -> cause + ": " + Confinement.ALLOW_DNSMASQ)
-        .orElseGet(failed::errorLine);
+    Optional<String> cause = confinement.dnsmasqProblem();
+    return cause.isPresent() && failed.err().contains("Permission denied")
+        ? cause.get() + ": " + Confinement.ALLOW_DNSMASQ
+        : failed.errorLine();
   }
 
   /**

@@ -82,14 +82,14 @@ final class KernelIpv6 {
       }
       return Optional.empty();
     }
-    Optional<Ipv6Routes> cached = appliedRoutes.filter(any -> !repair);
+    Optional<Ipv6Routes> cached = repair ? Optional.empty() : appliedRoutes;
     appliedRoutes = Optional.empty();
     Ipv6Routes wanted = Ipv6Routes.of(plan);
     List<String> steps =
         new ArrayList<>(cached.isEmpty() ? prepare(plan, engineBridges, ip) : List.of());
     steps.addAll(wanted.stepsFrom(cached.orElseGet(KernelIpv6::readRoutes)));
     Optional<String> fault = ip.change("ip -6", steps);
-    appliedRoutes = Optional.of(wanted).filter(all -> fault.isEmpty());
+    appliedRoutes = fault.isEmpty() ? Optional.of(wanted) : Optional.empty();
     return fault;
   }
 

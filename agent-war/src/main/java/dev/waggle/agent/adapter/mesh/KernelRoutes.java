@@ -35,13 +35,13 @@ final class KernelRoutes {
    */
   void prepare(MeshPlan plan, HostAddresses host, boolean repair, IpListings ip) {
     HostRoutes wanted = HostRoutes.ofNetworks(plan);
-    Optional<HostRoutes> cached = held.filter(any -> !repair);
+    Optional<HostRoutes> cached = repair ? Optional.empty() : held;
     if (cached.isEmpty()) {
       runOrThrow(rules(ip).commands(plan.networks(), host), ip);
     }
     HostRoutes found = cached.orElseGet(() -> readRoutes(wanted, ip));
     boolean done = ip.change("ip", wanted.additionsTo(found)).isEmpty();
-    held = Optional.of(found.union(wanted)).filter(all -> done);
+    held = done ? Optional.of(found.union(wanted)) : Optional.empty();
   }
 
   /** Applies the remaining changes once the plan's rules are in effect. Returns any error. */
@@ -57,7 +57,7 @@ final class KernelRoutes {
     // On failure, reread the routes and retry: a bridge may have been removed meanwhile.
     Optional<String> fault =
         change(found, wanted, ip).flatMap(first -> change(readRoutes(wanted, ip), wanted, ip));
-    held = Optional.of(wanted).filter(all -> fault.isEmpty());
+    held = fault.isEmpty() ? Optional.of(wanted) : Optional.empty();
     return fault;
   }
 

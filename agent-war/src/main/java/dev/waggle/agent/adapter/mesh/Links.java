@@ -51,7 +51,7 @@ final class Links {
     if (repair && fault.isEmpty() && before.isPresent() && wanted.isLarge()) {
       checkInBackground(wanted, ip);
     }
-    lastApplied = Optional.of(wanted).filter(all -> fault.isEmpty());
+    lastApplied = fault.isEmpty() ? Optional.of(wanted) : Optional.empty();
     return fault;
   }
 
@@ -146,7 +146,7 @@ final class Links {
             new Wiring.Vxlan(
                 text(link, "ifalias").flatMap(Wiring.VxlanSettings::ofAlias),
                 link.path("mtu").asInt(),
-                text(link, "master").filter(bridge -> isUp(link))));
+                isUp(link) ? text(link, "master") : Optional.empty()));
       }
     }
     return new Wiring(bridges, vxlans, Map.of(), Map.of(), Optional.empty());

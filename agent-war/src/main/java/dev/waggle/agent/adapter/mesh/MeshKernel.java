@@ -117,10 +117,9 @@ final class MeshKernel {
                     HostSettings.engineLacksProxy(),
                     ipv6.lacksPortModules(plan, checkDevices),
                     proxies.ports()),
-                before
-                    .filter(old -> old.ipv6Pools().equals(plan.ipv6Pools()))
-                    .map(any -> rules.last())
-                    .orElse(List.of())),
+                before.map(MeshPlan::ipv6Pools).equals(Optional.of(plan.ipv6Pools()))
+                    ? rules.last()
+                    : List.of()),
             fullCheck);
     List<String> engineBridges = MeshRules.engineBridges(plan, audit, host);
     // A new task may be the first after a restart of the engine, which empties its chains.
@@ -130,15 +129,17 @@ final class MeshKernel {
     troubles.addAll(firewallTroubles);
     tunnelCheck.trouble(plan).ifPresent(troubles::add);
     runOrReport(troubles, () -> tunnel.reconcile(plan, fullCheck));
-    Stream.of(
-            links.reconcile(
-                new PlannedWiring(plan, ownsAddress, tunnel.device()), checkDevices, ip),
-            routes.complete(plan, ip),
-            applyIpv6(plan, engineBridges, checkDevices || rewritten || engineRestarts, ip))
-        .flatMap(Optional::stream)
-        .findFirst()
-        .filter(why -> hasBridges(plan.networks(), HostSurvey.devices(Devices.BRIDGES)))
-        .ifPresent(why -> troubles.add("a network is only partly set up: " + why));
+    Optional<String> fault =
+        Stream.of(
+                links.reconcile(
+                    new PlannedWiring(plan, ownsAddress, tunnel.device()), checkDevices, ip),
+                routes.complete(plan, ip),
+                applyIpv6(plan, engineBridges, checkDevices || rewritten || engineRestarts, ip))
+            .flatMap(Optional::stream)
+            .findFirst();
+    if (fault.isPresent() && hasBridges(plan.networks(), HostSurvey.devices(Devices.BRIDGES))) {
+      troubles.add("a network is only partly set up: " + fault.get());
+    }
     troubles.addAll(ipv6.troubles(plan));
     troubles.addAll(names.publish(fullCheck));
     runOrReport(troubles, () -> publicPaths.reconcile(plan, host.uplinkMtu(), fullCheck, ip));
@@ -219,11 +220,12 @@ final class MeshKernel {
     // Do not warn during an engine restart, when its rules are briefly missing.
     runOrReport(
         troubles,
-        () ->
-            firewall
-                .reconcile(withoutEngine, engineBridges)
-                .filter(advice -> !engineRestarts)
-                .ifPresent(troubles::add));
+        () -> {
+          Optional<String> advice = firewall.reconcile(withoutEngine, engineBridges);
+          if (!engineRestarts) {
+            advice.ifPresent(troubles::add);
+          }
+        });
     return troubles;
   }
 

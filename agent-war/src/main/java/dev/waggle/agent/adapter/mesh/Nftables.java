@@ -156,7 +156,7 @@ final class Nftables {
     try {
       Programs.ExitResult listed = Programs.run("nft -j list ruleset");
       listsRuleset = listed.out().length() <= SHORT_RULESET;
-      return Optional.of(listed).filter(any -> listsRuleset).map(NftListing::byFamily);
+      return listsRuleset ? Optional.of(NftListing.byFamily(listed)) : Optional.empty();
     } catch (NetworkFailure e) {
       listsRuleset = false;
       return Optional.empty();

@@ -72,9 +72,9 @@ final class Resolver {
     Optional<Content> before = loaded;
     loaded = Optional.empty();
     Optional<Map<Integer, String>> parts =
-        before
-            .filter(old -> content.role().shared())
-            .flatMap(old -> content.zone().partsSince(old.zone()));
+        content.role().shared()
+            ? before.flatMap(old -> content.zone().partsSince(old.zone()))
+            : Optional.empty();
     if (parts.isPresent()) {
       return files.writeParts(parts.get(), program.uid());
     }

@@ -203,12 +203,12 @@ final class Resolvers {
   }
 
   private Content content(Role role, DnsCatalog catalog) {
-    Optional<NameView> shared = catalog.sharedView(role.view()).filter(any -> !role.shared());
+    Optional<NameView> shared = role.shared() ? Optional.empty() : catalog.sharedView(role.view());
     Optional<Resolver> sharedResolver = shared.map(view -> used.get(new Role(view, true)));
     return new Content(
         role,
         catalog.zone(role.view()),
-        sharedResolver.flatMap(any -> shared).map(catalog::zone),
+        sharedResolver.isPresent() ? shared.map(catalog::zone) : Optional.empty(),
         sharedResolver.map(resolver -> resolver.port()).orElse(0));
   }
 

@@ -221,11 +221,12 @@ public final class NetworkFile {
             added(old.services(), table.services(), row -> row.id().value(), removedIds),
             added(old.members(), table.members(), MemberRow::id, removedIds),
             added(old.localNetworks(), table.localNetworks(), Network::key, removedIds));
-    return Optional.of(new KeptChanges(LocalTaskStore.FORMAT, stored.sum(), put, removedIds))
-        .filter(diff -> stored.changes() + diff.size() <= 2 * rows)
-        // Verify the diff, because a removal hits every row with that id, and the ids of standalone
-        // containers come from other nodes and may collide.
-        .filter(diff -> old.apply(put, removedIds).equals(table));
+    KeptChanges diff = new KeptChanges(LocalTaskStore.FORMAT, stored.sum(), put, removedIds);
+    // Verify the diff, because a removal hits every row with that id, and the ids of standalone
+    // containers come from other nodes and may collide.
+    return stored.changes() + diff.size() <= 2 * rows && old.apply(put, removedIds).equals(table)
+        ? Optional.of(diff)
+        : Optional.empty();
   }
 
   private static <T> List<T> added(

@@ -66,13 +66,12 @@ final class HostStatus {
 
   /** Returns why the host or the node's address cannot support overlay networks, if so. */
   Optional<String> missingSupport(Optional<Self> self) {
-    return missingSupport.or(
-        () ->
-            self.filter(any -> plane.form() == NetworkForm.MESH)
-                .filter(
-                    own ->
-                        Ipv4.parse(own.address()).isEmpty() && Ipv6.parse(own.address()).isEmpty())
-                .map(own -> NO_ADDRESS));
+    if (missingSupport.isPresent() || plane.form() != NetworkForm.MESH) {
+      return missingSupport;
+    }
+    return self.map(Self::address)
+        .filter(address -> Ipv4.parse(address).isEmpty() && Ipv6.parse(address).isEmpty())
+        .map(address -> NO_ADDRESS);
   }
 
   /** The networks that this host cannot have, each with the reason. */
@@ -88,7 +87,7 @@ final class HostStatus {
   NetworkReportBuilder report(Self self) {
     Optional<String> missing = missingSupport(Optional.of(self));
     return NetworkReportBuilder.builder()
-        .form(Optional.of(plane.form()).filter(form -> missing.isEmpty()))
+        .form(missing.isEmpty() ? Optional.of(plane.form()) : Optional.empty())
         .lack(missing)
         .address(self.address())
         .otherAddresses(addresses.otherAddresses(self.address()))

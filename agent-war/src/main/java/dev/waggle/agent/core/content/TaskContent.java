@@ -87,9 +87,9 @@ public final class TaskContent {
         parseId(file.gid()),
         (int) (file.mode().orElse(0L) & 07777),
         bytes,
-        Optional.of(reference)
-            .filter(any -> file.isDirectory() && !reference.secret())
-            .map(any -> directory(reference.path(), bytes)));
+        file.isDirectory() && !reference.secret()
+            ? Optional.of(directory(reference.path(), bytes))
+            : Optional.empty());
   }
 
   /**

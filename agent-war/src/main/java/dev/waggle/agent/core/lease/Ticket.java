@@ -98,7 +98,7 @@ final class Ticket {
     }
     return owner
         .or(() -> network.otherHolder(ip))
-        .or(() -> Optional.of("the swarm").filter(any -> refusedMillis.isPresent()))
+        .or(() -> refusedMillis.isPresent() ? Optional.of("the swarm") : Optional.empty())
         .map(holder -> refused(409, network, "Address already in use: " + holder + " has " + ip))
         .orElse(new Granted(attach.ip()));
   }
@@ -168,7 +168,8 @@ final class Ticket {
   }
 
   Optional<LeaseClaims.Request> request() {
-    return Optional.of(new LeaseClaims.Request(id, attach.network(), attach.ip()))
-        .filter(any -> needsLease);
+    return needsLease
+        ? Optional.of(new LeaseClaims.Request(id, attach.network(), attach.ip()))
+        : Optional.empty();
   }
 }

@@ -6,8 +6,10 @@ import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.network.MeshPort;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.NodeRow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Warnings about features that the swarm uses and local network mode lacks. */
 public final class LocalLimits {
@@ -21,16 +23,14 @@ public final class LocalLimits {
   public static List<String> of(DesiredNetworks desired, boolean engineUnreachable) {
     NetworkTable table = desired.table();
     List<String> lines = new ArrayList<>();
-    table.nodes().stream()
-        .filter(node -> !table.networks().isEmpty())
-        .filter(Machine.has(desired).negate())
-        .findFirst()
-        .map(
-            node ->
-                "with --networks local, networks span only this machine, but node "
-                    + node.hostname()
-                    + " is on another: start all nodes as root with --networks mesh")
-        .ifPresent(lines::add);
+    Optional<NodeRow> remote =
+        table.nodes().stream().filter(Machine.has(desired).negate()).findFirst();
+    if (remote.isPresent() && !table.networks().isEmpty()) {
+      lines.add(
+          "with --networks local, networks span only this machine, but node "
+              + remote.get().hostname()
+              + " is on another: start all nodes as root with --networks mesh");
+    }
     table.networks().stream()
         .filter(NetworkRow::encrypted)
         .map(row -> "network " + row.name() + " is not encrypted: it never leaves this machine")

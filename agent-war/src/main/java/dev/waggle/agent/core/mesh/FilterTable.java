@@ -60,9 +60,8 @@ record FilterTable(List<String> found) {
 
   /** Returns the target of an unconditional rule; empty if the rule has a condition. */
   private static Optional<String> target(String line) {
-    return Optional.of(UNCONDITIONAL.matcher(line))
-        .filter(Matcher::matches)
-        .map(rule -> rule.group(1));
+    Matcher rule = UNCONDITIONAL.matcher(line);
+    return rule.matches() ? Optional.of(rule.group(1)) : Optional.empty();
   }
 
   /** Returns commands that make these our only rules, after {@code position} foreign ones. */

@@ -162,10 +162,9 @@ public record FirewallLines(List<String> found) {
   /** Also blocks the engine's bridges, because a restored ruleset may not isolate newer ones. */
   private List<String> fromTasks(List<String> engineBridges) {
     List<String> isolated =
-        engineBridges.stream()
-            .filter(any -> !engineChains().isEmpty())
-            .map(bridge -> FROM_BRIDGES + " -o " + bridge)
-            .toList();
+        engineChains().isEmpty()
+            ? List.of()
+            : engineBridges.stream().map(bridge -> FROM_BRIDGES + " -o " + bridge).toList();
     List<String> rules = lines(FORWARD, isolated, "DROP");
     rules.addAll(lines(FORWARD, List.of(FROM_BRIDGES), "ACCEPT"));
     return rules;

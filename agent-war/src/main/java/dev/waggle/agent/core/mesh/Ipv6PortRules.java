@@ -99,11 +99,9 @@ final class Ipv6PortRules {
       for (MemberRow task : plan.localMembers()) {
         Optional<String> taskIp = task.addressOn(network.row().id()).map(network.pool()::address);
         Optional<String> ingressIp =
-            taskIp.flatMap(
-                any ->
-                    task.addresses().stream()
-                        .flatMap(at -> onIngress(at.ip()).stream())
-                        .findFirst());
+            taskIp.isEmpty()
+                ? Optional.empty()
+                : task.addresses().stream().flatMap(at -> onIngress(at.ip()).stream()).findFirst();
         for (MeshPort port : task.ports()) {
           if (ingressIp.isPresent()
               && port.protocol() == PortProtocol.UDP

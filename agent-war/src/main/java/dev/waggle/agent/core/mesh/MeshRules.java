@@ -70,8 +70,9 @@ public final class MeshRules {
     this.ip6 = successor("ip6", before);
     this.plan = plan;
     this.timeoutRule =
-        Optional.of("meta l4proto tcp ct timeout set \"balanced\"")
-            .filter(rule -> host.hasTimeouts());
+        host.hasTimeouts()
+            ? Optional.of("meta l4proto tcp ct timeout set \"balanced\"")
+            : Optional.empty();
   }
 
   private static RuleTable successor(String family, List<RuleTable> before) {
@@ -238,9 +239,9 @@ public final class MeshRules {
         "post",
         "ct status dnat ip saddr . ip daddr @self "
             + Marks.has(Marks.OVERLAY)
-            + plan.ingress()
-                .map(any -> " oifname != " + plan.anyIngress(one -> device(one.id())))
-                .orElse("")
+            + (plan.ingress().isEmpty()
+                ? ""
+                : " oifname != " + plan.anyIngress(one -> device(one.id())))
             + " "
             + HostRules.SNAT_GATEWAY);
     // Other machines send to the MAC address that follows from the IP address. The frame for a

@@ -189,13 +189,17 @@ public final class PeerChecks {
                                           other, "the overlay", network.port(), CONNTRACK_HINT))))
               .or(
                   () ->
-                      other
-                          .probe()
-                          .filter(probe -> !hasLeader)
-                          .map(
-                              probe ->
-                                  new Check(
-                                      other.address(), Optional.empty(), probe, Optional.empty())))
+                      hasLeader
+                          ? Optional.empty()
+                          : other
+                              .probe()
+                              .map(
+                                  probe ->
+                                      new Check(
+                                          other.address(),
+                                          Optional.empty(),
+                                          probe,
+                                          Optional.empty())))
               .ifPresent(all::add);
           if (hasTunnel) {
             all.add(

@@ -71,15 +71,15 @@ public record Wiring(
 
     /** Parses the options from a device's alias; empty if it has none. */
     public static Optional<VxlanSettings> ofAlias(String alias) {
-      return Optional.of(OPTIONS.matcher(alias))
-          .filter(Matcher::matches)
-          .map(
-              parts ->
-                  new VxlanSettings(
-                      Integer.parseInt(parts.group(1)),
-                      Integer.parseInt(parts.group(2)),
-                      Optional.ofNullable(parts.group(3)),
-                      Optional.ofNullable(parts.group(4))));
+      Matcher parts = OPTIONS.matcher(alias);
+      return parts.matches()
+          ? Optional.of(
+              new VxlanSettings(
+                  Integer.parseInt(parts.group(1)),
+                  Integer.parseInt(parts.group(2)),
+                  Optional.ofNullable(parts.group(3)),
+                  Optional.ofNullable(parts.group(4))))
+          : Optional.empty();
     }
   }
 
@@ -104,7 +104,7 @@ public record Wiring(
       MeshPlan plan, boolean ownsAddress, Optional<String> tunnel, List<Neighbour> neighbours) {
     NodeRow here = plan.machines().here();
     // The source also tells the kernel the family of the device.
-    Optional<String> anySource = Optional.of("::").filter(any -> plan.machines().hasIpv6());
+    Optional<String> anySource = plan.machines().hasIpv6() ? Optional.of("::") : Optional.empty();
     Map<String, String> bridges = new HashMap<>();
     Map<String, Vxlan> vxlans = new HashMap<>();
     Map<NetworkId, String> devices = new HashMap<>();

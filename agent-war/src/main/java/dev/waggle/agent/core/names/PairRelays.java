@@ -33,11 +33,13 @@ final class PairRelays {
 
   /** Adds the pair of a task that will be created with these servers. */
   void expect(List<String> nameservers, Map<NetworkRow, String> addresses) {
-    ServerPair.of(nameservers)
-        .filter(pair -> !addresses.keySet().stream().allMatch(NetworkRow::internal))
-        .filter(
-            pair -> pair.canBeRelayed(addresses.keySet().stream().map(NetworkRow::subnet).toList()))
-        .ifPresent(pair -> add(pair, addresses));
+    if (!addresses.keySet().stream().allMatch(NetworkRow::internal)) {
+      ServerPair.of(nameservers)
+          .filter(
+              pair ->
+                  pair.canBeRelayed(addresses.keySet().stream().map(NetworkRow::subnet).toList()))
+          .ifPresent(pair -> add(pair, addresses));
+    }
   }
 
   /** Returns the relay addresses that only one pair uses. They serve any sender. */

@@ -98,11 +98,12 @@ public final class Views {
                 row,
                 Optional.ofNullable(clientsById.get(row.id())),
                 row.service().map(stacks::get)));
-    host.engine()
-        .filter(engine -> !networks.isEmpty())
-        .map(DnsClients::containers)
-        .orElse(List.of())
-        .forEach(client -> pairs.add(client, addresses(client)));
+    if (!networks.isEmpty()) {
+      host.engine()
+          .map(DnsClients::containers)
+          .orElse(List.of())
+          .forEach(client -> pairs.add(client, addresses(client)));
+    }
     knownSenders.putAll(pairs.bySender());
   }
 
@@ -230,12 +231,10 @@ public final class Views {
     if (view.networks().isEmpty()) {
       return false;
     }
-    host.engine()
-        .filter(engine -> client.task() && client.pid() == 0)
-        .ifPresent(
-            engine ->
-                pairs.expect(
-                    configured.isEmpty() ? engine.nameservers() : configured, addresses(client)));
+    if (host.engine().isPresent() && client.task() && client.pid() == 0) {
+      pairs.expect(
+          configured.isEmpty() ? host.engine().get().nameservers() : configured, addresses(client));
+    }
     if (lacksGateway(client)) {
       if (detour(client, view).filter(host.detoured()::contains).isEmpty()) {
         // Until it has its detour: some engines send queries from the container's own address.
@@ -363,6 +362,6 @@ public final class Views {
             .sorted(Comparator.comparing(NetworkRow::name))
             .map(NetworkRow::id)
             .toList();
-    return NameView.of(configured, stack.filter(own -> !configured.isEmpty()));
+    return NameView.of(configured, configured.isEmpty() ? Optional.empty() : stack);
   }
 }

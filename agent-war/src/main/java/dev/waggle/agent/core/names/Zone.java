@@ -96,11 +96,10 @@ public final class Zone {
       Optional<Overrides> reusable =
           earlier.filter(old -> hasSameScope(old.zone()) && shared.hasSameScope(old.shared()));
       Stream<String> candidates =
-          reusable
-              .filter(any -> view.links().isEmpty())
-              .map(old -> Stream.concat(old.names().stream(), namesSince(old.zone()).stream()))
-              .orElseGet(
-                  () -> shared.networks.stream().flatMap(on -> on.namesOf(view.stack().get())));
+          reusable.isPresent() && view.links().isEmpty()
+              ? Stream.concat(
+                  reusable.get().names().stream(), namesSince(reusable.get().zone()).stream())
+              : shared.networks.stream().flatMap(on -> on.namesOf(view.stack().get()));
       Set<String> oldNames = reusable.map(Overrides::names).orElse(Set.of());
       candidates
           .distinct()

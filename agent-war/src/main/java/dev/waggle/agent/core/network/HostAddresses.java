@@ -3,6 +3,7 @@ package dev.waggle.agent.core.network;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Ipv6;
+import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.protocol.network.NetworkRow;
 import java.util.Collection;
@@ -81,14 +82,14 @@ public record HostAddresses(
   public int mtu(String ip) {
     Stream<DeviceAddress> ofDefault =
         external().filter(owned -> routes.contains(new Routed(owned.device(), new Subnet(0, 0))));
+    Optional<Integer> ofIpv4 =
+        Ipv6.isIpv6(ip)
+            ? Optional.empty()
+            : Stream.concat(external().filter(owned -> owned.ip().equals(ip)), ofDefault)
+                .findFirst()
+                .map(DeviceAddress::mtu);
     return Math.min(
-        ETHERNET_MTU,
-        Stream.concat(external().filter(owned -> owned.ip().equals(ip)), ofDefault)
-            .findFirst()
-            .map(DeviceAddress::mtu)
-            .filter(any -> !Ipv6.isIpv6(ip))
-            .or(() -> ipv6(ip).map(OwnedIpv6::mtu))
-            .orElse(ETHERNET_MTU));
+        ETHERNET_MTU, ofIpv4.or(() -> ipv6(ip).map(OwnedIpv6::mtu)).orElse(ETHERNET_MTU));
   }
 
   /** Returns the MTU of the default route's device. */
@@ -228,15 +229,14 @@ public record HostAddresses(
   public Map<NetworkId, String> ipv6Clashes(List<NetworkRow> networks) {
     Map<NetworkId, String> clashes = new HashMap<>();
     for (NetworkRow network : networks) {
-      network
-          .ipv6()
-          .filter(pool -> ipv6.stream().map(OwnedIpv6::ip).anyMatch(pool.prefix()::has))
-          .filter(
-              any ->
-                  addresses.stream()
-                      .map(DeviceAddress::device)
-                      .noneMatch(Devices.bridge(network.id())::equals))
-          .ifPresent(pool -> clashes.put(network.id(), pool.subnet() + OWN_NETWORK));
+      Ipv6Pool pool = network.ipv6().orElse(null);
+      if (pool != null
+          && ipv6.stream().map(OwnedIpv6::ip).anyMatch(pool.prefix()::has)
+          && addresses.stream()
+              .map(DeviceAddress::device)
+              .noneMatch(Devices.bridge(network.id())::equals)) {
+        clashes.put(network.id(), pool.subnet() + OWN_NETWORK);
+      }
     }
     return clashes;
   }

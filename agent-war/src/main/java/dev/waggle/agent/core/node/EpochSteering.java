@@ -69,8 +69,8 @@ public final class EpochSteering {
 
   /** Records a message from the leader. Returns its epoch if it is time to save that to disk. */
   public OptionalLong onLeaderMessage(Tick now) {
-    Optional<Fence> current = tasks.work().highest().filter(any -> tasks.sequence() > 0);
-    if (current.isEmpty() || now.millis() < saveAtMillis) {
+    Optional<Fence> current = tasks.work().highest();
+    if (current.isEmpty() || tasks.sequence() <= 0 || now.millis() < saveAtMillis) {
       return OptionalLong.empty();
     }
     saveAtMillis = now.millis() + SAVE_MILLIS;

@@ -69,11 +69,10 @@ public record EngineView(
   }
 
   private ContainerView rememberingUnhealthy(ContainerView latest) {
-    return container
-        .filter(c -> c.id().equals(latest.id()) && c.health() == Health.UNHEALTHY)
-        .filter(c -> latest.phase() == Phase.EXITED)
-        .map(c -> latest.withHealth(Health.UNHEALTHY).withFailedCheck(c.failedCheck()))
-        .orElse(latest);
+    ContainerView known = container.filter(c -> c.id().equals(latest.id())).orElse(null);
+    return known != null && known.health() == Health.UNHEALTHY && latest.phase() == Phase.EXITED
+        ? latest.withHealth(Health.UNHEALTHY).withFailedCheck(known.failedCheck())
+        : latest;
   }
 
   /** Returns a view without the container, so that the engine is queried again. */

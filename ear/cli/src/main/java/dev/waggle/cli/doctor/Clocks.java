@@ -69,14 +69,11 @@ final class Clocks {
   /** Checks that a time service runs. Used when there is no manager to compare with. */
   static Finding checkTimeService(Machine machine) {
     return machine
-        .processes()
-        .map(process -> machine.read(process + "/comm"))
-        .filter(DAEMONS::contains)
-        .findFirst()
-        .map(daemon -> ok(CLOCK, "a time service runs"))
-        .orElseGet(
-            () ->
-                unknown(CLOCK, "no time service runs, and no other manager is known", SYNCHRONIZE));
+            .processes()
+            .map(process -> machine.read(process + "/comm"))
+            .anyMatch(DAEMONS::contains)
+        ? ok(CLOCK, "a time service runs")
+        : unknown(CLOCK, "no time service runs, and no other manager is known", SYNCHRONIZE);
   }
 
   /** Checks the certificate's validity period. Empty outside a swarm, or under autolock. */

@@ -119,12 +119,11 @@ final class NetworkSteps {
       return Step.of(Kind.NETWORK, old.name(), Action.REFUSED, refusal.get())
           .withNotes(List.of("Create a network of this name yourself, and its services follow."));
     }
-    String summary =
-        old.driver()
-            + pools(old).stream()
-                .filter(any -> keepsSubnet(old))
-                .map(pool -> " " + pool.subnet().orElse(""))
-                .collect(Collectors.joining());
+    String subnets =
+        pools(old).stream()
+            .map(pool -> " " + pool.subnet().orElse(""))
+            .collect(Collectors.joining());
+    String summary = old.driver() + (keepsSubnet(old) ? subnets : "");
     return Step.of(Kind.NETWORK, old.name(), Action.CREATE, summary)
         .withNotes(notes(old))
         .withWrites(Write.post("/networks/create", request(old, keepsSubnet(old))));
@@ -159,7 +158,7 @@ final class NetworkSteps {
   }
 
   private Optional<String> overlap(NetworkInspect old) {
-    Optional<Subnet> wanted = subnet(old).filter(any -> keepsSubnet(old));
+    Optional<Subnet> wanted = keepsSubnet(old) ? subnet(old) : Optional.empty();
     String advice = isFromPool(old, docker.swarm()) ? ": --new-subnets chooses another" : "";
     return wanted.flatMap(
         subnet ->
@@ -215,12 +214,12 @@ final class NetworkSteps {
         Optional.of("swarm"),
         Optional.empty(),
         Optional.of(network.enableIpv6()),
-        Optional.of(ipam).filter(any -> !hasConfigFrom),
+        hasConfigFrom ? Optional.empty() : Optional.of(ipam),
         Optional.of(network.internal()),
         Optional.of(network.attachable()),
         Optional.of(network.ingress()),
         Optional.empty(),
-        Optional.of(network.configFrom()).filter(any -> hasConfigFrom),
+        hasConfigFrom ? Optional.of(network.configFrom()) : Optional.empty(),
         Optional.of(options(network)),
         Optional.of(network.labels().orElse(Map.of())),
         Extra.NONE);

@@ -16,15 +16,13 @@ record NodeMatch(Node old, List<Node> sameName, Optional<Node> match) {
   static NodeMatch of(Node old, Inventory docker, Inventory waggle) {
     List<Node> sameName = waggle.allNamed(old.hostname());
     boolean unique = docker.allNamed(old.hostname()).size() == 1;
+    Optional<Node> only = sameName.size() == 1 ? Optional.of(sameName.get(0)) : Optional.empty();
     return new NodeMatch(
         old,
         sameName,
-        sameName.stream()
-            .filter(node -> sameName.size() == 1)
-            .filter(
-                node ->
-                    hasSameAddress(old, node) || unique && node.spec().wantedRole() == Role.MANAGER)
-            .findFirst());
+        only.filter(
+            node ->
+                hasSameAddress(old, node) || unique && node.spec().wantedRole() == Role.MANAGER));
   }
 
   private static boolean hasSameAddress(Node old, Node node) {
@@ -48,7 +46,9 @@ record NodeMatch(Node old, List<Node> sameName, Optional<Node> match) {
 
   /** Returns the only node with this hostname, if the match is not certain. */
   Optional<Node> candidate() {
-    return sameName.stream().filter(node -> sameName.size() == 1 && match.isEmpty()).findFirst();
+    return sameName.size() == 1 && match.isEmpty()
+        ? Optional.of(sameName.get(0))
+        : Optional.empty();
   }
 
   /** Explains why no node matches for certain, and what the operator should do. */

@@ -82,11 +82,10 @@ final class ServiceNotes {
   /** Docker's routing mesh has no IPv6, so the operator's firewall rules may have none either. */
   static Optional<String> ipv6Note(List<Step> steps) {
     return steps.stream()
-        .flatMap(step -> step.service().flatMap(ServiceSpec::endpointSpec).stream())
-        .filter(EndpointSpec::needsIngress)
-        .findAny()
-        .map(
-            any ->
-                "A new swarm's ports answer on IPv6, too. If your firewall knows only IPv4, run: waggle settings ipv6=off");
+            .flatMap(step -> step.service().flatMap(ServiceSpec::endpointSpec).stream())
+            .anyMatch(EndpointSpec::needsIngress)
+        ? Optional.of(
+            "A new swarm's ports answer on IPv6, too. If your firewall knows only IPv4, run: waggle settings ipv6=off")
+        : Optional.empty();
   }
 }

@@ -73,10 +73,9 @@ record PlanAnswer(StackPlan stack, Forecast forecast) {
       page.section("Take care", forecast.warnings().stream());
       page.paragraph(totals());
     }
-    return Stream.concat(
-            page.lines().stream(),
-            forecast.summary().stream().filter(any -> hasChanges() && !forecast.empty()))
-        .toList();
+    Stream<String> summary =
+        hasChanges() && !forecast.empty() ? forecast.summary().stream() : Stream.empty();
+    return Stream.concat(page.lines().stream(), summary).toList();
   }
 
   private String totals() {

@@ -47,8 +47,9 @@ public final class TopCommand extends SwarmCommand {
   public int run(Invocation call) {
     Terminal terminal = call.terminal();
     Optional<Screen> screen =
-        Screen.of(call.settings().getOrDefault("stdout", ""))
-            .filter(any -> !json && call.caller().hasAnsiTerminal());
+        !json && call.caller().hasAnsiTerminal()
+            ? Screen.of(call.settings().getOrDefault("stdout", ""))
+            : Optional.empty();
     try (Connection connection = target.dockerTarget(call.caller())) {
       show(connection.get(query.path()), terminal, screen);
       // Java ignores SIGPIPE, so only checkError() ends a watch whose pipe was closed.

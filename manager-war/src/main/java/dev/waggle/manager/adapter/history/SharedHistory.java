@@ -87,7 +87,7 @@ final class SharedHistory implements AutoCloseable {
         thread.submit(
             () -> {
               copy();
-              return database.filter(db -> upToDate).map(work);
+              return upToDate ? database.map(work) : Optional.empty();
             });
     try {
       return answer.get(READ_MILLIS, TimeUnit.MILLISECONDS);

@@ -60,9 +60,11 @@ public record LegacyPlugins(Path root) {
    * @throws IOException if it does not answer
    */
   Path socket(String name, String capability) throws IOException {
+    if (!NAME.matcher(name).matches()) {
+      throw EnginePlugins.notFound(name);
+    }
     Path file =
         LOCATIONS.stream()
-            .filter(any -> NAME.matcher(name).matches())
             .map(location -> root.resolve(location.replace("*", name)))
             .filter(Files::exists)
             .findFirst()

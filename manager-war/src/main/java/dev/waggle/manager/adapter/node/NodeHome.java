@@ -413,14 +413,14 @@ public final class NodeHome implements AutoCloseable {
       Optional<byte[]> key = keys.get(RAFT_KEY);
       boolean sealed = keys.isSealed();
       Optional<Path> movedTo =
-          damagedLogs.moveAside(raftDirectory(), key.filter(bytes -> !sealed), now);
+          damagedLogs.moveAside(raftDirectory(), sealed ? Optional.empty() : key, now);
       if (movedTo.isPresent()) {
         change(
             Map.of(
                 RAFT_KEY,
                 Optional.empty(),
                 DamagedLogs.nameOf(movedTo.get()),
-                key.filter(bytes -> sealed)),
+                sealed ? key : Optional.empty()),
             keys.setting());
       }
       return movedTo;

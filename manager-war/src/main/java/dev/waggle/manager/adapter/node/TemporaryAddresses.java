@@ -36,11 +36,12 @@ record TemporaryAddresses(List<String> table) {
 
   /** Returns the stable address in the same /64; empty unless the given address is temporary. */
   Optional<String> stableFor(InetAddress address) {
+    if (!has(address)) {
+      return Optional.empty();
+    }
     return table.stream()
         .filter(line -> !isTemporary(line) && line.regionMatches(0, hex(address), 0, DIGITS / 2))
-        .sorted()
-        .findFirst()
-        .filter(any -> has(address))
+        .min(String::compareTo)
         .map(line -> Ipv6.text(new BigInteger(line.substring(0, DIGITS), 16)));
   }
 

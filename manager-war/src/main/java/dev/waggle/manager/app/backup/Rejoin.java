@@ -199,9 +199,11 @@ public final class Rejoin implements AutoCloseable {
    */
   void poll() {
     Optional<NodeIdentity> self = home.identity();
-    self.filter(any -> !home.isLocked())
-        .flatMap(node -> files.pendingRestore(node.nodeId()))
-        .ifPresent(pending -> checks.startIfIdle(() -> check(self.get(), pending)));
+    if (self.isPresent() && !home.isLocked()) {
+      files
+          .pendingRestore(self.get().nodeId())
+          .ifPresent(pending -> checks.startIfIdle(() -> check(self.get(), pending)));
+    }
   }
 
   private void check(NodeIdentity self, RestoredManager pending) {

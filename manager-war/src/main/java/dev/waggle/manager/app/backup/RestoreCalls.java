@@ -5,6 +5,7 @@ import dev.waggle.manager.adapter.security.RestoreClient;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.membership.backup.BackupCommands;
 import dev.waggle.manager.core.membership.backup.CallList;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -76,11 +77,10 @@ public final class RestoreCalls implements AutoCloseable {
   }
 
   private List<Node> absentNodes() {
-    return current
-        .localState()
-        .filter(any -> current.thisNodeLeads())
-        .map(state -> CallList.nodesToCall(state, Instant.now()))
-        .orElse(List.of());
+    Optional<ClusterState> state = current.localState();
+    return state.isPresent() && current.thisNodeLeads()
+        ? CallList.nodesToCall(state.get(), Instant.now())
+        : List.of();
   }
 
   private synchronized <T> T readList(NodeIdentity node, Function<CallList, T> reader) {

@@ -90,10 +90,10 @@ public final class LoginService implements ConsoleLogins {
       parts.leader().accept(new SessionChange.Link(id, terms, Secrets.hash(code), caller));
       return grant(awaitApplied(id, link -> true), code, Optional.empty());
     } catch (RejectedException e) {
-      String why =
-          fallbackReason(e.rejection())
-              .filter(any -> caller.session().isEmpty())
-              .orElseThrow(() -> e);
+      String why = fallbackReason(e.rejection()).orElseThrow(() -> e);
+      if (caller.session().isPresent()) {
+        throw e;
+      }
       // Use a new code, since the leader may still store the first link.
       String code = secrets.code();
       return grant(

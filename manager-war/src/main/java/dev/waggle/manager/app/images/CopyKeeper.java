@@ -182,14 +182,13 @@ final class CopyKeeper implements AutoCloseable {
   }
 
   private Optional<StoredImage> next(NodeId self, Set<String> tried) {
-    return manager
-        .caughtUpState()
-        .filter(any -> !thread.isInterrupted())
-        .flatMap(
-            state ->
-                ImageCopies.toFetch(state, self).stream()
-                    .filter(image -> !tried.contains(image.key()))
-                    .findFirst());
+    ClusterState state = manager.caughtUpState().orElse(null);
+    if (state == null || thread.isInterrupted()) {
+      return Optional.empty();
+    }
+    return ImageCopies.toFetch(state, self).stream()
+        .filter(image -> !tried.contains(image.key()))
+        .findFirst();
   }
 
   private void copy(StoredImage image, NodeId self) throws IOException {

@@ -113,10 +113,11 @@ public final class ImageStore implements Images, AutoCloseable {
     if (!given.isEmpty()) {
       return given;
     }
-    return ImageReference.repository(source)
-        .filter(any -> !isId)
-        .map(name -> name.replaceFirst("^docker\\.io/library/|^[^/]*/", ""))
-        .orElseThrow(() -> new Refusal(400, "an image id has no name: tag the image first"));
+    Optional<String> name = ImageReference.repository(source);
+    if (isId || name.isEmpty()) {
+      throw new Refusal(400, "an image id has no name: tag the image first");
+    }
+    return name.get().replaceFirst("^docker\\.io/library/|^[^/]*/", "");
   }
 
   private ImageAdded publish(ImageChange.Add add, Progress progress) throws InterruptedException {

@@ -46,10 +46,9 @@ final class KeptFiles {
         last.images().stream()
             .filter(image -> ImageCopies.isLost(last, image.key()))
             .map(StoredImage::content);
-    return last.nodes()
-        .get(self)
-        .filter(node -> !ImageCopies.mayHold(node))
-        .map(demoted -> digests(lost).collect(Collectors.toSet()));
+    boolean isDemoted =
+        last.nodes().get(self).filter(node -> !ImageCopies.mayHold(node)).isPresent();
+    return isDemoted ? Optional.of(digests(lost).collect(Collectors.toSet())) : Optional.empty();
   }
 
   private static Stream<String> digests(Stream<ImageContent> images) {

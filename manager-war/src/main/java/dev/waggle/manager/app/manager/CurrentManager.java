@@ -308,10 +308,10 @@ public final class CurrentManager
 
   /** Returns no metrics unless this manager leads. */
   public List<Metric> usageMetrics() {
-    return runtime
-        .filter(any -> thisNodeLeads())
-        .map(running -> UsageMetrics.of(running.state(), running.control().usage()))
-        .orElse(List.of());
+    ManagerRuntime running = runtime.orElse(null);
+    return running != null && thisNodeLeads()
+        ? UsageMetrics.of(running.state(), running.control().usage())
+        : List.of();
   }
 
   @Override

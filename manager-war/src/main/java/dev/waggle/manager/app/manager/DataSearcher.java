@@ -60,7 +60,7 @@ public final class DataSearcher implements AutoCloseable {
   /** Creates a searcher for waiting tasks and one for unused pins, so neither delays the other. */
   public static List<DataSearcher> of(CurrentManager manager, NodeDisks disks) {
     Supplier<Optional<ClusterState>> leaderState =
-        () -> manager.localState().filter(any -> manager.thisNodeLeads());
+        () -> manager.thisNodeLeads() ? manager.localState() : Optional.empty();
     DataSearcher taskSearcher =
         new DataSearcher(
             leaderState, manager::submit, disks, DataSearch::ofWaiting, Duration.ofSeconds(3));
@@ -122,11 +122,12 @@ public final class DataSearcher implements AutoCloseable {
     Inventory inventory = disks.ask(search.nodes(), search.query());
     dueNanos = System.nanoTime() + period.toNanos();
     // Closing interrupts the query, so its result is incomplete.
-    leaderState
-        .get()
-        .filter(any -> !closed)
-        .flatMap(latest -> search.resultCommand(latest, inventory))
-        .ifPresent(submit);
+    if (!closed) {
+      leaderState
+          .get()
+          .flatMap(latest -> search.resultCommand(latest, inventory))
+          .ifPresent(submit);
+    }
   }
 
   @Override

@@ -73,10 +73,9 @@ final class InitRequests {
 
   NodeRequest.Force prepareForce(SwarmInitRequest request) {
     return new NodeRequest.Force(
-        request
-            .advertiseAddr()
-            .filter(asked -> !asked.isEmpty())
-            .map(any -> addresses.forInit(request)),
+        request.advertiseAddr().orElse("").isEmpty()
+            ? Optional.empty()
+            : Optional.of(addresses.forInit(request)),
         unlockKey(request).map(Autolock::switchOn));
   }
 

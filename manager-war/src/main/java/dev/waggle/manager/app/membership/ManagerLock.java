@@ -69,9 +69,9 @@ final class ManagerLock implements AutoCloseable {
               ReachabilityCheck.withGreeting(
                   LockedGreeting.of(
                       self.nodeId(),
-                      Optional.of(self.epoch()).filter(any -> self.stage() != Stage.FORCING)),
+                      self.stage() != Stage.FORCING ? Optional.of(self.epoch()) : Optional.empty()),
                   Addressing.socketAddress(self.listeners().listen())));
-      warning = Optional.of(NEVER_FETCHED).filter(any -> home.hasOnlyUnfetchedKey());
+      warning = home.hasOnlyUnfetchedKey() ? Optional.of(NEVER_FETCHED) : Optional.empty();
       LOG.log(
           Level.INFO,
           "this manager is locked; unlock it with: docker -H unix://"

@@ -146,7 +146,7 @@ final class ManagerPoll implements AutoCloseable {
             .filter(node -> current.localState().filter(s -> s.wasRemoved(node)).isPresent())
             .isPresent(),
         stopped || setAside || lost.isPresent()
-            ? Optional.of(new LogFault(setAside, lost.filter(entry -> !stopped)))
+            ? Optional.of(new LogFault(setAside, stopped ? Optional.empty() : lost))
             : Optional.empty());
   }
 

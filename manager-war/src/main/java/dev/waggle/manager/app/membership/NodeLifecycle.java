@@ -63,13 +63,9 @@ final class NodeLifecycle implements SwarmMembership {
 
   @Override
   public NodeId init(SwarmInitRequest request) {
-    NodeId nodeId =
-        runtime
-            .status()
-            .identity()
-            .filter(any -> request.forceNewCluster().orElse(false))
-            .map(self -> force(self, request))
-            .orElseGet(() -> createSwarm(request));
+    Optional<NodeIdentity> self = runtime.status().identity();
+    boolean forces = self.isPresent() && request.forceNewCluster().orElse(false);
+    NodeId nodeId = forces ? force(self.get(), request) : createSwarm(request);
     if (!tryAwait(new NodeRequest.AwaitSession(JOIN_WAIT), JOIN_WAIT)) {
       LOG.log(Level.WARNING, "the swarm is initialized, but this node cannot run tasks yet");
     }

@@ -148,7 +148,7 @@ final class NodeRuntime implements AdmittingNode {
 
   @Override
   public Optional<NodeIdentity> identity() {
-    return tls.flatMap(open -> status.identity());
+    return tls.isPresent() ? status.identity() : Optional.empty();
   }
 
   @Override

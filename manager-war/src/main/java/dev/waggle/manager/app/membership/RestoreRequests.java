@@ -73,7 +73,8 @@ final class RestoreRequests {
         new OldSwarm(backup, id, new RestoreClient(runtime.tls(NodeCertificate.of(credentials))));
     refuseIf(old.refusal());
     refuseIf(EpochRule.lockedRefusal(poll.findLocked(old.listening(), true).keySet()));
-    refuseIf(old.whyMayBeRunning().filter(any -> !request.force()));
+    Optional<String> mayBeRunning = old.whyMayBeRunning();
+    refuseIf(request.force() ? Optional.empty() : mayBeRunning);
     Epoch epoch =
         runtime.facts().freshEpoch(restored.epoch(old.epochs(), runtime.clock().instant()));
     ClusterState state =

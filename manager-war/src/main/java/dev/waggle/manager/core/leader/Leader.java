@@ -253,15 +253,11 @@ public final class Leader {
       return Dispatcher.HeartbeatResult.NO_SESSION;
     }
     feeds.onHeartbeat(node, beat);
-    beat.usage()
-        .filter(any -> dispatcher.isCurrent(node, session))
-        .ifPresent(report -> dispatcher.usage().record(state(), node, report, nowMillis));
-    beat.images()
-        .filter(any -> dispatcher.isCurrent(node, session))
-        .ifPresent(question -> answerImageQuery(node, question, nowMillis));
-    beat.volumes()
-        .filter(any -> dispatcher.isCurrent(node, session))
-        .ifPresent(outcomes -> storeVolumeOutcomes(node, outcomes, nowMillis));
+    if (dispatcher.isCurrent(node, session)) {
+      beat.usage().ifPresent(report -> dispatcher.usage().record(state(), node, report, nowMillis));
+      beat.images().ifPresent(question -> answerImageQuery(node, question, nowMillis));
+      beat.volumes().ifPresent(outcomes -> storeVolumeOutcomes(node, outcomes, nowMillis));
+    }
     return dispatcher.heartbeat(node, session, beat, feeds.sequence(node, nowMillis), nowMillis);
   }
 

@@ -177,10 +177,9 @@ public final class Draft {
 
   // If a decider amends an object that a caller changed in this round, the caller stays the author.
   private Optional<String> author(Optional<Change> earlier) {
-    return actor
-        .filter(any -> policy.isEmpty())
-        .or(() -> earlier.flatMap(Change::by))
-        .or(() -> policy);
+    return policy.isEmpty() && actor.isPresent()
+        ? actor
+        : earlier.flatMap(Change::by).or(() -> policy);
   }
 
   /**

@@ -76,12 +76,7 @@ record ServiceIndexes(
   /** An autoscaled service counts with its maximum, because scaling up cannot be refused. */
   private static long maxTasks(Service service) {
     long wanted = service.spec().modeOrDefault().wantedTasks();
-    return service
-        .policies()
-        .autoscale()
-        .filter(any -> wanted > 0)
-        .map(Autoscale::max)
-        .orElse(wanted);
+    return wanted > 0 ? service.policies().autoscale().map(Autoscale::max).orElse(wanted) : wanted;
   }
 
   private static long weightedTasks(Optional<Service> service) {

@@ -45,8 +45,9 @@ public record BuiltImages(
   /** Returns the service's stored image. Before its build, the hash is all zeros. */
   Optional<String> of(String service, boolean hasImage) {
     if (toBuild.isPresent()) {
-      return Optional.of(StoredImageName.PREFIX + repository(service) + ":" + "0".repeat(32))
-          .filter(any -> !hasImage || toBuild.get().test(service));
+      return !hasImage || toBuild.get().test(service)
+          ? Optional.of(StoredImageName.PREFIX + repository(service) + ":" + "0".repeat(32))
+          : Optional.empty();
     }
     Optional<String> current = deployed(service).flatMap(BuiltImages::storedImage);
     if (isKept()) {

@@ -83,17 +83,20 @@ final class DirectoryUses {
       return;
     }
     String target = ProjectPaths.resolve("/", mount.text("target"));
-    Code code =
-        contextOf(service)
-            .or(() -> Optional.ofNullable(contextsByImage.get(service.text("image"))))
-            .filter(any -> !isNamed(DATA, source, target) && !target.startsWith("/var/lib/"))
-            .filter(any -> !isEtcOrInit(target) && !saysRw(mount))
-            .map(
-                context ->
-                    ProjectPaths.contains(source, context)
-                        ? Code.CONTEXT
-                        : ProjectPaths.contains(context, source) ? Code.IN_CONTEXT : Code.NONE)
-            .orElse(Code.NONE);
+    boolean mayBeCode =
+        !isNamed(DATA, source, target)
+            && !target.startsWith("/var/lib/")
+            && !isEtcOrInit(target)
+            && !saysRw(mount);
+    String context = contextOf(service).orElse(contextsByImage.get(service.text("image")));
+    Code code = Code.NONE;
+    if (context != null && mayBeCode) {
+      if (ProjectPaths.contains(source, context)) {
+        code = Code.CONTEXT;
+      } else if (ProjectPaths.contains(context, source)) {
+        code = Code.IN_CONTEXT;
+      }
+    }
     uses.add(new Use(source, target, mount, service, code));
   }
 

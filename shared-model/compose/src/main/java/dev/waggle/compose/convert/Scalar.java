@@ -83,8 +83,9 @@ enum Scalar {
     }
     long first = Long.parseLong(range.group(1));
     long last = range.group(2) == null ? first : Long.parseLong(range.group(2));
-    return Optional.of(new Range(first, last - first + 1))
-        .filter(any -> first <= last && last <= 65_535);
+    return first <= last && last <= 65_535
+        ? Optional.of(new Range(first, last - first + 1))
+        : Optional.empty();
   }
 
   private static Optional<Long> octal(String text) {

@@ -127,7 +127,7 @@ public final class ComposeExport {
             live ->
                 loaded.containsKey(live.getKey())
                     ? ApiTree.differences(live.getKey(), live.getValue(), loaded.get(live.getKey()))
-                    : Stream.of(live.getKey() + ".Name").filter(any -> !reloaded.isRefused()))
+                    : reloaded.isRefused() ? Stream.empty() : Stream.of(live.getKey() + ".Name"))
         .filter(SET_BY_MANAGER.asMatchPredicate().negate());
   }
 

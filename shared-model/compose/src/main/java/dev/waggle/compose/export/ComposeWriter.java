@@ -194,7 +194,7 @@ final class ComposeWriter {
   private static String tmpfs(Object mount, boolean exec) {
     return text(mount, "Target")
         + (exec ? ":exec" : ":noexec")
-        + at(mount, "ReadOnly").map(any -> ",ro").orElse("")
+        + (at(mount, "ReadOnly").isPresent() ? ",ro" : "")
         + at(mount, "TmpfsOptions.SizeBytes").map(",size=%s"::formatted).orElse("")
         + at(mount, "TmpfsOptions.Mode").map(",mode=0%o"::formatted).orElse("");
   }

@@ -111,11 +111,10 @@ public final class ProjectLoader implements Project.Reader {
 
   @Override
   public Optional<Payload> file(Node path, int maxBytes, boolean secret) {
-    return context
-        .inputs
-        .secret(Input.Kind.FILE, path.text())
-        .filter(unused -> secret)
-        .or(() -> context.inputs.file(path, path.text(), maxBytes, Need.REQUIRED));
+    Optional<Payload> sent = context.inputs.secret(Input.Kind.FILE, path.text());
+    return secret && sent.isPresent()
+        ? sent
+        : context.inputs.file(path, path.text(), maxBytes, Need.REQUIRED);
   }
 
   @Override

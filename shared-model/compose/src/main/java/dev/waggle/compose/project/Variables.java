@@ -91,10 +91,9 @@ final class Variables {
 
   /** Looks up a variable as the compose dialect would. Reads {@code .env} only if it is unset. */
   Optional<String> asCompose(String name) {
-    return stack
-        .filter(unused -> name.equals(PROJECT_NAME))
-        .or(() -> peek(name))
-        .or(() -> fromDotEnv(name));
+    return stack.isPresent() && name.equals(PROJECT_NAME)
+        ? stack
+        : peek(name).or(() -> fromDotEnv(name));
   }
 
   private Optional<String> fromDotEnv(String name) {

@@ -215,10 +215,9 @@ public record Service(
 
   /** Why the job has given up its run. It gets no task until the next one. */
   public Optional<String> runFailure() {
-    return bookkeeping
-        .policy()
-        .flatMap(PolicyState::runFailure)
-        .filter(any -> isUnscheduledJob() && !isRunClosed());
+    return isUnscheduledJob() && !isRunClosed()
+        ? bookkeeping.policy().flatMap(PolicyState::runFailure)
+        : Optional.empty();
   }
 
   public Optional<String> stack() {

@@ -89,7 +89,7 @@ public record Task(
 
   public Task withDataHint(DataHint hint) {
     return withBookkeeping(
-        bookkeeping.withData(Optional.of(hint).filter(any -> !hint.equals(DataHint.NONE))));
+        bookkeeping.withData(hint.equals(DataHint.NONE) ? Optional.empty() : Optional.of(hint)));
   }
 
   public Optional<TaskMove> openMove() {

@@ -40,9 +40,9 @@ record AutoscaleLabels(ServiceSpec spec, LabelReader reader) {
             target(Label.AUTOSCALE_MEMORY, Measure.MEMORY));
     Duration downAfter =
         reader.read(Label.AUTOSCALE_DOWN_AFTER, AutoscaleLabels::downAfter).orElse(DOWN_AFTER);
-    return range
-        .filter(any -> reader.faults().size() == faults)
-        .map(read -> new Autoscale(read.min(), read.max(), target, downAfter));
+    return reader.faults().size() == faults
+        ? range.map(read -> new Autoscale(read.min(), read.max(), target, downAfter))
+        : Optional.empty();
   }
 
   private Autoscale range(String value) {

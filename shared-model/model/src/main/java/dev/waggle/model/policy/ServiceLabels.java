@@ -107,9 +107,9 @@ final class ServiceLabels {
             .read(Label.CRON_OVERLAP, value -> LabelReader.oneOf(value, "skip", "replace"))
             .orElse("skip");
     Duration late = reader.read(Label.CRON_LATE, ServiceLabels::late).orElse(DEFAULT_LATE);
-    return expression
-        .filter(any -> reader.faults().size() == faults)
-        .map(text -> new Schedule(text, zone, overlap.equals("replace"), late));
+    return reader.faults().size() == faults
+        ? expression.map(text -> new Schedule(text, zone, overlap.equals("replace"), late))
+        : Optional.empty();
   }
 
   private String expression(String value) {

@@ -134,14 +134,14 @@ final class ContainerRules {
         container.configsOrEmpty().stream()
             .filter(r -> r.runtime().isPresent())
             .anyMatch(r -> r.configId().equals(wanted));
-    return wanted
-        .filter(id -> !referenced)
-        .map(
-            id ->
-                invalid(
-                    "CredentialSpec references config '"
-                        + id
-                        + "', but that config isn't in config references with RuntimeTarget"));
+    if (wanted.isEmpty() || referenced) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        invalid(
+            "CredentialSpec references config '"
+                + wanted.get()
+                + "', but that config isn't in config references with RuntimeTarget"));
   }
 
   private static Optional<Violation> image(String image) {

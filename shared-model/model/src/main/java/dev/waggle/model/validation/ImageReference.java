@@ -86,9 +86,10 @@ public final class ImageReference {
   /** The tag; {@code latest} if there is neither a tag nor a digest. */
   public static Optional<String> tag(String text) {
     String named = withoutDigest(text);
-    return hasTag(named)
-        ? Optional.of(named.substring(named.lastIndexOf(':') + 1))
-        : Optional.of("latest").filter(any -> !hasDigest(text));
+    if (hasTag(named)) {
+      return Optional.of(named.substring(named.lastIndexOf(':') + 1));
+    }
+    return hasDigest(text) ? Optional.empty() : Optional.of("latest");
   }
 
   /** Returns one key for all spellings of a name or id. A tag next to a digest is ignored. */

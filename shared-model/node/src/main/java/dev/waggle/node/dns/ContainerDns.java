@@ -65,10 +65,11 @@ public record ContainerDns(
    */
   public List<String> relayedServers(List<Overlay> overlays) {
     List<String> all = new ArrayList<>(servers);
-    ServerPair.of(servers.subList(1, servers.size()))
-        .filter(pair -> !overlays.stream().allMatch(Overlay::internal))
-        .filter(pair -> pair.canBeRelayed(overlays.stream().map(Overlay::subnet).toList()))
-        .ifPresent(pair -> all.add(MAX_SERVERS - 1, pair.relay()));
+    if (!overlays.stream().allMatch(Overlay::internal)) {
+      ServerPair.of(servers.subList(1, servers.size()))
+          .filter(pair -> pair.canBeRelayed(overlays.stream().map(Overlay::subnet).toList()))
+          .ifPresent(pair -> all.add(MAX_SERVERS - 1, pair.relay()));
+    }
     return all;
   }
 

@@ -265,12 +265,12 @@ public final class DockerEngine
   @Override
   public ContainerView start(AssignedTask task, List<ContainerFile> contents) {
     TaskRef ref = TaskRef.of(task);
-    Optional<ContainerView> justCreated =
-        owners.knownId(ref).filter(id -> unstarted.remove(ref)).map(ContainerView::created);
+    Optional<String> id = owners.knownId(ref);
+    boolean isJustCreated = id.isPresent() && unstarted.remove(ref);
     ContainerView found =
-        justCreated
-            .or(() -> inspect(ref))
-            .orElseThrow(() -> EngineFailure.missing(noContainer(task)));
+        isJustCreated
+            ? ContainerView.created(id.get())
+            : inspect(ref).orElseThrow(() -> EngineFailure.missing(noContainer(task)));
     if (found.phase() != Phase.CREATED) {
       return found;
     }
@@ -464,7 +464,7 @@ public final class DockerEngine
   }
 
   private Optional<TaskNetworks> networksOf(AssignedTask task) {
-    return networks.filter(any -> TaskNetworks.areNeededBy(task));
+    return TaskNetworks.areNeededBy(task) ? networks : Optional.empty();
   }
 
   private ContainerView createContainer(AssignedTask task, Consumer<CreateContainerCmd> change) {

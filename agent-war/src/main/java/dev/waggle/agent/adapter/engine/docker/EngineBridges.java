@@ -182,7 +182,7 @@ final class EngineBridges implements Bridges {
   private boolean hasExpired(BridgeSpec spec) {
     Long since = idleSinceNanos.get(spec.row().id());
     return since != null
-        && (spec.row().isRecalledFrom(spec.wanted().self())
+        && (spec.row().isRecalledFrom(spec.desired().self())
             || System.nanoTime() - since >= IDLE_TIMEOUT.toNanos());
   }
 

@@ -65,12 +65,12 @@ final class EngineDisks implements VolumeEngine {
 
   @Override
   public Path dataRoot() {
-    return EngineAnswers.dataRoot(cachedInfo.get().orElseGet(queries::info))
-        .filter(any -> OwnUser.isRoot() && paths().areOfThisProcess())
-        .orElseThrow(
-            () ->
-                EngineFailure.fatal(
-                    "a move needs a node that runs as root on its engine's machine, outside a container: copy the data, and move the pin by its label"));
+    Optional<Path> root = EngineAnswers.dataRoot(cachedInfo.get().orElseGet(queries::info));
+    if (root.isPresent() && OwnUser.isRoot() && paths().areOfThisProcess()) {
+      return root.get();
+    }
+    throw EngineFailure.fatal(
+        "a move needs a node that runs as root on its engine's machine, outside a container: copy the data, and move the pin by its label");
   }
 
   @Override
@@ -86,9 +86,9 @@ final class EngineDisks implements VolumeEngine {
             volume -> {
               Map<String, String> labels = new TreeMap<>();
               volume.path("Labels").forEachEntry((key, value) -> labels.put(key, value.asText("")));
+              boolean isLocal = volume.path("Driver").asText("").equals("local");
               return new VolumeEngine.LocalVolume(
-                  directoryOf(volume)
-                      .filter(any -> volume.path("Driver").asText("").equals("local")),
+                  isLocal ? directoryOf(volume) : Optional.empty(),
                   volume.path("Options").has("device"),
                   labels,
                   !volume.path("Options").isEmpty());

@@ -100,9 +100,9 @@ final class EngineGauges implements Gauges {
 
   /** For a node in a container: measures / and /etc/hostname, which are on the engine's disks. */
   private Optional<DiskUse> diskOfOwnContainer() {
-    return host.ownContainer()
-        .flatMap(queries::container)
-        .flatMap(any -> fullest(List.of(host.root(), host.root().resolve("etc/hostname"))));
+    return host.ownContainer().flatMap(queries::container).isPresent()
+        ? fullest(List.of(host.root(), host.root().resolve("etc/hostname")))
+        : Optional.empty();
   }
 
   /** Whether the engine is on this machine. Even a unix socket may lead to a VM. */

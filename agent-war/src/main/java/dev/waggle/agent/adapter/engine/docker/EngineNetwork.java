@@ -54,10 +54,9 @@ record EngineNetwork(JsonNode json) {
 
   /** The device of a bridge network. */
   Optional<String> bridge() {
-    String customName = option("com.docker.network.bridge.name");
-    return Optional.of(
-            customName.isEmpty() ? "br-" + id().replaceFirst("(.{12}).*", "$1") : customName)
-        .filter(device -> json.path("Driver").asText().equals("bridge"));
+    String custom = option("com.docker.network.bridge.name");
+    String device = custom.isEmpty() ? "br-" + id().replaceFirst("(.{12}).*", "$1") : custom;
+    return json.path("Driver").asText().equals("bridge") ? Optional.of(device) : Optional.empty();
   }
 
   String configFrom() {

@@ -34,11 +34,9 @@ final class EnginePaths {
         HostPaths.storageId(info.path("ID").asText("") + info.path("DockerRootDir").asText(""));
     // A different kernel means that the engine runs in a VM, as with Docker Desktop.
     this.files =
-        EngineAnswers.dataRoot(info)
-            .filter(
-                any ->
-                    info.path("KernelVersion").asText("").equals(System.getProperty("os.version")))
-            .flatMap(HostPaths::containing);
+        info.path("KernelVersion").asText("").equals(System.getProperty("os.version"))
+            ? EngineAnswers.dataRoot(info).flatMap(HostPaths::containing)
+            : Optional.empty();
   }
 
   String storage() {

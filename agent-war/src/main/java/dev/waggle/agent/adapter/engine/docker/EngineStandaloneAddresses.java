@@ -64,7 +64,7 @@ record EngineStandaloneAddresses(EngineQueries queries) implements StandaloneAdd
     // The engine lists a static address, as Compose sets it, from the container's creation on.
     return new AddressUse.StandaloneEndpoint(
         staticIp,
-        address(endpoint.path("IPAddress")).filter(any -> state == AddressUse.State.ACTIVE),
+        state == AddressUse.State.ACTIVE ? address(endpoint.path("IPAddress")) : Optional.empty(),
         state,
         isContested && state != AddressUse.State.ACTIVE && neverRestarts(summary));
   }

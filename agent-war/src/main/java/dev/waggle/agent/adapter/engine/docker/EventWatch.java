@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Event;
+import com.github.dockerjava.api.model.EventActor;
 import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
@@ -86,17 +87,14 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
   }
 
   private static Optional<ContainerView> exitOf(Event event) {
-    return Optional.ofNullable(event.getActor())
-        .filter(actor -> DIE.equals(event.getAction()))
-        .flatMap(
-            actor ->
-                Optional.ofNullable(actor.getAttributes())
-                    .map(attributes -> attributes.get("exitCode"))
-                    .filter(code -> code.matches("-?\\d{1,10}"))
-                    .map(
-                        code ->
-                            ContainerView.exited(
-                                String.valueOf(actor.getId()), Long.parseLong(code))));
+    EventActor actor = event.getActor();
+    if (actor == null || !DIE.equals(event.getAction())) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(actor.getAttributes())
+        .map(attributes -> attributes.get("exitCode"))
+        .filter(code -> code.matches("-?\\d{1,10}"))
+        .map(code -> ContainerView.exited(String.valueOf(actor.getId()), Long.parseLong(code)));
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -94,9 +95,9 @@ final class FormerGateways {
     if (!hasRelays) {
       deadServers.addAll(List.of(HostDns.FIRST_RELAY, HostDns.SECOND_RELAY));
     }
+    Optional<ServerPair> unrelayed = hasRelays ? Optional.empty() : ServerPair.fromDns(dns);
     return RULES.formatted(String.join(", ", deadServers), dns.get(0))
-        + ServerPair.fromDns(dns)
-            .filter(pair -> !hasRelays)
+        + unrelayed
             .map(pair -> WITHOUT_RELAY.formatted(pair.relay(), dns.get(0), pair.second()))
             .orElse("");
   }

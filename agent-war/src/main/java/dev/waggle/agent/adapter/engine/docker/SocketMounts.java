@@ -48,8 +48,9 @@ final class SocketMounts implements AutoCloseable {
 
   /** Returns the error if the container has lost the API socket for good. */
   Optional<String> defectOf(String container) {
-    return Optional.of("the container lost the API socket when its node or engine restarted")
-        .filter(any -> keeper.lostSocket(container));
+    return keeper.lostSocket(container)
+        ? Optional.of("the container lost the API socket when its node or engine restarted")
+        : Optional.empty();
   }
 
   @Override
@@ -108,7 +109,7 @@ final class SocketMounts implements AutoCloseable {
   private static Bind bind(Mount mount) {
     boolean bind = mount.kind().filter(MountType.BIND::equals).isPresent();
     return Bind.of(
-        mount.source().filter(any -> bind).orElse(""),
+        bind ? mount.source().orElse("") : "",
         mount.target().orElse(""),
         mount.bindOptions().flatMap(BindOptions::propagation).orElse(""));
   }

@@ -14,6 +14,7 @@ import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.container.DnsConfig;
+import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.node.Threads;
 import dev.waggle.node.dns.ContainerDns;
 import dev.waggle.node.dns.ContainerDns.Overlay;
@@ -217,15 +218,12 @@ final class TaskDns {
 
   private static Optional<Overlay> overlay(
       NetworkAttachment attachment, List<EngineNetwork> networks) {
+    if (!TaskNetworks.isOverlay(attachment.network())) {
+      return Optional.empty();
+    }
+    NetworkSpec spec = attachment.network().spec();
     return EngineNetwork.find(attachment.network().id(), networks)
-        .filter(any -> TaskNetworks.isOverlay(attachment.network()))
-        .map(
-            bridge ->
-                new Overlay(
-                    bridge.gateway(),
-                    bridge.subnet(),
-                    attachment.network().spec().isInternal(),
-                    attachment.network().spec().isIngress()));
+        .map(own -> new Overlay(own.gateway(), own.subnet(), spec.isInternal(), spec.isIngress()));
   }
 
   private static boolean isUserDefined(NetworkAttachment attachment) {

@@ -77,11 +77,10 @@ final class TaskFiles {
       return Optional.empty();
     }
     String run = EngineAnswers.id(inspection) + " " + state.path("StartedAt").asText("");
-    return hidePayloads(task, inspection, run, false)
-        .filter(firstRun -> !firstRun.equals(run))
-        .map(
-            any ->
-                "the container was restarted outside of the swarm, without its secrets and configs");
+    return hidePayloads(task, inspection, run, false).orElse(run).equals(run)
+        ? Optional.empty()
+        : Optional.of(
+            "the container was restarted outside of the swarm, without its secrets and configs");
   }
 
   /** Like {@link #sync}, for a list entry. Also recreates the files that a reboot has erased. */

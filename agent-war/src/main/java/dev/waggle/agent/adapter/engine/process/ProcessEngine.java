@@ -365,13 +365,13 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
     String mark = ProcessLaunch.TASK_ID_ENV + "=" + ref.task();
     long agent = ProcessHandle.current().pid();
     Supplier<Optional<ProcStat>> leader = () -> directory.process().filter(ProcStat::isAlive);
-    return leader
-        .get()
-        .or(() -> directory.supervisor().filter(ProcStat::isAlive))
-        .filter(member -> Proc.HOST.listsChildren(agent))
-        .map(member -> TaskFamily.of(Proc.HOST, member, mark, agent))
-        .<Supplier<Collection<Long>>>map(family -> () -> family.runningPids(leader.get()))
-        .orElse(() -> Signals.processesOf(leader.get(), mark));
+    Optional<ProcStat> member =
+        leader.get().or(() -> directory.supervisor().filter(ProcStat::isAlive));
+    if (member.isEmpty() || !Proc.HOST.listsChildren(agent)) {
+      return () -> Signals.processesOf(leader.get(), mark);
+    }
+    TaskFamily family = TaskFamily.of(Proc.HOST, member.get(), mark, agent);
+    return () -> family.runningPids(leader.get());
   }
 
   private static boolean await(BooleanSupplier condition, Duration limit) {

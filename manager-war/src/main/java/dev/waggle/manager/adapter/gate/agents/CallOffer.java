@@ -5,20 +5,17 @@ import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.model.id.NodeId;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Accepts a reverse connection from an agent, on which this manager can call it later. */
 public record CallOffer(NodeCalls calls) implements Handler {
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
-    NodeId node =
-        calls
-            .memberId(request.caller())
-            .filter(any -> !request.isForwarded())
-            .orElseThrow(
-                () ->
-                    new Refusal(
-                        403, "this route needs the certificate of a node that this manager knows"));
-    return NextHop.takenOver(client -> () -> calls.addIdle(node, client));
+    Optional<NodeId> node = calls.memberId(request.caller());
+    if (node.isEmpty() || request.isForwarded()) {
+      throw new Refusal(403, "this route needs the certificate of a node that this manager knows");
+    }
+    return NextHop.takenOver(client -> () -> calls.addIdle(node.get(), client));
   }
 }

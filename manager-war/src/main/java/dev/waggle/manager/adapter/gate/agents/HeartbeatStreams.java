@@ -36,14 +36,12 @@ public final class HeartbeatStreams implements Handler {
 
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
-    NodeId node =
-        HeartbeatHandler.callingNode(request)
-            .filter(any -> request.origin().equals(request.caller()))
-            .orElseThrow(
-                () ->
-                    new Refusal(
-                        403,
-                        "a heartbeat stream needs a node's own connection to the leader: POST each heartbeat instead"));
+    NodeId node = HeartbeatHandler.callingNode(request).orElse(null);
+    if (node == null || !request.origin().equals(request.caller())) {
+      throw new Refusal(
+          403,
+          "a heartbeat stream needs a node's own connection to the leader: POST each heartbeat instead");
+    }
     SessionId session = new SessionId(request.name());
     return NextHop.takenOver(client -> new Reader(node, session, client)::start);
   }

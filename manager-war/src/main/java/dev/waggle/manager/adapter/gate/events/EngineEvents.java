@@ -144,10 +144,11 @@ final class EngineEvents implements BackHandler.Receiver {
         delivered
             .thenCompose(before -> networks.translate(event))
             .thenAccept(
-                result ->
-                    result
-                        .filter(open -> !closed)
-                        .ifPresent(text -> lastWrite = reader.onEngineEvent(text, time(text))));
+                text -> {
+                  if (text.isPresent() && !closed) {
+                    lastWrite = reader.onEngineEvent(text.get(), time(text.get()));
+                  }
+                });
   }
 
   private void splitLines(byte[] bytes) {

@@ -72,7 +72,7 @@ final class NetworkEvents {
     return match.thenApply(
         network -> {
           if (network.isEmpty() && !labelled) {
-            return Optional.of(line).filter(same -> matchesFilters(event));
+            return matchesFilters(event) ? Optional.of(line) : Optional.empty();
           }
           rewrite(event, network);
           return matchesFilters(event)

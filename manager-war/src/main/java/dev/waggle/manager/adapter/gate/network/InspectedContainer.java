@@ -31,9 +31,9 @@ record InspectedContainer(Upstreams upstreams, Object json) {
         .engine(HttpMethod.GET, "/containers/" + reference.replace("/", "") + "/json")
         .thenApply(
             answer ->
-                Optional.of(answer)
-                    .filter(it -> it.status() == 200)
-                    .map(it -> new InspectedContainer(upstreams, JsonTree.parse(it))));
+                answer.status() == 200
+                    ? Optional.of(new InspectedContainer(upstreams, JsonTree.parse(answer)))
+                    : Optional.empty());
   }
 
   String name() {
@@ -47,8 +47,9 @@ record InspectedContainer(Upstreams upstreams, Object json) {
   /** Returns a request for the agent to add DNS at start; empty if it was added at creation. */
   Optional<Starting> pendingDnsSetup() {
     long pid = JsonTree.at(json, "State", "Pid") instanceof Number number ? number.longValue() : 0;
-    return Optional.of(new Starting(JsonTree.text(json, "Id"), pid))
-        .filter(any -> JsonTree.text(json, "Config", "Labels", AddedDns.LABEL).isEmpty());
+    return JsonTree.text(json, "Config", "Labels", AddedDns.LABEL).isEmpty()
+        ? Optional.of(new Starting(JsonTree.text(json, "Id"), pid))
+        : Optional.empty();
   }
 
   boolean isTask() {

@@ -42,19 +42,13 @@ public final class KnownNetworks {
 
   /** Returns the networks of a task on any node; empty unless this manager knows the task. */
   Optional<List<SwarmNetwork>> ofTask(String id) {
+    if (!Ids.isWellFormed(id)) {
+      return Optional.empty();
+    }
     return state
         .get()
-        .filter(known -> Ids.isWellFormed(id))
-        .flatMap(
-            known ->
-                known
-                    .tasks()
-                    .get(new TaskId(id))
-                    .map(
-                        task ->
-                            convert(
-                                task.attachmentsOrEmpty().stream()
-                                    .map(NetworkAttachment::network))));
+        .flatMap(known -> known.tasks().get(new TaskId(id)))
+        .map(task -> convert(task.attachmentsOrEmpty().stream().map(NetworkAttachment::network)));
   }
 
   /** Returns all swarm networks that this node knows, whether or not the engine has them. */
@@ -174,7 +168,7 @@ public final class KnownNetworks {
     }
 
     private Optional<SwarmNetwork> swarmNetwork(ListedNetwork network) {
-      return Optional.of(network).filter(it -> it.standsInFor(swarm)).map(SwarmNetwork::of);
+      return network.standsInFor(swarm) ? Optional.of(SwarmNetwork.of(network)) : Optional.empty();
     }
   }
 }

@@ -43,7 +43,7 @@ record KnownOverlays(List<NetworkInspect> all) {
     List<NetworkInspect> prefixMatches =
         all.stream().filter(n -> n.id().startsWith(reference)).toList();
     return named(reference)
-        .or(() -> prefixMatches.stream().findFirst().filter(any -> prefixMatches.size() == 1));
+        .or(() -> prefixMatches.size() == 1 ? Optional.of(prefixMatches.get(0)) : Optional.empty());
   }
 
   private static NetworkInspect toInspect(Network local) {

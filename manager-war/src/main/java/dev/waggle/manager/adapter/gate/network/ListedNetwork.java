@@ -123,7 +123,7 @@ record ListedNetwork(Object json) {
         created(),
         "swarm",
         swarmDriver(),
-        Optional.of(isSet("EnableIPv4")).filter(on -> on),
+        isSet("EnableIPv4") ? Optional.of(true) : Optional.empty(),
         isSet("EnableIPv6"),
         new NetworkIpam(
             Optional.of("default"),
@@ -148,7 +148,7 @@ record ListedNetwork(Object json) {
   }
 
   private Optional<EngineNetworkNames.NameAndId> mark() {
-    return EngineNetworkNames.parse(name()).filter(mark -> !configFrom().isEmpty());
+    return configFrom().isEmpty() ? Optional.empty() : EngineNetworkNames.parse(name());
   }
 
   private String configFrom() {

@@ -22,9 +22,8 @@ final class PairedAddress {
   static Optional<String> requestedIpv4(NetworkInspect network, @Nullable Object endpoint) {
     Optional<String> ipv4 = Attachment.addressOf(endpoint);
     String ip6 = of(endpoint);
-    Optional<Ipv6Pool> ipv6 =
-        network.ipam().pools().ipv6().filter(any -> network.driver().equals(OverlayLabels.DRIVER));
-    if (ip6.isEmpty() || ipv6.isEmpty()) {
+    Optional<Ipv6Pool> ipv6 = network.ipam().pools().ipv6();
+    if (ip6.isEmpty() || ipv6.isEmpty() || !network.driver().equals(OverlayLabels.DRIVER)) {
       return ipv4;
     }
     Ipv6Pool pool = ipv6.get();

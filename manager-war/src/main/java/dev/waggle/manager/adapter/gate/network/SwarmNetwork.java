@@ -26,8 +26,8 @@ public record SwarmNetwork(
     return new SwarmNetwork(
         standIn.swarmId(),
         standIn.swarmName(),
-        Optional.of(OverlayLabels.DRIVER).filter(overlay -> standIn.isOverlay()),
-        standIn.pool("Gateway").filter(gateway -> standIn.isOverlay()),
+        standIn.isOverlay() ? Optional.of(OverlayLabels.DRIVER) : Optional.empty(),
+        standIn.isOverlay() ? standIn.pool("Gateway") : Optional.empty(),
         List.of(standIn.name()));
   }
 

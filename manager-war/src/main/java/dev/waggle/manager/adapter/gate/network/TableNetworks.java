@@ -145,10 +145,11 @@ record TableNetworks(NetworkTable table) {
           tasks.getOrDefault(Optional.of(service.id()), List.of());
       if (vip.isPresent() || !ownTasks.isEmpty()) {
         List<String> ports =
-            service.allPorts().stream()
-                .filter(port -> row.ingress())
-                .map(port -> NetworkService.port(port.target(), port.published()))
-                .toList();
+            row.ingress()
+                ? service.allPorts().stream()
+                    .map(port -> NetworkService.port(port.target(), port.published()))
+                    .toList()
+                : List.of();
         services.put(service.name(), new NetworkService(vip, ports, ownTasks).json());
       }
     }

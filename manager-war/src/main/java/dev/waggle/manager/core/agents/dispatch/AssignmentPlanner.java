@@ -13,6 +13,7 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Labels;
@@ -167,13 +168,10 @@ public final class AssignmentPlanner {
             .specWithDefaultsOf(task)
             .orElseThrow(() -> new AssertionError("no spec retained for task " + task.id()));
     // An old release's token may have expired. It comes last, in case the newer one is refused.
+    Optional<Service> service =
+        mayPull(task) ? state.services().get(spec.serviceId()) : Optional.empty();
     Optional<String> newest =
-        state
-            .services()
-            .get(spec.serviceId())
-            .filter(any -> mayPull(task))
-            .flatMap(service -> RegistryLogin.forRetained(service, spec))
-            .or(spec::registryAuth);
+        service.flatMap(own -> RegistryLogin.forRetained(own, spec)).or(spec::registryAuth);
     List<String> logins =
         login(state, task).isPresent()
             ? RegistrySecrets.logins(state, spec.taskTemplate(), newest)

@@ -153,7 +153,7 @@ final class NodeLiveness {
     }
     long lateMillis = firstLateMillis(nowMillis);
     boolean allHealthy = nowMillis < lateMillis && unreachable.isEmpty() && firstAnswers.isEmpty();
-    healthyNodes = Optional.of(state.nodes()).filter(any -> allHealthy);
+    healthyNodes = allHealthy ? Optional.of(state.nodes()) : Optional.empty();
     long pause = Math.min(watches.size() / CHECKED_PER_MILLI, timeouts.beatMillis() / 2);
     pace.pause(watches.size(), pause, nowMillis);
     dueMillis =

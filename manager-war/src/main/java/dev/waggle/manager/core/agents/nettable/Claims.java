@@ -52,7 +52,7 @@ record Claims(ClusterState state, Predicate<NodeId> hasReported) {
     }
     boolean isNew = !reportOf(stored).map(NodeNetwork.Reported::address).equals(address);
     Optional<String> familyError =
-        address.filter(any -> isNew).flatMap(own -> familyMismatch(updated, own));
+        isNew ? familyMismatch(updated, address.get()) : Optional.empty();
     if (familyError.isPresent()) {
       return new Decision(disabled(updated, familyError.get()), familyError, List.of());
     }

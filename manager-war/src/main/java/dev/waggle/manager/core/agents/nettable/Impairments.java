@@ -298,10 +298,9 @@ public final class Impairments {
       return withFaults;
     }
     return withFaults.withLastTable(
-        stored
-            .lastTable()
-            .filter(last -> !progress.isFollowing)
-            .map(last -> last.withSealed(false)));
+        progress.isFollowing
+            ? Optional.empty()
+            : stored.lastTable().map(last -> last.withSealed(false)));
   }
 
   private static List<NetworkId> brokenNetworks(ClusterState state, NodeFaults faults) {
@@ -346,7 +345,7 @@ public final class Impairments {
 
   /** Returns the last table of a node that is behind but not Down. */
   private static Optional<Impairment.LastTable> lastTable(Node node) {
-    return Impairment.of(node).lastTable().filter(last -> isUp(node));
+    return isUp(node) ? Impairment.of(node).lastTable() : Optional.empty();
   }
 
   private static boolean isUp(Node node) {

@@ -45,8 +45,9 @@ final class LeaseRows {
         recalled.add(node.id());
       }
       // Skip the requests of a Down node, where no client is waiting.
-      part.filter(one -> node.status().state() != NodeState.DOWN)
-          .ifPresent(one -> refused.addAll(refusedRequests(one, network)));
+      if (part.isPresent() && node.status().state() != NodeState.DOWN) {
+        refused.addAll(refusedRequests(part.get(), network));
+      }
     }
     return Optional.of(
         new NetworkRow.Leasing(

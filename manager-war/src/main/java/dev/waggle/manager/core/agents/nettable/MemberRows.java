@@ -163,11 +163,9 @@ final class MemberRows {
             .findFirst()
             .or(
                 () ->
-                    Optional.of(port)
-                        .filter(
-                            same ->
-                                sameProtocol.stream()
-                                    .anyMatch(old -> old.target() == same.target())))
+                    sameProtocol.stream().anyMatch(old -> old.target() == port.target())
+                        ? Optional.of(port)
+                        : Optional.empty())
             .ifPresent(served::add);
       }
     }

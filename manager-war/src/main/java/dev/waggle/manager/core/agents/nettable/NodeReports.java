@@ -162,10 +162,9 @@ public final class NodeReports {
   }
 
   private Optional<NodeNetwork.Reported> disabledIfDowngraded(Node node) {
-    return node.bookkeeping()
-        .network()
-        .filter(part -> beatsWithoutReport.getOrDefault(node.id(), 0) >= BEATS_TO_REPORT)
-        .map(part -> part.reported().withCarries(false));
+    return beatsWithoutReport.getOrDefault(node.id(), 0) >= BEATS_TO_REPORT
+        ? node.bookkeeping().network().map(part -> part.reported().withCarries(false))
+        : Optional.empty();
   }
 
   private static Node withReport(Node node, NodeNetwork.Reported current) {

@@ -227,7 +227,8 @@ final class ObjectRows {
    */
   private static boolean mayBypassItsNode(ClusterState state, Service service) {
     boolean updating = service.updateStatus().flatMap(UpdateStatus::completedAt).isEmpty();
-    return Stream.concat(Stream.of(service.spec()), service.rollbackSpecs().filter(old -> updating))
+    Stream<ServiceSpec> older = updating ? service.rollbackSpecs() : Stream.empty();
+    return Stream.concat(Stream.of(service.spec()), older)
         .flatMap(spec -> spec.taskNetworks().stream())
         .flatMap(config -> NetworkTargets.find(state, config).stream())
         .filter(network -> !Overlay.usesOverlayDriver(network))

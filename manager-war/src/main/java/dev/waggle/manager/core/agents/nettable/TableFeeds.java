@@ -249,13 +249,14 @@ public final class TableFeeds {
                     at -> indexes.getOrDefault(at.network(), Long.MAX_VALUE) >= member.since());
     rows.leaving()
         .forEach(
-            (node, own) ->
-                Optional.ofNullable(feeds.get(node))
-                    .filter(feed -> state.nodes().contains(node))
-                    .flatMap(feed -> feed.drainNotice(own.values(), isDrained, fence))
-                    .ifPresent(
-                        message ->
-                            deliveries.add(new Delivery(List.of(node), message, TableBase.NONE))));
+            (node, own) -> {
+              TableFeed feed = feeds.get(node);
+              if (feed != null && state.nodes().contains(node)) {
+                feed.drainNotice(own.values(), isDrained, fence)
+                    .map(message -> new Delivery(List.of(node), message, TableBase.NONE))
+                    .ifPresent(deliveries::add);
+              }
+            });
   }
 
   /** Waits until a node's first report is stored, so that its table includes the node itself. */

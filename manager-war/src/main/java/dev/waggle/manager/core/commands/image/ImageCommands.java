@@ -89,12 +89,11 @@ public final class ImageCommands {
       ClusterState state, String name, ImageContent content) {
     Optional<StoredImage> known = state.images().get(name);
     if (known.isPresent()) {
-      return known
-          .filter(image -> !image.content().equals(content))
-          .map(
-              any ->
-                  Rejection.conflict(
-                      "image " + name + " is stored with other content: use another repository"));
+      return known.get().content().equals(content)
+          ? Optional.empty()
+          : Optional.of(
+              Rejection.conflict(
+                  "image " + name + " is stored with other content: use another repository"));
     }
     if (content.layers().size() > MAX_LAYERS) {
       return Optional.of(

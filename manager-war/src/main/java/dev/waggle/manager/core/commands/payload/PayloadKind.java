@@ -84,14 +84,10 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
         .or(() -> RegistrySecrets.admit(draft, context, stored.map(T::spec), next.spec()))
         .or(
             () ->
-                next.spec()
-                    .driverName()
-                    .flatMap(
-                        any ->
-                            neededByVolume(draft.state(), next.name())
-                                .or(
-                                    () ->
-                                        Features.require(draft, context, Feature.SECRET_DRIVERS))));
+                next.spec().driverName().isEmpty()
+                    ? Optional.empty()
+                    : neededByVolume(draft.state(), next.name())
+                        .or(() -> Features.require(draft, context, Feature.SECRET_DRIVERS)));
   }
 
   /** Rejects a driver for a secret that a volume uses: drivers give values only to tasks. */

@@ -75,13 +75,13 @@ record PayloadReplacer<I, T extends StoredObject & PayloadObject<T>>(PayloadKind
 
   /** Rejects changes to a superseded object, which is kept only for its remaining users. */
   Optional<Rejection> refuseSuperseded(T stored) {
-    return stored
-        .bookkeeping()
-        .map(
-            mark ->
-                Rejection.conflict(
-                    "%s %s has been replaced: the name %s has a newer id"
-                        .formatted(kind.typeName(), stored.key(), stored.name())));
+    if (stored.bookkeeping().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Rejection.conflict(
+            "%s %s has been replaced: the name %s has a newer id"
+                .formatted(kind.typeName(), stored.key(), stored.name())));
   }
 
   /**
@@ -140,20 +140,18 @@ record PayloadReplacer<I, T extends StoredObject & PayloadObject<T>>(PayloadKind
    * spec the rollback target. A rollback does not block, so the user always has a way out.
    */
   private static Optional<Rejection> refuseInUpdate(Service service) {
-    return service
-        .updateStatus()
-        .filter(any -> !service.spec().isJob())
-        .map(UpdateStatus::state)
-        .filter(state -> state == UpdateState.UPDATING || state == UpdateState.PAUSED)
-        .map(
-            state ->
-                Rejection.conflict(
-                    "the update of service "
-                        + service.name()
-                        + (state == UpdateState.PAUSED
-                            ? " is paused: fix it"
-                            : " is under way: wait for it")
-                        + " or roll it back, then replace again"));
+    UpdateState state = service.updateStatus().map(UpdateStatus::state).orElse(null);
+    if (service.spec().isJob() || (state != UpdateState.UPDATING && state != UpdateState.PAUSED)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Rejection.conflict(
+            "the update of service "
+                + service.name()
+                + (state == UpdateState.PAUSED
+                    ? " is paused: fix it"
+                    : " is under way: wait for it")
+                + " or roll it back, then replace again"));
   }
 
   /** Replaces the object and touches no service. */

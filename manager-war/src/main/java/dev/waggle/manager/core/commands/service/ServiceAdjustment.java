@@ -60,16 +60,13 @@ public record ServiceAdjustment(
     if (replicas.isEmpty() && image.isEmpty() && !force) {
       return Optional.of("nothing to change: set Replicas, Image, Force or Rollback");
     }
-    return replicas
-        .filter(count -> count < 0 || count > SpecValidator.MAX_REPLICAS)
-        .map(count -> "invalid Replicas: must be between 0 and " + SpecValidator.MAX_REPLICAS)
-        .or(
-            () ->
-                image
-                    .filter(text -> ImageReference.repository(text).isEmpty())
-                    .map(
-                        text ->
-                            "invalid Image: write it as name:tag, with the name in lower case"));
+    long count = replicas.orElse(0L);
+    if (count < 0 || count > SpecValidator.MAX_REPLICAS) {
+      return Optional.of("invalid Replicas: must be between 0 and " + SpecValidator.MAX_REPLICAS);
+    }
+    return image.isPresent() && ImageReference.repository(image.get()).isEmpty()
+        ? Optional.of("invalid Image: write it as name:tag, with the name in lower case")
+        : Optional.empty();
   }
 
   private Verdict<ServiceId> change(Draft draft, Service service, DecisionContext context) {
@@ -117,27 +114,29 @@ public record ServiceAdjustment(
 
   private Optional<Rejection> autoscaleConflict(Service service) {
     long current = service.spec().replicas();
-    return replicas
-        .filter(count -> count != 0 && current != 0 && count != current)
-        .flatMap(any -> service.policies().autoscale())
-        .map(
-            policy ->
-                Rejection.badParameter(
-                    "invalid Replicas: " + policy.explainReplicas(service.name(), current)));
+    long count = replicas.orElse(0L);
+    if (count == 0 || current == 0 || count == current) {
+      return Optional.empty();
+    }
+    return service
+        .policies()
+        .autoscale()
+        .map(policy -> "invalid Replicas: " + policy.explainReplicas(service.name(), current))
+        .map(Rejection::badParameter);
   }
 
   private Optional<Rejection> otherRepository(Service service) {
     Optional<String> currentRepo = ImageReference.repository(service.spec().imageOrEmpty());
-    return image
-        .filter(wanted -> !ImageReference.repository(wanted).equals(currentRepo))
-        .map(
-            wanted ->
-                Rejection.badParameter(
-                    "invalid Image: "
-                        + currentRepo
-                            .map(name -> "it must be a tag or digest of " + name)
-                            .orElse("this service names its image by id")
-                        + ". For another repository use \"docker service update --image\""));
+    if (image.isEmpty() || ImageReference.repository(image.get()).equals(currentRepo)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Rejection.badParameter(
+            "invalid Image: "
+                + currentRepo
+                    .map(name -> "it must be a tag or digest of " + name)
+                    .orElse("this service names its image by id")
+                + ". For another repository use \"docker service update --image\""));
   }
 
   private ServiceSpec scaled(ServiceSpec spec) {

@@ -108,13 +108,12 @@ public final class ServiceCommands {
   }
 
   private static Optional<Rejection> nameTaken(Draft draft, String name) {
-    return draft
-        .state()
-        .serviceNamed(name)
-        .map(
-            other ->
-                new Rejection.ByStore(
-                    StoreCode.ALREADY_EXISTS,
-                    "name conflicts with an existing object: service " + name + " already exists"));
+    if (draft.state().serviceNamed(name).isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Rejection.ByStore(
+            StoreCode.ALREADY_EXISTS,
+            "name conflicts with an existing object: service " + name + " already exists"));
   }
 }

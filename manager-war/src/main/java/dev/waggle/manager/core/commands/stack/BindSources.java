@@ -64,9 +64,11 @@ final class BindSources {
 
   /** Infers the base directory from the source, as {@code docker stack deploy} stores none. */
   private Optional<String> inferBaseDir(WrittenBind bind, String path) {
+    if (stack.newest().flatMap(StackRevision::source).isPresent()) {
+      return Optional.empty();
+    }
     return stack
         .service(bind.service())
-        .filter(any -> stack.newest().flatMap(StackRevision::source).isEmpty())
         .flatMap(service -> Specs.mountAt(service.spec(), bind.target()))
         .flatMap(Mount::source)
         .filter(source -> source.endsWith("/" + path))

@@ -42,10 +42,12 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode, SentLo
     boolean needsLookup =
         mode == ResolveImage.ALWAYS
             || (mode == ResolveImage.CHANGED && deployedWithImage(spec).isEmpty());
-    return Optional.of(spec.imageOrEmpty())
-        .filter(image -> needsLookup && ImageReference.repository(image).isPresent())
-        .filter(image -> !StoredImageName.isReserved(image))
-        .map(image -> new Lookup(image, logins(spec)));
+    String image = spec.imageOrEmpty();
+    return needsLookup
+            && ImageReference.repository(image).isPresent()
+            && !StoredImageName.isReserved(image)
+        ? Optional.of(new Lookup(image, logins(spec)))
+        : Optional.empty();
   }
 
   /** Returns the logins that the nodes will pull with after this deploy. */

@@ -58,13 +58,14 @@ public final class LoopbackPorts {
             .toList();
     List<PortConfig> free = new ArrayList<>();
     for (PortConfig port : spec.portsOrEmpty()) {
-      port.hostIp()
-          .flatMap(any -> whyClosed(stack, port, others))
-          .ifPresentOrElse(
-              why ->
-                  warn.accept(
-                      "port " + port.publishedPortOrZero() + " is not published, because " + why),
-              () -> free.add(port));
+      Optional<String> why =
+          port.hostIp().isPresent() ? whyClosed(stack, port, others) : Optional.empty();
+      if (why.isPresent()) {
+        warn.accept(
+            "port " + port.publishedPortOrZero() + " is not published, because " + why.get());
+      } else {
+        free.add(port);
+      }
     }
     return spec.withEndpointSpec(spec.endpointSpec().map(endpoint -> endpoint.withPorts(free)));
   }

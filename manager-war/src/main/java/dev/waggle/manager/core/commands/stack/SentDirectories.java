@@ -105,9 +105,10 @@ final class SentDirectories {
             replacement -> {
               replaced.put(path, replacement);
               Optional<ConfigSpec> config =
-                  Optional.of(use.config())
-                      .filter(any -> replacement == Replacement.CONFIG)
-                      .map(name -> configs.computeIfAbsent(name, any -> config(bind, name)));
+                  replacement == Replacement.CONFIG
+                      ? Optional.of(
+                          configs.computeIfAbsent(use.config(), name -> config(bind, name)))
+                      : Optional.empty();
               specs.replaceAll(
                   spec ->
                       spec.nameOrEmpty().equals(bind.service())

@@ -202,7 +202,7 @@ record ServicesWriter(
     }
     Rollout rollout = StackReport.rollout(before, service).progress().state();
     if (!service.spec().isJob() || service.cron().isPresent()) {
-      return Optional.of(Action.RETRY).filter(any -> rollout == Rollout.FAILED);
+      return rollout == Rollout.FAILED ? Optional.of(Action.RETRY) : Optional.empty();
     }
     if (wanted.target().filter(StackRevision::hasConverged).isPresent()
         && rollout != Rollout.CONVERGED) {
@@ -210,7 +210,7 @@ record ServicesWriter(
     }
     // A job that is still running is not restarted, because it may be a database migration.
     boolean shouldRun = rollout == Rollout.FAILED || (changed && rollout == Rollout.CONVERGED);
-    return Optional.of(Action.RUN).filter(any -> shouldRun && wanted.target().isEmpty());
+    return shouldRun && wanted.target().isEmpty() ? Optional.of(Action.RUN) : Optional.empty();
   }
 
   private void write(Step step, Action action) {

@@ -16,6 +16,7 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
@@ -138,22 +139,20 @@ public final class StackCommand implements Command<StackCommand.Done> {
         .isPresent()) {
       return new Done(before.newestNumber(), true, Optional.empty());
     }
-    refuseIf(Features.require(draft, context, Feature.STACK_REVISIONS));
-    refuseIf(
-        before.services().stream()
-            .filter(draft::hasChanged)
-            .findFirst()
-            .map(
-                service ->
-                    Rejection.conflict(
-                        "service " + service.name() + " has just been changed: try again")));
+    Optional<Rejection> unsupported = Features.require(draft, context, Feature.STACK_REVISIONS);
+    if (unsupported.isPresent()) {
+      throw new RejectedException(unsupported.get());
+    }
+    for (Service service : before.services()) {
+      if (draft.hasChanged(service)) {
+        throw conflict("service " + service.name() + " has just been changed: try again");
+      }
+    }
 
     DesiredStack next = wanted.apply(draft.state());
-    refuseIf(
-        Optional.of(
-                Rejection.badParameter(
-                    "the stack would have no service: remove it with \"docker stack rm\""))
-            .filter(any -> next.services().isEmpty()));
+    if (next.services().isEmpty()) {
+      throw refusal("the stack would have no service: remove it with \"docker stack rm\"");
+    }
     StackWriter.Written written = StackWriter.write(draft, context, before, next);
     Optional<Long> target = next.target().map(StackRevision::number);
     String check =
@@ -167,22 +166,19 @@ public final class StackCommand implements Command<StackCommand.Done> {
                     written.changes().stream()
                         .filter(change -> !UNHASHED_ACTIONS.contains(change.action()))
                         .toList()));
-    refuseIf(
-        options
-            .check()
-            .filter(sentCheck -> !sentCheck.equals(check))
-            .map(
-                sentCheck ->
-                    Rejection.conflict(
-                        (sentCheck.startsWith(checkPrefix)
-                                ? "stack " + name + " has changed since the plan"
-                                : "the files or the images are not those of the plan, or a registry did not answer")
-                            + ": nothing was done. Plan again")));
-    refuseIf(
-        written.notes().stream()
-            .filter(note -> options.strict() && note.strict().isError())
-            .findFirst()
-            .map(note -> Rejection.badParameter(note.format() + " (refused by --strict)")));
+    String sentCheck = options.check().orElse(check);
+    if (!sentCheck.equals(check)) {
+      throw conflict(
+          (sentCheck.startsWith(checkPrefix)
+                  ? "stack " + name + " has changed since the plan"
+                  : "the files or the images are not those of the plan, or a registry did not answer")
+              + ": nothing was done. Plan again");
+    }
+    for (Note note : written.notes()) {
+      if (options.strict() && note.strict().isError()) {
+        throw refusal(note.format() + " (refused by --strict)");
+      }
+    }
 
     long revision =
         new Revisions(draft, context, codec, before)
@@ -191,7 +187,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
                 written,
                 check,
                 Printable.cut(Printable.line(options.message()), MAX_MESSAGE_LENGTH));
-    refuseIf(tooLarge(before.state(), draft));
+    requireFits(before.state(), draft);
     return new Done(
         revision,
         !written.changes().isEmpty(),
@@ -209,7 +205,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
                 StackSpecs.registriesOf(next.services()))));
   }
 
-  private Optional<Rejection> tooLarge(ClusterState before, Draft draft) {
+  private void requireFits(ClusterState before, Draft draft) {
     Map<String, Long> parts = new TreeMap<>();
     for (Change change : draft.toTransaction(0, 0).changes()) {
       if (change instanceof Change.Put put
@@ -222,25 +218,25 @@ public final class StackCommand implements Command<StackCommand.Done> {
       }
     }
     long bytes = parts.values().stream().mapToLong(Long::longValue).sum();
-    return Optional.of(bytes)
-        .filter(any -> bytes > MAX_BYTES)
-        .map(
-            any ->
-                Rejection.badParameter(
-                    "the change takes %s, and a transaction holds %s. The largest parts, with what they replace: %s. Make large secrets and configs external, or split the stack"
-                        .formatted(
-                            Words.bytes(bytes),
-                            Words.bytes(MAX_BYTES),
-                            parts.entrySet().stream()
-                                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                                .limit(3)
-                                .map(part -> part.getKey() + " " + Words.bytes(part.getValue()))
-                                .collect(Collectors.joining(", ")))));
+    if (bytes > MAX_BYTES) {
+      throw refusal(
+          "the change takes %s, and a transaction holds %s. The largest parts, with what they replace: %s. Make large secrets and configs external, or split the stack"
+              .formatted(
+                  Words.bytes(bytes),
+                  Words.bytes(MAX_BYTES),
+                  parts.entrySet().stream()
+                      .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                      .limit(3)
+                      .map(part -> part.getKey() + " " + Words.bytes(part.getValue()))
+                      .collect(Collectors.joining(", "))));
+    }
   }
 
-  private static void refuseIf(Optional<Rejection> refusal) {
-    if (refusal.isPresent()) {
-      throw new RejectedException(refusal.get());
-    }
+  private static RejectedException refusal(String why) {
+    return new RejectedException(Rejection.badParameter(why));
+  }
+
+  private static RejectedException conflict(String why) {
+    return new RejectedException(Rejection.conflict(why));
   }
 }

@@ -73,7 +73,7 @@ final class VolumeSpecs {
                 mount ->
                     new MountVolume(
                         nonEmpty(mount.fsType()), nonEmptyList(mount.mountFlags()), Extra.NONE)),
-        sent.blockVolume().filter(any -> sent.mountVolume().isEmpty()),
+        sent.mountVolume().isEmpty() ? sent.blockVolume() : Optional.empty(),
         Extra.NONE);
   }
 

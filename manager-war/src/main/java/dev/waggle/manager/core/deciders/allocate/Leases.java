@@ -68,15 +68,14 @@ final class Leases {
       }
     }
     for (Node node : claims.isEmpty() ? List.<Node>of() : draft.state().nodes().stream().toList()) {
-      node.bookkeeping()
-          .network()
-          .filter(nodeNet -> nodeNet.reported().leases().isPresent())
-          .flatMap(nodeNet -> withRecalls(draft, nodeNet, claims))
-          .filter(nodeNet -> Features.tryEnable(draft, context, Feature.LEASES))
-          .ifPresent(
-              nodeNet ->
-                  draft.put(
-                      node.withBookkeeping(node.bookkeeping().withNetwork(Optional.of(nodeNet)))));
+      Optional<NodeNetwork> recalling =
+          node.bookkeeping()
+              .network()
+              .filter(nodeNet -> nodeNet.reported().leases().isPresent())
+              .flatMap(nodeNet -> withRecalls(draft, nodeNet, claims));
+      if (recalling.isPresent() && Features.tryEnable(draft, context, Feature.LEASES)) {
+        draft.put(node.withBookkeeping(node.bookkeeping().withNetwork(recalling)));
+      }
     }
   }
 

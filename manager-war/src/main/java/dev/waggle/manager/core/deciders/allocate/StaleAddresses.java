@@ -66,8 +66,9 @@ final class StaleAddresses {
         spaces.addAll(current.keySet()); // so that waiting tasks name the absent node
         pinnedBySpace.clear();
         absentNodes.remove(id);
-        node.filter(found -> !current.isEmpty())
-            .ifPresent(found -> absentNodes.put(id, AbsentNode.of(found, current)));
+        if (!current.isEmpty()) {
+          absentNodes.put(id, AbsentNode.of(node.orElseThrow(), current));
+        }
       }
     }
     return spaces;

@@ -62,15 +62,13 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> hostSubnets)
                               .reversed()
                               .thenComparing(Node::id))
                       .toList();
-              return ignoring(workers)
-                  .freeFor(network)
-                  .flatMap(
-                      any ->
-                          IntStream.rangeClosed(1, workers.size())
-                              .mapToObj(
-                                  count -> ignoring(workers.subList(0, count)).freeFor(network))
-                              .flatMap(Optional::stream)
-                              .findFirst());
+              if (ignoring(workers).freeFor(network).isEmpty()) {
+                return Optional.empty();
+              }
+              return IntStream.rangeClosed(1, workers.size())
+                  .mapToObj(count -> ignoring(workers.subList(0, count)).freeFor(network))
+                  .flatMap(Optional::stream)
+                  .findFirst();
             });
   }
 

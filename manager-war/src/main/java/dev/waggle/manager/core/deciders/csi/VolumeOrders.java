@@ -127,12 +127,9 @@ public final class VolumeOrders {
             volume.name(),
             volume.plugin(),
             Optional.of(volume.spec()),
-            volume
-                .bookkeeping()
-                .driver()
-                .flatMap(Driver::options)
-                .filter(any -> action == Action.CREATE)
-                .orElse(Map.of()),
+            action == Action.CREATE
+                ? volume.bookkeeping().driver().flatMap(Driver::options).orElse(Map.of())
+                : Map.of(),
             volume.bookkeeping().secrets(),
             volume.info().flatMap(VolumeDetails::volumeId).orElse(""),
             volume.info().flatMap(VolumeDetails::volumeContext).orElse(Map.of()));

@@ -43,9 +43,12 @@ public final class ImageAdmission {
     }
     Map<String, List<Node>> excluded = new TreeMap<>();
     for (Node node : state.nodes()) {
-      StoredImageFilter.refusal(state, node, spec.taskTemplateOrEmpty())
-          .filter(any -> !NodeStanding.losesTasks(state, node.id()) && meetsConstraints(node, spec))
-          .ifPresent(why -> excluded.computeIfAbsent(why, first -> new ArrayList<>()).add(node));
+      Optional<String> why = StoredImageFilter.refusal(state, node, spec.taskTemplateOrEmpty());
+      if (why.isPresent()
+          && !NodeStanding.losesTasks(state, node.id())
+          && meetsConstraints(node, spec)) {
+        excluded.computeIfAbsent(why.get(), first -> new ArrayList<>()).add(node);
+      }
     }
     excluded.forEach(
         (why, nodes) ->

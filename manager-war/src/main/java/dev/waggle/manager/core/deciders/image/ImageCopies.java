@@ -57,17 +57,16 @@ public final class ImageCopies {
    * restore waits.
    */
   public static Optional<Set<String>> digestsToKeep(ClusterState state) {
-    return state
-        .cluster()
-        .filter(
-            cluster ->
-                cluster.bookkeeping().restoration().filter(Cluster.Restoration::holding).isEmpty())
-        .map(
-            any ->
-                state.images().stream()
-                    .flatMap(image -> image.content().blobs().stream())
-                    .map(Blob::digest)
-                    .collect(Collectors.toSet()));
+    Cluster cluster = state.cluster().orElse(null);
+    if (cluster == null
+        || cluster.bookkeeping().restoration().filter(Cluster.Restoration::holding).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        state.images().stream()
+            .flatMap(image -> image.content().blobs().stream())
+            .map(Blob::digest)
+            .collect(Collectors.toSet()));
   }
 
   /** Whether this is a stored image that no manager holds. */

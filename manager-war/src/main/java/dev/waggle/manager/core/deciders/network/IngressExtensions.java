@@ -153,7 +153,7 @@ public final class IngressExtensions {
     return primary
         .spec()
         .withName(Optional.of(name))
-        .withIpv6Enabled(Optional.of(true).filter(on -> primary.spec().asksForIpv6()))
+        .withIpv6Enabled(primary.spec().asksForIpv6() ? Optional.of(true) : Optional.empty())
         .withLabels(Optional.of(Map.of(OverlayLabels.EXTENSION, "true")))
         .withDriverConfiguration(
             Optional.of(

@@ -31,9 +31,9 @@ public final class NewNetworks {
         subnetTaken(others, spec)
             .or(
                 () ->
-                    PoolSpecs.ipv6Holder(draft.state(), spec)
-                        .filter(any -> !NetworkSpecs.hasHostDriver(spec))
-                        .map(NewNetworks::overlap))
+                    NetworkSpecs.hasHostDriver(spec)
+                        ? Optional.empty()
+                        : PoolSpecs.ipv6Holder(draft.state(), spec).map(NewNetworks::overlap))
             .or(() -> vxlanIdTaken(others, spec))
             .or(() -> overLimit(others));
     if (refusal.isEmpty() && NetworkSpecs.needsPools(spec)) {

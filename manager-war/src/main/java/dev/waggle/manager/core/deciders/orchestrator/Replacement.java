@@ -117,19 +117,20 @@ final class Replacement {
     // A new spec may fix the crash, so it resets the failure count.
     Optional<Failures> failures =
         CrashLoop.failuresAfter(
-                draft.state(),
-                old,
-                () -> TaskErrors.forStorage(draft.state(), old),
-                context.wallClock())
-            .filter(any -> TaskStaleness.isSameButForPlacement(draft.state(), release, old));
+            draft.state(),
+            old,
+            () -> TaskErrors.forStorage(draft.state(), old),
+            context.wallClock());
+    if (failures.isPresent() && !TaskStaleness.isSameButForPlacement(draft.state(), release, old)) {
+      failures = Optional.empty();
+    }
+    boolean isFree = isHandover || RestartRule.costsNoAttempt(draft.state(), old);
     Task.Bookkeeping inheritedState =
         created
             .bookkeeping()
             .withTrial(inheritedTrial(old))
             .withFailures(failures)
-            .withHandover(
-                Optional.of(true)
-                    .filter(any -> isHandover || RestartRule.costsNoAttempt(draft.state(), old)));
+            .withHandover(isFree ? Optional.of(true) : Optional.empty());
     draft.put(condition.applyTo(created.withBookkeeping(inheritedState)));
   }
 

@@ -85,9 +85,11 @@ public record ServingRelease(ClusterState state, Service service) {
     boolean isDue =
         service.hold().isEmpty()
             && service.bookkeeping().updateRun().filter(run -> run.slots().isEmpty()).isPresent();
-    return olderRelease()
-        .filter(any -> isDue || isStalled())
-        .filter(any -> isOutdated(old) && !givesWay(old))
+    Optional<Service> older = olderRelease();
+    if (older.isEmpty() || !(isDue || isStalled()) || !isOutdated(old) || givesWay(old)) {
+      return Optional.empty();
+    }
+    return older
         // A later release may have upgraded the slot's data.
         .flatMap(
             good ->
@@ -137,7 +139,8 @@ public record ServingRelease(ClusterState state, Service service) {
   }
 
   private Optional<Service> lastGood() {
-    return olderRelease().filter(any -> isStalled());
+    Optional<Service> older = olderRelease();
+    return older.isPresent() && isStalled() ? older : Optional.empty();
   }
 
   /** The last good release, if nothing that it needs was removed. */

@@ -98,10 +98,12 @@ public final class Autoscaler implements Decider {
     if (isHalfUpdated(state, service)) {
       return Optional.of("its update is paused");
     }
-    return service
-        .hold()
-        .map(any -> "it waits for its dependencies")
-        .or(() -> service.bookkeeping().updateRun().map(any -> "it is being updated"));
+    if (service.hold().isPresent()) {
+      return Optional.of("it waits for its dependencies");
+    }
+    return service.bookkeeping().updateRun().isPresent()
+        ? Optional.of("it is being updated")
+        : Optional.empty();
   }
 
   /** Whether a paused update left outdated tasks, and no good release is there to scale. */

@@ -80,11 +80,12 @@ public final class RegistrySecrets {
     if (prefix.isEmpty()) {
       return Optional.empty();
     }
-    return duplicate(draft.state(), next)
-        .map(SpecFaults::rejection)
-        .or(() -> Features.require(draft, context, Feature.POLICIES))
-        // An unchanged label passes, so a secret from an older version can be redeployed.
-        .filter(any -> !prefix.equals(stored.flatMap(Labels::registry)));
+    Optional<Rejection> refusal =
+        duplicate(draft.state(), next)
+            .map(SpecFaults::rejection)
+            .or(() -> Features.require(draft, context, Feature.POLICIES));
+    // An unchanged label passes, so a secret from an older version can be redeployed.
+    return prefix.equals(stored.flatMap(Labels::registry)) ? Optional.empty() : refusal;
   }
 
   private static Optional<LabelFault> duplicate(ClusterState state, PayloadSpec spec) {

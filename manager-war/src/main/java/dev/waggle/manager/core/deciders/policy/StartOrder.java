@@ -64,9 +64,9 @@ public final class StartOrder implements Decider {
   private List<String> notYetDeployed(
       Draft draft, DecisionContext context, Service service, Hold hold) {
     long end = deploys.endMillis(service, hold);
+    List<String> awaited = context.clusterMillis() < end ? hold.unwritten() : List.of();
     List<String> remaining =
-        hold.unwritten().stream()
-            .filter(name -> context.clusterMillis() < end)
+        awaited.stream()
             .filter(
                 name ->
                     draft

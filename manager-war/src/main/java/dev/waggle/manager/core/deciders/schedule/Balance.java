@@ -86,11 +86,11 @@ public final class Balance {
       for (NodeEntry target : targets) {
         int order = compare(counts, target, source, 1);
         if (order < 0 || (order == 0 && 5 * load(target) < 4 * (load(source) - 1))) {
-          return source.tasks.stream()
-              .filter(mayMove)
-              .max(Comparator.comparingLong(Task::slot))
-              .filter(any -> !mustWait.test(target))
-              .map(task -> new Move(task, target.view.node()));
+          Optional<Task> task =
+              source.tasks.stream().filter(mayMove).max(Comparator.comparingLong(Task::slot));
+          return task.isEmpty() || mustWait.test(target)
+              ? Optional.empty()
+              : Optional.of(new Move(task.get(), target.view.node()));
         }
       }
     }

@@ -56,9 +56,9 @@ final class PluginFilter implements PlacementFilter {
 
   @Override
   public Optional<String> hint(NodeView view, Demand demand) {
-    return view.reported()
-        .filter(host -> !demand.overlays().isEmpty())
-        .flatMap(NodeNetwork.Reported::lack);
+    return demand.overlays().isEmpty()
+        ? Optional.empty()
+        : view.reported().flatMap(NodeNetwork.Reported::lack);
   }
 
   @Override

@@ -100,21 +100,16 @@ public final class StackFields {
 
   private static Map<String, DirectoryArchive.Entry> files(PayloadSpec spec) {
     Map<String, DirectoryArchive.Entry> files = new HashMap<>();
-    spec.data()
-        .filter(any -> spec instanceof ConfigSpec)
-        .flatMap(DirectoryArchive::unpack)
-        .ifPresent(
-            archive ->
-                archive
-                    .entries()
-                    .forEach(
-                        (name, entry) ->
-                            files.put(
-                                archive.path()
-                                    + "/"
-                                    + name
-                                    + (entry.kind() == DirectoryArchive.Kind.DIRECTORY ? "/" : ""),
-                                entry)));
+    Optional<DirectoryArchive> archive =
+        spec instanceof ConfigSpec
+            ? spec.data().flatMap(DirectoryArchive::unpack)
+            : Optional.empty();
+    if (archive.isPresent()) {
+      for (var entry : archive.get().entries().entrySet()) {
+        String slash = entry.getValue().kind() == DirectoryArchive.Kind.DIRECTORY ? "/" : "";
+        files.put(archive.get().path() + "/" + entry.getKey() + slash, entry.getValue());
+      }
+    }
     return files;
   }
 

@@ -83,8 +83,8 @@ public final class SpecDifference {
       fields.add(
           new Field(
               name,
-              before.filter(value -> isShown).map(SpecDifference::text),
-              after.filter(value -> isShown).map(SpecDifference::text)));
+              isShown ? before.map(SpecDifference::text) : Optional.empty(),
+              isShown ? after.map(SpecDifference::text) : Optional.empty()));
     }
   }
 

@@ -147,7 +147,7 @@ final class ImageGate {
       List<NodeId> needed =
           Stream.concat(
                   Stream.ofNullable(targets.get(slot.place())),
-                  slot.healthyOn().filter(any -> needsOldNodes).stream())
+                  needsOldNodes ? slot.healthyOn().stream() : Stream.empty())
               .map(node -> pulls.standInFor(draft.state(), node))
               .toList();
       needed.stream()

@@ -80,9 +80,9 @@ public final class RollingUpdater implements Decider {
     overlapping.forEach(slot -> slot.reduce(draft, context));
     Optional<UpdateRun> run = service.bookkeeping().updateRun();
     if (service.hold().isPresent()) {
-      pulls
-          .filter(any -> run.isPresent())
-          .ifPresent(all -> all.track(draft.state(), service, context));
+      if (run.isPresent()) {
+        pulls.ifPresent(all -> all.track(draft.state(), service, context));
+      }
     } else if (run.isEmpty()) {
       CatchUp.apply(draft, context, service, pulls);
       ReleaseRules.forgetIfWorked(draft, context, service.id());
@@ -193,12 +193,9 @@ public final class RollingUpdater implements Decider {
       return; // the next round counts the failure
     }
     next.forEach(slot -> slot.replace(draft, context, run, trials.rules()));
+    boolean isIdle = next.isEmpty() && inFlight == 0;
     Service explained =
-        ImageWait.with(
-            service,
-            gate.filter(any -> next.isEmpty() && inFlight == 0)
-                .flatMap(ImageGate::waitReason)
-                .orElse(""));
+        ImageWait.with(service, isIdle ? gate.flatMap(ImageGate::waitReason).orElse("") : "");
     draft.put(explained);
     boolean isOver = waiting.isEmpty() && trials.areAllDecided();
     if (isOver && trials.monitorEnd().orElse(now) <= now) {

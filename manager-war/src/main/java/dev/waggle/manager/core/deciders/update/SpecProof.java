@@ -41,10 +41,11 @@ public final class SpecProof {
       proven.clear();
       holdsLive.clear();
     }
-    return task.serviceId()
-        .filter(any -> task.state().isBefore(TaskState.READY))
-        .flatMap(state.services()::get)
-        .flatMap(service -> earlyChecks(state, service, task));
+    return task.state().isBefore(TaskState.READY)
+        ? task.serviceId()
+            .flatMap(state.services()::get)
+            .flatMap(service -> earlyChecks(state, service, task))
+        : Optional.empty();
   }
 
   private Optional<EarlyChecks> earlyChecks(ClusterState state, Service service, Task task) {

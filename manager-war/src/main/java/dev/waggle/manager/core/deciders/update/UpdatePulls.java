@@ -214,7 +214,7 @@ final class UpdatePulls {
       pull.reportMillis = nowMillis;
       pull.open = false;
     }
-    return pull.report.filter(any -> !pull.open && takesTasks(node));
+    return !pull.open && takesTasks(node) ? pull.report : Optional.empty();
   }
 
   /** Takes the report on the node's open order. Returns whether it is news. */

@@ -46,11 +46,9 @@ final class UpdateStatuses {
 
   /** Keeps the reason for an automatic rollback, so that users can still inspect it later. */
   private static String cause(Service rollingBack) {
-    return rollingBack
-        .updateStatus()
-        .filter(any -> UpdateFailure.reasonOf(rollingBack).isPresent())
-        .map(status -> ": " + status.message())
-        .orElse("");
+    return UpdateFailure.reasonOf(rollingBack).isPresent()
+        ? ": " + rollingBack.updateStatus().orElseThrow().message()
+        : "";
   }
 
   static Service paused(Service service, String why) {

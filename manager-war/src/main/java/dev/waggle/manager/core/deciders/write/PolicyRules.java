@@ -50,7 +50,7 @@ public final class PolicyRules {
                     .withPolicies(policies)
                     .withBeyondMax(policy.beyondMax() && sameScaling)
                     .withWrittenOver(next.version().index())
-                    .withCron(policy.cron().filter(any -> policies.cron().isPresent())));
+                    .withCron(policies.cron().isPresent() ? policy.cron() : Optional.empty()));
   }
 
   /** Lets an autoscaled service keep its {@code current} replicas when the spec is written. */

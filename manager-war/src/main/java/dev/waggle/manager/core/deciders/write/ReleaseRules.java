@@ -51,7 +51,7 @@ public final class ReleaseRules {
     Service.Bookkeeping book = old.bookkeeping();
     Release release =
         new Release(old.spec(), book.specVersion(), book.registryAuth(), old.policies());
-    return next.withLastGood(Optional.of(release).filter(any -> isNewRelease));
+    return next.withLastGood(isNewRelease ? Optional.of(release) : Optional.empty());
   }
 
   /** Scaling is no release: a rollback keeps the count, and a paused update stays paused. */

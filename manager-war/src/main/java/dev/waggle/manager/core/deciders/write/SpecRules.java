@@ -30,7 +30,7 @@ final class SpecRules {
           case REPLACE_SECRET, AUTOSCALE, ROLLBACK, AUTO_ROLLBACK -> false;
         };
     return Verdict.of(
-        next, ImageAdmission.refusal(write.draft().state(), image).filter(any -> isNew));
+        next, isNew ? ImageAdmission.refusal(write.draft().state(), image) : Optional.empty());
   }
 
   /** Keeps out older managers: they would open a loopback port to everybody. */

@@ -26,7 +26,7 @@ public final class Statuses {
         new UpdateStatus(
             state,
             service.hold().map(Hold::since).or(() -> now),
-            now.filter(any -> state == UpdateState.COMPLETED),
+            state == UpdateState.COMPLETED ? now : Optional.empty(),
             message));
   }
 

@@ -58,16 +58,16 @@ public final class CallList {
 
   /** Warns if nodes are missing and calls have stopped because the original swarm still ran. */
   public static Optional<String> originalSwarmWarning(ClusterState state) {
-    return restoration(state)
-        .flatMap(Cluster.Restoration::originalManager)
-        .filter(any -> missing(state).findAny().isPresent())
-        .map(
-            addr ->
-                "WARNING: This swarm was restored from a backup, but the original swarm still ran afterwards: its manager "
-                    + addr
-                    + " had a leader. So this swarm calls no more nodes. To keep the original, run \"docker swarm leave --force\" here, and \"waggle rejoin --back "
-                    + addr
-                    + "\" on each node that has followed this one. To keep this one, stop the original's managers, and run \"waggle rejoin\" on each missing node; upgrade a node of 0.2 or older first. Or restore again.");
+    String addr = restoration(state).flatMap(Cluster.Restoration::originalManager).orElse(null);
+    if (addr == null || missing(state).findAny().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "WARNING: This swarm was restored from a backup, but the original swarm still ran afterwards: its manager "
+            + addr
+            + " had a leader. So this swarm calls no more nodes. To keep the original, run \"docker swarm leave --force\" here, and \"waggle rejoin --back "
+            + addr
+            + "\" on each node that has followed this one. To keep this one, stop the original's managers, and run \"waggle rejoin\" on each missing node; upgrade a node of 0.2 or older first. Or restore again.");
   }
 
   /** Orders the next round. Skips nodes that refused, since older versions forget a refusal. */

@@ -87,12 +87,13 @@ public final class Autolock {
    * delay, and must not make a script's next update fail as out of sequence.
    */
   static long effectiveVersion(Cluster cluster, long version) {
-    return cluster
-        .bookkeeping()
-        .unlockHandover()
-        .filter(handover -> version > 0 && handover.versionBefore() == version)
-        .map(handover -> cluster.version().index())
-        .orElse(version);
+    long before =
+        cluster
+            .bookkeeping()
+            .unlockHandover()
+            .map(Cluster.UnlockHandover::versionBefore)
+            .orElse(0L);
+    return version > 0 && before == version ? cluster.version().index() : version;
   }
 
   /** For {@code docker info}; empty unless the newest key waits to be fetched. */

@@ -52,14 +52,15 @@ public final class OlderNodes {
               "the root CA is being rotated, and this node's version of Waggle does not"
                   + " support that: upgrade it, or join after the rotation"));
     }
-    return unversionedFeature(state)
-        .filter(any -> role == Role.MANAGER)
-        .map(
-            feature ->
-                Rejection.failedPrecondition(
-                    "this swarm uses "
-                        + feature.subject()
-                        + ", which this node's version does not support: upgrade it, or join as a worker"));
+    Optional<Feature> feature = unversionedFeature(state);
+    if (feature.isEmpty() || role != Role.MANAGER) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Rejection.failedPrecondition(
+            "this swarm uses "
+                + feature.get().subject()
+                + ", which this node's version does not support: upgrade it, or join as a worker"));
   }
 
   /**

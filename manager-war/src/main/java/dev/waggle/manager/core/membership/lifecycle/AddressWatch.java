@@ -111,14 +111,11 @@ final class AddressWatch implements Flows.Watch {
   }
 
   private static Flow warn(NodeIdentity self, AddressCheck machine) {
-    return flow()
-        .show(
-            Notice.ADDRESS,
-            self.raftMember()
-                .filter(any -> machine.isAddressMissing())
-                .map(
-                    any ->
-                        ADDRESS_MISSING.formatted(LocalStatus.host(self.listeners().advertise()))));
+    if (self.raftMember().isEmpty() || !machine.isAddressMissing()) {
+      return flow().show(Notice.ADDRESS, Optional.empty());
+    }
+    String host = LocalStatus.host(self.listeners().advertise());
+    return flow().show(Notice.ADDRESS, Optional.of(ADDRESS_MISSING.formatted(host)));
   }
 
   private static boolean hasSameAddresses(Listeners a, Listeners b) {
@@ -135,17 +132,16 @@ final class AddressWatch implements Flows.Watch {
 
   /** Whether the state has this manager at other addresses than those that it listens on. */
   private boolean differsFromState(NodeIdentity self) {
-    return node.facts()
-        .appliedState()
-        .filter(any -> node.facts().hasLeader())
-        .flatMap(state -> state.nodes().get(self.nodeId()))
-        .map(Node::bookkeeping)
-        .filter(internal -> internal.raftId().equals(self.raftMember().map(RaftSeat::raftId)))
-        .filter(
-            internal ->
-                !internal.clusterAddr().equals(Optional.of(self.listeners().advertise()))
-                    || !internal.raftAddr().equals(Optional.of(self.listeners().raft())))
-        .isPresent();
+    Optional<Node.Bookkeeping> stored =
+        node.facts()
+            .appliedState()
+            .flatMap(state -> state.nodes().get(self.nodeId()))
+            .map(Node::bookkeeping);
+    return stored.isPresent()
+        && node.facts().hasLeader()
+        && stored.get().raftId().equals(self.raftMember().map(RaftSeat::raftId))
+        && !(stored.get().clusterAddr().equals(Optional.of(self.listeners().advertise()))
+            && stored.get().raftAddr().equals(Optional.of(self.listeners().raft())));
   }
 
   private Flow report(Listeners addresses, Supplier<Flow> onStored) {

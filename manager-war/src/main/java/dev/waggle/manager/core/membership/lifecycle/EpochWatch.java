@@ -60,10 +60,9 @@ final class EpochWatch implements Flows.Watch {
   }
 
   private Flow stopIfSuperseded(Optional<String> superseded) {
-    return superseded
-        .filter(any -> node.facts().log().isPresent())
-        .map(EpochWatch::supersede)
-        .orElse(flow());
+    return superseded.isPresent() && node.facts().log().isPresent()
+        ? supersede(superseded.get())
+        : flow();
   }
 
   static Flow supersede(String why) {

@@ -47,7 +47,7 @@ final class HostWatch implements Flows.Watch {
     boolean ofThisSwarm = report.fence().map(Fence::swarm).equals(Optional.of(self.clusterId()));
     return flow()
         .show(status -> status.withManagers(ofThisSwarm ? report.managers() : List.of()))
-        .show(Notice.REMOVED, Optional.of(EpochRule.REMOVED).filter(any -> report.removed()))
-        .show(Notice.UNLISTED, Optional.of(UNLISTED).filter(any -> report.unlisted()));
+        .show(Notice.REMOVED, report.removed() ? Optional.of(EpochRule.REMOVED) : Optional.empty())
+        .show(Notice.UNLISTED, report.unlisted() ? Optional.of(UNLISTED) : Optional.empty());
   }
 }

@@ -181,7 +181,7 @@ public record LocalStatus(
           false,
           "",
           List.of(new RemoteManager("", joining.join().remote())),
-          SwarmJoin.warning(joining).filter(any -> overduePeriods(facts) > 0).stream().toList());
+          overduePeriods(facts) > 0 ? SwarmJoin.warning(joining).stream().toList() : List.of());
     }
     if (state.error().isEmpty() && !(state instanceof Founding)) {
       return LocalSwarm.INACTIVE;

@@ -174,8 +174,9 @@ final class Renewal implements Flows.Watch {
     if (now.isAfter(certificate.until())) {
       return Optional.of(RenewalTiming.Overdue.EXPIRED);
     }
-    return Optional.of(RenewalTiming.Overdue.OLD)
-        .filter(any -> certificate.untilRenewal(now, jitter).isZero());
+    return certificate.untilRenewal(now, jitter).isZero()
+        ? Optional.of(RenewalTiming.Overdue.OLD)
+        : Optional.empty();
   }
 
   /**

@@ -37,7 +37,9 @@ final class RenewalTriggers {
             roleHint
                 .filter(hint -> hint.role() != self.role())
                 .map(hint -> "told " + hint.role() + " at " + hint.stamp()),
-            fence.filter(any -> followsLaterEpoch(self)).map(agent -> "follows " + agent.epoch()),
+            followsLaterEpoch(self)
+                ? fence.map(agent -> "follows " + agent.epoch())
+                : Optional.<String>empty(),
             listed
                 .filter(stored -> roleDiffers(stored, self))
                 .map(stored -> "seen " + stored.role() + " " + stored.bookkeeping().raftId()),

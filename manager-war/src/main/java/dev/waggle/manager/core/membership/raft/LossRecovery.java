@@ -75,12 +75,10 @@ final class LossRecovery {
    * so that no member concludes that this one never had it. Granted votes are ignored.
    */
   Optional<RaftMessage.VoteRequest> logEndProbe(RaftRules.Voter self) {
-    return log.lostRecord()
-        .filter(lost -> !lost.voters())
-        .map(
-            lost ->
-                new RaftMessage.VoteRequest(
-                    self.term() + 1, self.lastTerm(), self.lastIndex(), true));
+    return log.lostRecord().filter(lost -> !lost.voters()).isPresent()
+        ? Optional.of(
+            new RaftMessage.VoteRequest(self.term() + 1, self.lastTerm(), self.lastIndex(), true))
+        : Optional.empty();
   }
 
   void onVoteAnswer(String from, RaftMessage.VoteAnswer m, Collection<String> voters) {

@@ -135,12 +135,10 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
 
   private static Optional<String> waggle(HealthSurvey survey, Node node) {
     long format = node.bookkeeping().readsFormat().orElse(0);
-    return survey
-        .facts()
-        .managers()
-        .filter(any -> !node.hostname().isEmpty())
-        .map(
-            any ->
-                format == Cluster.FORMAT ? "current" : format < Cluster.FORMAT ? "older" : "newer");
+    if (survey.facts().managers().isEmpty() || node.hostname().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        format == Cluster.FORMAT ? "current" : format < Cluster.FORMAT ? "older" : "newer");
   }
 }

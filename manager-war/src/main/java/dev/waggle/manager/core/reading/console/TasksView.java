@@ -165,12 +165,13 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
       case WAITS -> Optional.of(service.waiting(task).of(task));
       case RETRIES -> attempt.lastError(survey.state());
       case STARTS ->
-          task.status()
-              .message()
-              .filter(message -> task.state() == TaskState.PREPARING)
-              .filter(message -> !message.equals(task.state().apiName()))
-              .map(Texts::cut)
-              .or(() -> move(survey, task));
+          task.state() == TaskState.PREPARING
+              ? task.status()
+                  .message()
+                  .filter(message -> !message.equals(task.state().apiName()))
+                  .map(Texts::cut)
+                  .or(() -> move(survey, task))
+              : move(survey, task);
       case LOST -> Optional.of(nodeName(survey, task) + " is Down");
       default -> Texts.error(survey.state(), task);
     };

@@ -187,10 +187,11 @@ public final class ForecastTrace {
   Map<ServiceId, List<Task>> waiting() {
     Map<ServiceId, List<Task>> waiting = new HashMap<>();
     for (Task task : last.unassignedTasks()) {
-      task.serviceId()
-          .filter(id -> ServiceTrace.isPending(task))
-          .filter(id -> of(id).filter(trace -> trace.countsAsRunning(task)).isEmpty())
-          .ifPresent(id -> waiting.computeIfAbsent(id, first -> new ArrayList<>()).add(task));
+      if (ServiceTrace.isPending(task)) {
+        task.serviceId()
+            .filter(id -> of(id).filter(trace -> trace.countsAsRunning(task)).isEmpty())
+            .ifPresent(id -> waiting.computeIfAbsent(id, first -> new ArrayList<>()).add(task));
+      }
     }
     return waiting;
   }

@@ -62,8 +62,8 @@ public final class IdealAgents {
 
   /** Begins the task's next step, if it has one that was not begun before. */
   public void onAssigned(ClusterState state, Task task, long nowMillis) {
-    Optional<Step> step = next(task).filter(any -> hasLiveAgent(state, task)).filter(begun::add);
-    if (step.isPresent()) {
+    Optional<Step> step = next(task);
+    if (step.isPresent() && hasLiveAgent(state, task) && begun.add(step.get())) {
       long duration =
           switch (step.get().to()) {
             case RUNNING -> startMillis(state, task);

@@ -36,7 +36,7 @@ public final class Authors {
           && !spec(event.before()).equals(spec(event.after()))) {
         ServiceId id = new ServiceId(event.ref().key());
         Optional<String> by =
-            event.by().filter(any -> event.isRequested() && event.after().isPresent());
+            event.isRequested() && event.after().isPresent() ? event.by() : Optional.empty();
         next = by.isPresent() ? next.with(id, by.get()) : next.without(id);
         changed = true;
       }

@@ -10,6 +10,7 @@ import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.Availability;
@@ -56,16 +57,16 @@ public final class PendingReasons {
     this.startsFirst =
         UpdateRules.of(service.service()).isStartFirst() && service.runsInSlotOf(task);
     List<Node> nodesToCheck = nodesToCheck(survey, service);
+    Optional<RetainedSpec> spec =
+        task.state() == TaskState.PENDING ? survey.state().specOf(task) : Optional.empty();
     Optional<NodeRefusals> available =
-        survey
-            .state()
-            .specOf(task)
-            .filter(any -> task.state() == TaskState.PENDING)
-            .filter(any -> DataSearch.whyWaits(survey.state(), survey.pins(), task).isEmpty())
-            .map(spec -> new NodeRefusals(survey, spec, pinned));
+        spec.isPresent() && DataSearch.whyWaits(survey.state(), survey.pins(), task).isEmpty()
+            ? Optional.of(new NodeRefusals(survey, spec.get(), pinned))
+            : Optional.empty();
     List<NodeRefusals.Refusal> all =
         available.map(checks -> checks.refusalOf(nodesToCheck)).orElse(List.of());
-    this.refusals = available.filter(any -> !all.isEmpty() && all.size() == nodesToCheck.size());
+    this.refusals =
+        !all.isEmpty() && all.size() == nodesToCheck.size() ? available : Optional.empty();
     if (refusals.isPresent()) {
       all.forEach(one -> byNode.put(one.node().id(), one));
     }
@@ -195,9 +196,9 @@ public final class PendingReasons {
     NodeRefusals.Refusal nearest = nearest();
     if (pin.isPresent()) {
       return Stream.concat(
-          reserveLess(checks, nearest)
-              .filter(any -> nearest.cause() == NodeChecks.Cause.RESOURCES)
-              .stream(),
+          nearest.cause() == NodeChecks.Cause.RESOURCES
+              ? reserveLess(checks, nearest).stream()
+              : Stream.empty(),
           survey
               .pins()
               .holder(pin.get())

@@ -145,30 +145,27 @@ public final class HistoryRows {
                                   .collect(Collectors.joining(", ", "subnet ", "")))
                       .orElse("")));
     } else if (object instanceof Volume volume) {
-      return Optional.of(volume(volume))
-          .filter(
-              current ->
-                  !before(event, Volume.class)
-                      .map(HistoryRows::volume)
-                      .equals(Optional.of(current)));
+      HistoryFacts current = volume(volume);
+      boolean isSame =
+          before(event, Volume.class).map(HistoryRows::volume).equals(Optional.of(current));
+      return isSame ? Optional.empty() : Optional.of(current);
     } else if (object instanceof StoredImage image) {
-      return Optional.of(storedImage(image))
-          .filter(
-              any ->
-                  before(event, StoredImage.class)
-                      .filter(old -> old.holders().isEmpty() == image.holders().isEmpty())
-                      .isEmpty());
+      boolean isSame =
+          before(event, StoredImage.class)
+              .filter(old -> old.holders().isEmpty() == image.holders().isEmpty())
+              .isPresent();
+      return isSame ? Optional.empty() : Optional.of(storedImage(image));
     } else if (object instanceof StackRevision revision) {
       RevisionSummary summary = revision.summary();
-      return Optional.of(
+      return event.before().isEmpty() && summary.origin() != RevisionSummary.Origin.FOUND
+          ? Optional.of(
               HistoryFacts.named(revision.stack())
                   .withState(summary.origin().apiName())
                   .withMessage(
                       "revision "
                           + summary.number()
                           + summary.target().map(old -> ", as " + old + " was").orElse("")))
-          .filter(
-              any -> event.before().isEmpty() && summary.origin() != RevisionSummary.Origin.FOUND);
+          : Optional.empty();
     } else if (object instanceof ConsoleSession session) {
       return Optional.of(
           HistoryFacts.named(session.name())
@@ -219,7 +216,7 @@ public final class HistoryRows {
     HistoryFacts current = taskFacts(task, spec);
     boolean changed = before.isEmpty() || !taskFacts(before.get(), spec).equals(current);
     boolean isNotable = before.isEmpty() || !isStarting(task) || hasNewTarget(before.get(), task);
-    return Optional.of(current).filter(facts -> changed && isNotable);
+    return changed && isNotable ? Optional.of(current) : Optional.empty();
   }
 
   /**
@@ -301,7 +298,7 @@ public final class HistoryRows {
             || !changed.isEmpty()
             || !actions.isEmpty()
             || !before.get().updateStatus().equals(service.updateStatus());
-    return Optional.of(facts).filter(f -> isVisible);
+    return isVisible ? Optional.of(facts) : Optional.empty();
   }
 
   private static Optional<HistoryFacts> node(Node node, Optional<Node> before) {
@@ -315,18 +312,20 @@ public final class HistoryRows {
             || !changed.isEmpty()
             || !before.get().status().equals(node.status())
             || before.get().role() != node.role();
-    return Optional.of(
+    return isVisible
+        ? Optional.of(
             HistoryFacts.named(node.hostname())
                 .withState(node.status().state().apiName())
                 .withChanged(changed)
                 .withMessage(action.or(node.status()::message).orElse("")))
-        .filter(f -> isVisible);
+        : Optional.empty();
   }
 
   private static Optional<HistoryFacts> cluster(Cluster cluster, Optional<Cluster> before) {
     String changed = before.map(b -> changed(b, cluster)).orElse("");
-    return Optional.of(HistoryFacts.named(cluster.spec().name().orElse("")).withChanged(changed))
-        .filter(f -> before.isEmpty() || !changed.isEmpty());
+    return before.isEmpty() || !changed.isEmpty()
+        ? Optional.of(HistoryFacts.named(cluster.spec().name().orElse("")).withChanged(changed))
+        : Optional.empty();
   }
 
   private static String changed(Cluster before, Cluster after) {

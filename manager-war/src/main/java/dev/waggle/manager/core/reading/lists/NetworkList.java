@@ -28,11 +28,11 @@ public final class NetworkList {
       Predicate<NetworkInspect> unused) {
     FilteredList list = new FilteredList(filters);
     Optional<Rejection> refusal = list.unknownKey(KEYS).or(() -> badValue(list));
+    List<NetworkInspect> listed = list.any("type", "custom"::equals) ? networks : List.of();
     return refusal.isPresent()
         ? Verdict.refused(refusal.get())
         : Verdict.accepted(
-            networks.stream()
-                .filter(network -> list.any("type", "custom"::equals))
+            listed.stream()
                 .filter(network -> list.any("scope", network.scope()::equals))
                 .filter(network -> list.any("driver", network.driver()::equals))
                 .filter(network -> list.exactLabels("label", network.labels().orElse(Map.of())))

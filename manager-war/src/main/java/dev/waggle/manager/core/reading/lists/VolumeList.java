@@ -16,8 +16,10 @@ public final class VolumeList {
   /** Applies filters that the engine has validated. No volume is dangling: prune skips them. */
   public static List<Volume> of(ClusterState state, Map<String, List<String>> filters) {
     FilteredList list = new FilteredList(filters);
+    if (!list.any("dangling", Set.of("0", "false")::contains)) {
+      return List.of();
+    }
     return state.volumes().stream()
-        .filter(volume -> list.any("dangling", Set.of("0", "false")::contains))
         .filter(volume -> list.any("name", regex -> BoundedMatch.finds(regex, volume.name())))
         .filter(
             volume ->

@@ -40,7 +40,7 @@ public record LogCondition(
 
   /** Returns why the log has stopped, if only a restart of the node can reopen it. */
   Optional<String> finalFailure() {
-    return status.failure().filter(why -> space != LogSpace.EXHAUSTED);
+    return space != LogSpace.EXHAUSTED ? status.failure() : Optional.empty();
   }
 
   /** Returns the number of reachable voters with an undamaged log. */

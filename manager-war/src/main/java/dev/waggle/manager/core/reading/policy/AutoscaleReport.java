@@ -64,10 +64,11 @@ public final class AutoscaleReport {
               + service.name()
               + "\"");
     }
-    return Optional.of(
+    return service.isBeyondMax()
+        ? Optional.of(
             "it has needed more than its %s for over ten minutes. Raise the maximum in the label %s"
                 .formatted(Words.count(policy.max(), "replica"), Label.AUTOSCALE.key()))
-        .filter(any -> service.isBeyondMax());
+        : Optional.empty();
   }
 
   /**
@@ -108,10 +109,11 @@ public final class AutoscaleReport {
     boolean differs =
         sent.mode().orElse(null) instanceof ServiceMode.Replicated requested
             && requested.replicas().filter(count -> count != 0 && count != replicas).isPresent();
-    return stored
-        .policies()
-        .autoscale()
-        .filter(any -> differs && replicas != 0)
-        .map(policy -> policy.explainReplicas(stored.name(), replicas));
+    return differs && replicas != 0
+        ? stored
+            .policies()
+            .autoscale()
+            .map(policy -> policy.explainReplicas(stored.name(), replicas))
+        : Optional.empty();
   }
 }

@@ -188,8 +188,9 @@ public record PolicyReport(
         pinnedData.isEmpty()
             ? "its tasks do not follow their volumes"
             : "its tasks run where their volumes are, or wait";
-    return Optional.of(of(Label.VOLUMES, summary, facts.stream().distinct()))
-        .filter(any -> !facts.isEmpty());
+    return facts.isEmpty()
+        ? Optional.empty()
+        : Optional.of(of(Label.VOLUMES, summary, facts.stream().distinct()));
   }
 
   private static PolicyReport moves(

@@ -41,8 +41,7 @@ public final class PolicyWarnings {
     VolumePins pins = VolumePins.of(state);
     List<String> all =
         Stream.of(
-                state.services().stream()
-                    .filter(service -> !pins.isEmpty())
+                (pins.isEmpty() ? Stream.<Service>empty() : state.services().stream())
                     .flatMap(
                         service ->
                             prefixed(
@@ -113,9 +112,10 @@ public final class PolicyWarnings {
     ServiceSpec spec = service.spec();
     return Stream.of(
             labels(Labels.faults(spec), spec.labelsOrEmpty()),
-            Stream.of(
+            PolicyAdmission.hasInactivePolicies(service)
+                ? Stream.of(
                     "an older version has stored its dev.waggle labels, and they have no effect. Upgrade all managers, then update the service")
-                .filter(any -> PolicyAdmission.hasInactivePolicies(service)),
+                : Stream.<String>empty(),
             ofRisk(service).stream(),
             ofHeldEndpoint(service).stream())
         .flatMap(some -> some)
@@ -125,16 +125,15 @@ public final class PolicyWarnings {
 
   private static Optional<String> ofHeldEndpoint(Service service) {
     ServiceSpec pending = service.spec();
-    return service
-        .previousSpec()
-        .filter(any -> service.previousSpecServes() && !pending.isJob())
-        .filter(
-            serving ->
-                !SpecEquivalence.same(serving.endpointSpec(), pending.endpointSpec())
-                    || !pending.taskNetworks().containsAll(serving.taskNetworks()))
-        .map(
-            any ->
-                "its ports or networks have changed already, so its old tasks may be unreachable while the update waits for its dependencies");
+    ServiceSpec serving = service.previousSpec().orElse(null);
+    if (serving == null || !service.previousSpecServes() || pending.isJob()) {
+      return Optional.empty();
+    }
+    return SpecEquivalence.same(serving.endpointSpec(), pending.endpointSpec())
+            && pending.taskNetworks().containsAll(serving.taskNetworks())
+        ? Optional.empty()
+        : Optional.of(
+            "its ports or networks have changed already, so its old tasks may be unreachable while the update waits for its dependencies");
   }
 
   static Optional<String> ofRisk(Service service) {

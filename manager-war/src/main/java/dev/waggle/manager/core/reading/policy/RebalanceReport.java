@@ -88,14 +88,12 @@ public record RebalanceReport(
   }
 
   private static String whyNoTarget(Balance balance, RetainedSpec spec, Set<NodeId> avoided) {
-    return Optional.of(spec)
-        .filter(any -> !avoided.isEmpty())
-        .flatMap(any -> balance.of(spec, task -> true, avoided::contains))
-        .map(
-            move ->
-                move.target().displayName()
-                    + " gets none of its tasks for 30 minutes after a failure there")
-        .orElse("no move would spread it better");
+    Optional<Balance.Move> move =
+        avoided.isEmpty() ? Optional.empty() : balance.of(spec, task -> true, avoided::contains);
+    return move.isEmpty()
+        ? "no move would spread it better"
+        : move.get().target().displayName()
+            + " gets none of its tasks for 30 minutes after a failure there";
   }
 
   private static ListedMove listed(

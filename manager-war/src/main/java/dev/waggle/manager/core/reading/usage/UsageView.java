@@ -71,16 +71,17 @@ public final class UsageView {
       }
     }
     List<Ranked<Node>> nodes =
-        chosen.stream()
-            .filter(any -> query.show().contains("nodes"))
-            .map(
-                node ->
-                    new Ranked<>(
-                        node,
-                        node.displayName(),
-                        UsageSnapshot.running(state, state.tasksOn(node.id())),
-                        rank(query, rows.machine(node))))
-            .toList();
+        query.show().contains("nodes")
+            ? chosen.stream()
+                .map(
+                    node ->
+                        new Ranked<>(
+                            node,
+                            node.displayName(),
+                            UsageSnapshot.running(state, state.tasksOn(node.id())),
+                            rank(query, rows.machine(node))))
+                .toList()
+            : List.of();
     return new UsageAnswer(
         now,
         topRows(services, query, (row, chart) -> rows.service(row.object(), row.tasks(), chart)),

@@ -116,14 +116,12 @@ public final class NetworkTargets {
   public static List<NetworkAttachment> attachments(
       ClusterState state, List<NetworkAttachmentConfig> configs, Optional<EndpointSpec> endpoint) {
     Map<NetworkId, NetworkAttachment> all = new LinkedHashMap<>();
-    endpoint
-        .filter(EndpointSpec::needsIngress)
-        .flatMap(needs -> state.holdings().ingress())
-        .ifPresent(
-            ingress ->
-                all.put(
-                    ingress.id(),
-                    new NetworkAttachment(ingress, List.of(), Optional.empty(), Optional.empty())));
+    Network ingress = state.holdings().ingress().orElse(null);
+    if (ingress != null && endpoint.filter(EndpointSpec::needsIngress).isPresent()) {
+      all.put(
+          ingress.id(),
+          new NetworkAttachment(ingress, List.of(), Optional.empty(), Optional.empty()));
+    }
     for (NetworkAttachmentConfig config : configs) {
       find(state, config)
           .ifPresent(

@@ -48,8 +48,8 @@ public final class PayloadReferences {
       ServiceSpec spec, Predicate<String> secrets, Predicate<String> configs) {
     return mapIds(
         spec,
-        (id, name) -> id.filter(any -> secrets.test(name)),
-        (id, name) -> id.filter(any -> configs.test(name)));
+        (id, name) -> secrets.test(name) ? id : Optional.empty(),
+        (id, name) -> configs.test(name) ? id : Optional.empty());
   }
 
   /** Drops the ids of the references that have none in {@code template}. */

@@ -96,9 +96,7 @@ public final class References {
 
     Verdict<V> find(String reference, List<V> named) {
       Optional<V> exact =
-          Optional.of(reference)
-              .filter(Ids::isWellFormed)
-              .flatMap(text -> table.get(id.apply(text)));
+          Ids.isWellFormed(reference) ? table.get(id.apply(reference)) : Optional.empty();
       if (exact.isPresent()) {
         return Verdict.accepted(exact.get());
       }

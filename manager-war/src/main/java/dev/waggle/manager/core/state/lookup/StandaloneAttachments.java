@@ -25,10 +25,8 @@ public final class StandaloneAttachments {
 
   /** Returns the node's containers; none if it is Down, as it could not report their removal. */
   public static List<NodeNetwork.StandaloneContainer> of(Node node) {
-    return node.bookkeeping()
-        .network()
-        .filter(nodeNet -> node.status().state() != NodeState.DOWN)
-        .map(nodeNet -> nodeNet.reported().guests())
-        .orElse(List.of());
+    return node.status().state() != NodeState.DOWN
+        ? node.bookkeeping().network().map(nodeNet -> nodeNet.reported().guests()).orElse(List.of())
+        : List.of();
   }
 }

@@ -105,15 +105,13 @@ public final class UsageBook {
             .count();
     LongSummaryStatistics cpu = usage.summary(tasks, Measure.CPU);
     LongSummaryStatistics memory = usage.summary(tasks, Measure.MEMORY);
-    return Optional.of(new Use(sumIfCovered(cpu, expected), sumIfCovered(memory, expected)))
-        .filter(sum -> !sum.equals(Use.UNKNOWN))
-        .map(
-            sum ->
-                UsageHour.Point.of(
-                    usage.nowMillis(),
-                    sum,
-                    Math.max(0, memory.getMax()),
-                    (int) Math.max(cpu.getCount(), memory.getCount())));
+    Use sum = new Use(sumIfCovered(cpu, expected), sumIfCovered(memory, expected));
+    if (sum.equals(Use.UNKNOWN)) {
+      return Optional.empty();
+    }
+    int count = (int) Math.max(cpu.getCount(), memory.getCount());
+    return Optional.of(
+        UsageHour.Point.of(usage.nowMillis(), sum, Math.max(0, memory.getMax()), count));
   }
 
   private static OptionalLong sumIfCovered(LongSummaryStatistics measured, long expected) {

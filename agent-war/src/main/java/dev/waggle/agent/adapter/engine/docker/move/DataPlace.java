@@ -61,7 +61,7 @@ final class DataPlace {
         "the volume here does not bind "
             + step.path().orElse("")
             + " as its service says: make them agree");
-    bound = directory.filter(any -> volume.map(LocalVolume::isBound).orElse(true));
+    bound = volume.map(LocalVolume::isBound).orElse(true) ? directory : Optional.empty();
     path = real(directory.map(Path::of).orElse(dataRoot.resolve("volumes/" + name + "/_data")));
     refuseIf(
         LocalData.isSystemPath(path.toString())

@@ -179,10 +179,11 @@ public final class ContainerSpecTranslator {
   }
 
   private void fillHostsAndDns(HostConfig host) {
-    Optional.of(HostsFile.extraLines(assigned))
-        .filter(hosts -> !hosts.isEmpty())
-        .map(hosts -> hosts.stream().flatMap(ContainerSpecTranslator::extraHosts))
-        .ifPresent(hosts -> host.withExtraHosts(hosts.toArray(String[]::new)));
+    List<String> hosts = HostsFile.extraLines(assigned);
+    if (!hosts.isEmpty()) {
+      host.withExtraHosts(
+          hosts.stream().flatMap(ContainerSpecTranslator::extraHosts).toArray(String[]::new));
+    }
     container
         .dnsConfig()
         .ifPresent(

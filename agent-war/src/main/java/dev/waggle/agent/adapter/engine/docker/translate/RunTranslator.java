@@ -28,7 +28,7 @@ final class RunTranslator {
             MountTranslator.setRaw(
                 host,
                 field,
-                Optional.of("host").filter(any -> run.hostNamespaces().contains(namespace))));
+                run.hostNamespaces().contains(namespace) ? Optional.of("host") : Optional.empty()));
     nonEmpty(run.deviceCgroupRules()).ifPresent(host::withDeviceCgroupRules);
     List<String> specOpts = Objects.requireNonNullElse(host.getSecurityOpts(), List.of());
     nonEmpty(Stream.concat(specOpts.stream(), run.securityOpts().stream()).distinct().toList())

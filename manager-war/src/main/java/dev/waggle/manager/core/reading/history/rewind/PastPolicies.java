@@ -18,11 +18,12 @@ final class PastPolicies {
     boolean scheduled =
         pastRow.filter(PolicyRow::isOfCron).isPresent()
             || (current.cron().isPresent() && !trace.otherParts().contains("labels"));
-    return Optional.of(
+    return scheduled || current.policies().pinned()
+        ? Optional.of(
             PolicyState.initial(0)
                 .withPolicies(current.policies())
                 .withCron(scheduled ? Optional.of(cron(pastRow)) : Optional.empty()))
-        .filter(any -> scheduled || current.policies().pinned());
+        : Optional.empty();
   }
 
   private static CronState cron(Optional<PolicyRow> pastRow) {

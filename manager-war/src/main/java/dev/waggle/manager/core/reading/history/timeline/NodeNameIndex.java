@@ -58,11 +58,8 @@ final class NodeNameIndex {
 
   /** Returns the client who made the change, such as "anna"; empty for a policy. */
   Optional<String> clientName(HistoryRow row) {
-    return author(row)
-        .filter(any -> row.isByClient())
-        .map(
-            author ->
-                author.contains(" @ ") ? author.substring(0, author.lastIndexOf(" @ ")) : author);
+    Optional<String> author = row.isByClient() ? author(row) : Optional.empty();
+    return author.map(by -> by.contains(" @ ") ? by.substring(0, by.lastIndexOf(" @ ")) : by);
   }
 
   /** Returns a task's name, such as "web.3", or just "web" for a global service. */
