@@ -119,5 +119,5 @@ reproducible: ## build twice and compare the checksums of the jars, the WARs, th
 	.ci/reproducible
 
 .PHONY: release-check
-release-check: ## run every suite on a clone of HEAD, in parts of up to two hours, and print one table. A second call goes on with the parts that have not passed. PARTS='golden faults-1' runs only those; PARTS=--table runs none (needs root, JDK 17 and 25, and up to 13 hours)
+release-check: ## run every suite on a clone of HEAD, in parts, and print one table. A second call goes on with the parts that have not passed. PARTS='golden faults-1' runs only those; PARTS=--table runs none (needs root, JDK 17 and 25, and most of a day)
 	@.ci/release-check $(PARTS)

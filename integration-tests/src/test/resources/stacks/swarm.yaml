@@ -11,7 +11,7 @@ services:
     depends_on: [agent]
     environment: {RELEASE: 1.10, PRICE: $$5}
     ports: ["8130:80"]
-    volumes: ["data:/data"]
+    volumes: ["uploads:/data"]
     secrets: [greeting]
     configs: [greeting]
     networks:
@@ -31,7 +31,7 @@ services:
 networks:
   back: {internal: true}
 volumes:
-  data:
+  uploads:
 secrets:
   greeting: {file: ./greeting.txt}
 configs:

@@ -6,10 +6,12 @@ import org.junit.platform.suite.api.Suite;
 
 /**
  * Runs the multi-host ITs one after the other: two of them at once starve each other on two cores.
- * {@link OthersLane} runs beside it. {@link ChosenSuites} picks the ITs of each lane.
+ * The ITs of {@code agent-war} make it as long as {@link OthersLane}, which runs beside it. {@link
+ * ChosenSuites} picks the ITs of each lane.
  */
 @Suite(failIfNoTests = false)
 @SelectPackages({
+  HostsLane.AGENT,
   HostsLane.CHAOS,
   HostsLane.CLIENTS,
   HostsLane.COMPAT,
@@ -18,6 +20,7 @@ import org.junit.platform.suite.api.Suite;
 })
 @IncludeClassNamePatterns(".*IT")
 class HostsLane {
+  static final String AGENT = "dev.waggle.agent";
   static final String CHAOS = "dev.waggle.it.chaos";
   static final String CLIENTS = "dev.waggle.it.clients";
   static final String COMPAT = "dev.waggle.it.compat";

@@ -13,6 +13,7 @@ import org.junit.platform.suite.api.Suite;
 @Suite(failIfNoTests = false)
 @SelectPackages("dev.waggle")
 @ExcludePackages({
+  HostsLane.AGENT,
   HostsLane.CHAOS,
   HostsLane.CLIENTS,
   HostsLane.COMPAT,

@@ -27,7 +27,8 @@ class SuitesTest {
   void every_row_says_when_it_runs_and_names_its_that_exist() throws IOException {
     List<String> its = its();
     assertThat(rows).map(SuiteRow::name).doesNotHaveDuplicates();
-    assertThat(rows).allMatch(row -> (row.when() + row.jdk()).matches("commit|release\\d+|manual"));
+    assertThat(rows)
+        .allMatch(row -> (row.when() + row.jdk()).matches("commit|(release|idle)\\d+|manual"));
     assertThat(rows)
         .flatMap(SuiteRow::patterns)
         .allMatch(pattern -> its.stream().anyMatch(pattern.asMatchPredicate()));

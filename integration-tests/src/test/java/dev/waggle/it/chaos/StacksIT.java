@@ -3,17 +3,27 @@ package dev.waggle.it.chaos;
 import static dev.waggle.it.chaos.StackUser.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.it.examples.HttpsScenes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code waggle stack} at a follower of three managers with an engine each. */
+/**
+ * {@code waggle stack} at a follower of three managers with an engine each. The nested scenes share
+ * this swarm. They come last, because they leave a pin and a stack behind.
+ */
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Timeout(900)
 class StacksIT {
   private static final String APP = " --resolve-image never -c secret.yaml s";
@@ -117,6 +127,18 @@ class StacksIT {
   }
 
   @Test
+  void each_deploy_builds_the_sources_and_another_machine_runs_them() throws IOException {
+    Files.writeString(directory.resolve("Dockerfile"), "FROM busybox\nCOPY page /page\n");
+    String variables =
+        "SOURCES=%s BUILDER=%s".formatted(directory, user.swarm().hosts().name(stack.host()));
+    for (String page : List.of("first", "second")) {
+      Files.writeString(directory.resolve("page"), page);
+      stack.run(0, variables, "deploy -c build.yaml s");
+      assertThat(stack.inApp("cat /page")).isEqualTo(page);
+    }
+  }
+
+  @Test
   void the_exit_code_says_what_happened() {
     assertThat(stack.run(1, "", "deploy" + APP)).contains("secret.yaml:", "PASSWORD");
     stack.run(1, "PASSWORD=first", "deploy --check 0123456789abcdef" + APP);
@@ -176,6 +198,22 @@ class StacksIT {
 
     stack.run(0, "PASSWORD=third", "deploy --detach" + APP);
     assertThat(user.swarm().get(1, "/waggle/v1/stacks/s/revisions")).hasSize(1);
+  }
+
+  @Nested
+  @Order(1)
+  class Labels extends LabelScenes {
+    Labels() {
+      super(user);
+    }
+  }
+
+  @Nested
+  @Order(2)
+  class Https extends HttpsScenes {
+    Https() {
+      super(user.swarm());
+    }
   }
 
   private void assertExportChangesNothing(String options) {

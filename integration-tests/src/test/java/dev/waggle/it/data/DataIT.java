@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(1800)
 class DataIT {
   private static final int BOX = 3;
+  private static final int OTHER = 2;
   private static final String SHOP = "cd /srv/shop; ";
   private static final String SECOND_CHECKOUT = "cd /srv/builds/2/shop; ";
   private static final String DEPLOY = "waggle stack deploy --resolve-image never";
@@ -52,6 +53,7 @@ class DataIT {
     checkWithBackup("stack rm");
     assertThat(manager.run("waggle volume ls").lines())
         .anySatisfy(line -> assertThat(line).contains("shop_data", boxName, "shop_db"));
+    moveTheData();
   }
 
   @Test
@@ -64,7 +66,7 @@ class DataIT {
     }
     manager.checkOut("wiki.yaml", "/srv/twice");
     String refusal = manager.run(1, "cd /srv/twice; " + DEPLOY);
-    assertThat(refusal).contains("twice_pages", hosts.name(2), boxName, NAME_THE_NODE);
+    assertThat(refusal).contains("twice_pages", hosts.name(OTHER), boxName, NAME_THE_NODE);
     assertThat(manager.run("docker service ls")).doesNotContain("twice_app");
 
     manager.run(
@@ -154,6 +156,18 @@ class DataIT {
     }
     check("a power cut");
     manager.await("docker stack services wiki", "1/1");
+  }
+
+  /** {@link VolumeMoveIT} has the faults during a move. */
+  private void moveTheData() {
+    String anonymous =
+        box.run("docker inspect -f '{{(index .Mounts 0).Name}}' $(docker ps -qf name=shop_notes)");
+    for (String item : List.of("shop_data", anonymous, "/srv/shop/uploads")) {
+      manager.run("waggle volume move " + item + " " + hosts.name(OTHER));
+    }
+    rows.moveTo(Terminal.ofEngine(hosts, OTHER));
+    rows.checkAndWrite("volume move");
+    assertThat(box.run("docker ps")).doesNotContain("shop_");
   }
 
   private void awaitWaiting(String why, String remedy) {
