@@ -1,4 +1,4 @@
-# Version 0.3 deploys this. The store appends what /cgi-bin/write?NUMBER gets, and serves all its files.
+# The released version deploys this. The store appends what /cgi-bin/write?NUMBER gets, and serves all its files.
 services:
   store:
     image: busybox

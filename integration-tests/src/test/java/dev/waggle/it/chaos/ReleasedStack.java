@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A stack that the command of 0.3 has deployed twice. A client and a cron job write to its pinned
- * volume until it is closed. Its secret has the number of the release.
+ * A stack that the released command has deployed twice, under its default rules. A client and a
+ * cron job write to its pinned volume until it is closed. Its secret has the number of the release.
  */
 final class ReleasedStack implements AutoCloseable {
   private static final String FILE = " --resolve-image never -c upgrade.yaml s";
@@ -76,7 +76,9 @@ final class ReleasedStack implements AutoCloseable {
     checkOneRunPerMinute();
   }
 
-  /** The stack is as before the upgrade, but has all data, and 0.3 can deploy it. */
+  /**
+   * The stack is as before the upgrade, but has all data, and the released version can deploy it.
+   */
   void checkDowngraded() {
     Instant since = Instant.now();
     checkData(2);

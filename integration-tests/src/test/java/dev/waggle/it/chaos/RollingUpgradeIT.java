@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * The nodes of a swarm of the released version are replaced one after the other while clients write
- * through all managers. {@code make upgrade} builds that version and runs this. From 0.3, the swarm
- * with engines also has a stack, and goes back to 0.3 at the end.
+ * through all managers. {@code make upgrade} builds that version and runs this. From 0.3 and newer,
+ * the swarm with engines also has a stack, and goes back to that version at the end.
  */
 @Timeout(3600)
 class RollingUpgradeIT {
@@ -42,6 +42,7 @@ class RollingUpgradeIT {
 
   private final boolean fromFirst = Swarms.releasedCommit().startsWith("1c6774b");
   private final boolean hadConsole = !fromFirst && !Swarms.releasedCommit().startsWith("3bd6566");
+  private final boolean hadStacks = hadConsole && !Swarms.releasedCommit().startsWith("268f6a9");
   private final Set<Integer> replaced = new TreeSet<>();
   private Optional<ReleasedStack> stack = Optional.empty();
 
@@ -65,7 +66,7 @@ class RollingUpgradeIT {
           fromFirst ? Optional.empty() : Optional.of(Running.of(swarm, "ported", 2));
       Map<Integer, Map<String, String>> portedBefore =
           ported.map(tasks -> tasks.processes(swarm.machines())).orElse(Map.of());
-      if (engines && Swarms.releasedCommit().startsWith("1ff6247")) {
+      if (engines && hadStacks) {
         stack = Optional.of(new ReleasedStack(swarm));
       }
       Writers writers = Writers.start(swarm, "upgrade");

@@ -20,10 +20,19 @@ class ReleasedCommandsIT {
 
   @TestFactory
   Stream<DynamicTest> each_line_exits_as_with_0_3() throws IOException {
+    return replay("1ff6247");
+  }
+
+  @TestFactory
+  Stream<DynamicTest> each_line_exits_as_with_0_4() throws IOException {
+    return replay("2d70465");
+  }
+
+  private Stream<DynamicTest> replay(String version) throws IOException {
     Hosts.assumePossible();
     hosts.up(1);
     return RecordedCommands.replay(
-        "1ff6247/commands-swarm.txt",
+        version + "/commands-swarm.txt",
         hosts.directory(1),
         line -> new Command(hosts.on(1, line), hosts.environment()));
   }

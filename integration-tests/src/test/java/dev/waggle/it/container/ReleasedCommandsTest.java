@@ -16,4 +16,10 @@ class ReleasedCommandsTest {
     return RecordedCommands.replay(
         "1ff6247/commands-alone.txt", dir, line -> new Command(line, Map.of()));
   }
+
+  @TestFactory
+  Stream<DynamicTest> each_line_exits_as_with_0_4(@TempDir Path dir) throws IOException {
+    return RecordedCommands.replay(
+        "2d70465/commands-alone.txt", dir, line -> new Command(line, Map.of()));
+  }
 }

@@ -75,7 +75,8 @@ class ReleasedDataIT {
     "1c6774b, 2026-12-20T06:29:00Z, false",
     "3bd6566, 2026-12-26T01:48:30Z, true",
     "268f6a9, 2026-12-28T06:46:41Z, true",
-    "1ff6247, 2026-12-31T11:23:27Z, true"
+    "1ff6247, 2026-12-31T11:23:27Z, true",
+    "2d70465, 2027-01-02T18:22:21Z, true"
   })
   void what_a_released_version_stored_is_all_there(String version, Instant stored, boolean networks)
       throws Exception {
@@ -101,7 +102,7 @@ class ReleasedDataIT {
     running.putAll(Map.of("hello", 10, "web", 4, "all", 2, "ported", networks ? 0 : 1));
     running.replace("store_api", 2);
     awaitRunning(running);
-    assertStackIsKept(version, dir.resolve("waggle/up/1"));
+    assertStacksAreKept(version, dir.resolve("waggle/up/1"));
   }
 
   /**
@@ -123,7 +124,7 @@ class ReleasedDataIT {
 
   /** The files are those of {@code KeptBackupsTest}. */
   @ParameterizedTest
-  @ValueSource(strings = {"268f6a9", "1ff6247"})
+  @ValueSource(strings = {"268f6a9", "1ff6247", "2d70465"})
   void a_released_backup_is_restored_on_a_new_machine(String version) throws Exception {
     Hosts.assumePossible();
     Path backup = dir.resolve("swarm.bak");
@@ -154,25 +155,36 @@ class ReleasedDataIT {
     assertThat(specs(answer(api, "/nodes"))).containsAllEntriesOf(specs(stored(version, "nodes")));
     assertThat(api.send("POST", "/configs/create", "{\"Name\":\"new\",\"Data\":\"eA==\"}").status())
         .isEqualTo(201);
-    assertStackIsKept(version, data);
+    assertStacksAreKept(version, data);
   }
 
-  /** Settings and stacks came with 0.3. The stack's unchanged file has an empty plan. */
-  private void assertStackIsKept(String version, Path data) throws IOException {
-    if (!stored(version, "services").findValuesAsText("Name").contains("store_api")) {
-      return;
-    }
+  /** Settings and stacks came with 0.3, and a stack under the rules 2 with 0.4. */
+  private void assertStacksAreKept(String version, Path data) throws IOException {
+    List<String> services = stored(version, "services").findValuesAsText("Name");
     UnixHttp api = new UnixHttp(data.resolve("waggle.sock"));
-    assertThat(answer(api, "/waggle/v1/settings")).isEqualTo(stored(version, "settings"));
-    assertThat(answer(api, "/waggle/v1/stacks/store/revisions"))
-        .isEqualTo(stored(version, "revisions"));
-    Path file = dir.resolve("store.yaml");
-    try (InputStream in = resource(version, "store.yaml")) {
+    if (services.contains("store_api")) {
+      assertThat(answer(api, "/waggle/v1/settings")).isEqualTo(stored(version, "settings"));
+      assertThat(answer(api, "/waggle/v1/stacks/store/revisions"))
+          .isEqualTo(stored(version, "revisions"));
+      assertPlanIsEmpty("1ff6247", "store", data);
+    }
+    if (services.contains("desk_db")) {
+      assertThat(answer(api, "/waggle/v1/stacks/desk/revisions"))
+          .isEqualTo(stored(version, "desk-revisions"));
+      Files.writeString(Files.createDirectory(dir.resolve("conf")).resolve("app.conf"), "two\n");
+      assertPlanIsEmpty("2d70465", "desk", data);
+    }
+  }
+
+  /** Plans the unchanged file with which that version has deployed the stack. */
+  private void assertPlanIsEmpty(String version, String stack, Path data) throws IOException {
+    Path file = dir.resolve(stack + ".yaml");
+    try (InputStream in = resource(version, stack + ".yaml")) {
       Files.copy(in, file);
     }
     ProcessBuilder plan =
         NodeProcess.builder(
-            "stack", "plan", "--exit-code", "--data-dir=" + data, "-c", file.toString(), "store");
+            "stack", "plan", "--exit-code", "--data-dir=" + data, "-c", file.toString(), stack);
     plan.environment().put("RELEASE", "two");
     new Command(plan.command(), plan.environment()).run(TIMEOUT).required();
   }

@@ -13,6 +13,7 @@ import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.net.Lease;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RemoteClient;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
@@ -22,6 +23,7 @@ import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.Role;
+import dev.waggle.model.stack.DirectoryArchive;
 import dev.waggle.model.task.TaskState;
 import java.io.IOException;
 import java.io.InputStream;
@@ -110,6 +112,31 @@ class KeptBackupsTest {
     assertThat(state.secretNamed("store_key").orElseThrow().spec().data())
         .contains(Payload.of("two".getBytes(UTF_8)));
     assertThat(state.networks().stream().map(Network::name)).contains("six");
+  }
+
+  /** The swarm of 0.3 after its upgrade, with a stack under the rules 2, and a pin. */
+  @Test
+  void the_backup_of_0_4_is_restored() throws IOException {
+    ClusterState state = restored("2d70465.backup", RELEASED);
+
+    assertThat(state.cluster().orElseThrow().bookkeeping().format()).isEqualTo(6);
+    assertThat(state.services().stream()).hasSize(12);
+    Stack desk = new Stack(state, "desk");
+    assertThat(desk.revisions()).hasSize(2);
+    assertThat(desk.memory().rules()).isEqualTo(2);
+    assertThat(state.serviceNamed("desk_db").orElseThrow().spec().labelsOrEmpty())
+        .containsEntry("dev.waggle.own-names", "db")
+        .containsEntry("dev.waggle.volumes.anonymous", "shared");
+    assertThat(state.serviceNamed("desk_sweep").orElseThrow().spec().labelsOrEmpty())
+        .containsEntry("dev.waggle.timeout", "30m");
+    assertThat(state.nodes().stream())
+        .filteredOn(node -> node.spec().labelsOrEmpty().containsKey("dev.waggle.volume.desk_rows"))
+        .map(Node::hostname)
+        .containsExactly("waggle-2");
+    assertThat(state.configs().stream().filter(config -> config.name().startsWith("desk_")))
+        .map(config -> DirectoryArchive.unpack(config.spec().data().orElseThrow()).orElseThrow())
+        .map(directory -> directory.entries().get("app.conf").text())
+        .containsExactlyInAnyOrder("one\n", "two\n");
   }
 
   /** Restores the backup as a new machine would. */

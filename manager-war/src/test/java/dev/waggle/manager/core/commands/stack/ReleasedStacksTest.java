@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.adapter.raft.EntryCodec;
+import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.manager.core.state.Draft;
@@ -17,25 +18,28 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Stacks with volumes and binds, in a snapshot that 0.3 wrote. A second file lists the keys that it
- * warned about. Never replace these files: add those of the next release.
+ * Stacks with volumes and binds, in snapshots that released versions wrote. A second file lists the
+ * keys that each warned about. Never replace these files: add those of the next release.
  */
 class ReleasedStacksTest {
-  private static final String VERSION = "1ff6247";
+  private static final List<String> SNAPSHOTS = List.of("1ff6247", "2d70465", "2d70465-rules-2");
   private static final int SETTLE_SECONDS = 20;
 
-  static final List<Project> PROJECTS =
+  private static final List<Project> PROJECTS =
       Stream.of(
               "single",
               "replicas",
@@ -49,7 +53,7 @@ class ReleasedStacksTest {
           .flatMap(file -> Stream.of(Dialect.values()).map(dialect -> new Project(file, dialect)))
           .toList();
 
-  private static final Shop UPGRADED = new Shop();
+  private static final Map<String, Shop> UPGRADED = new HashMap<>();
 
   record Project(String file, Dialect dialect) {
     String name() {
@@ -57,31 +61,41 @@ class ReleasedStacksTest {
     }
   }
 
-  /** Loads the snapshot and runs the current deciders before any plan, as after an upgrade. */
+  /** Loads the snapshots and runs the current deciders before any plan, as after an upgrade. */
   @BeforeAll
   static void load() throws IOException {
-    Snapshot stored = EntryCodec.decodeSnapshot(bytes(VERSION + ".snapshot"));
-    UPGRADED.world.pass(stored.clusterMillis() / 1_000);
-    UPGRADED.world.change(
-        draft -> {
-          stored.objects().forEach(draft::put);
-          draft.requestFullCheck();
-        });
-    UPGRADED.world.pass(SETTLE_SECONDS);
+    for (String snapshot : SNAPSHOTS) {
+      Snapshot stored = EntryCodec.decodeSnapshot(bytes(snapshot + ".snapshot"));
+      Shop shop = swarm(snapshot);
+      shop.world.pass(stored.clusterMillis() / 1_000);
+      shop.world.change(
+          draft -> {
+            stored.objects().forEach(draft::put);
+            draft.requestFullCheck();
+          });
+      shop.world.pass(SETTLE_SECONDS);
+      UPGRADED.put(snapshot, shop);
+    }
+  }
+
+  static Stream<Arguments> stacks() {
+    return SNAPSHOTS.stream()
+        .flatMap(snapshot -> PROJECTS.stream().map(project -> Arguments.of(snapshot, project)));
   }
 
   @ParameterizedTest
-  @FieldSource("PROJECTS")
-  void the_same_files_change_nothing_and_get_no_new_warning(Project project) throws IOException {
+  @MethodSource("stacks")
+  void the_same_files_change_nothing_and_get_no_new_warning(String snapshot, Project project)
+      throws IOException {
+    Shop shop = UPGRADED.get(snapshot);
     List<String> warned =
-        text(VERSION + ".warnings")
+        text(snapshot + ".warnings")
             .lines()
             .filter(line -> line.startsWith(project.name()))
             .toList();
 
     // A user redeploys without naming a dialect. Only a stack without warnings passed --strict.
-    StackPlan plan =
-        plan(UPGRADED, project, request(UPGRADED, project).withStrict(warned.isEmpty()));
+    StackPlan plan = plan(shop, project, request(shop, project).withStrict(warned.isEmpty()));
 
     assertThat(plan.changes()).isEmpty();
     assertThat(plan.revision()).isEqualTo(1);
@@ -89,14 +103,14 @@ class ReleasedStacksTest {
     List<String> added = new ArrayList<>(warnings(plan));
     warned.forEach(added::remove);
     assertThat(added).as("new warnings among %s", plan.notes()).isEmpty();
-    assertThat(StackReport.status(new Stack(UPGRADED.world.state(), project.name())).drift())
-        .isEmpty();
+    assertThat(StackReport.status(new Stack(shop.world.state(), project.name())).drift()).isEmpty();
   }
 
   /** Writes the files to add to this test's resources at the next release. */
-  @Test
-  void the_present_stacks_are_written_down() throws IOException {
-    Shop shop = new Shop();
+  @ParameterizedTest
+  @ValueSource(strings = {"stacks", "stacks-rules-2"})
+  void the_present_stacks_are_written_down(String name) throws IOException {
+    Shop shop = swarm(name);
     // Skip the ids that the test that loads this snapshot will generate.
     IntStream.range(0, 10_000).forEach(any -> shop.world.now().freshId());
     for (Project project : PROJECTS) {
@@ -112,8 +126,21 @@ class ReleasedStacksTest {
     }
     Path target = Files.createDirectories(Path.of("target"));
     Files.write(
-        target.resolve("stacks.snapshot"), EntryCodec.encode(shop.world.state().snapshot()));
-    Files.write(target.resolve("stacks.warnings"), warnings);
+        target.resolve(name + ".snapshot"), EntryCodec.encode(shop.world.state().snapshot()));
+    Files.write(target.resolve(name + ".warnings"), warnings);
+  }
+
+  /** The rules 2 need nodes of 0.4, and refuse some binds whose files these lack. */
+  private static Shop swarm(String snapshot) {
+    Shop shop = new Shop();
+    if (snapshot.endsWith("-rules-2")) {
+      Disks.upgrade(shop.world);
+      String project = "/home/anna/relative-compose/";
+      shop.disks.fill(project + "empty.json", "n1");
+      Stream.of(project + "html", "/srv/uploads", "/etc/localtime")
+          .forEach(path -> shop.disks.fill(path, "n1", "n2", "n3"));
+    }
+    return shop;
   }
 
   private static DeployRequest request(Shop shop, Project project) throws IOException {

@@ -61,7 +61,7 @@ class FeaturesTest {
   /** A released version reports its format, and would be taken to support any row added to it. */
   @Test
   void the_released_formats_keep_their_features() {
-    long newestReleased = 5;
+    long newestReleased = 6;
     assertThat(Stream.of(Feature.values()).filter(one -> one.format() <= newestReleased))
         .extracting(one -> one.format() + " " + one)
         .containsExactly(
@@ -79,7 +79,15 @@ class FeaturesTest {
             "5 CLUSTER_VOLUMES",
             "5 POLICIES",
             "5 EXTERNAL_CA",
-            "5 STACK_REVISIONS");
+            "5 STACK_REVISIONS",
+            "6 PULL_AHEAD",
+            "6 LOOPBACK_PORTS",
+            "6 OWN_NAMES",
+            "6 ONE_OFF",
+            "6 LOCAL_DATA",
+            "6 JOB_TIMEOUT",
+            "6 STORED_IMAGES",
+            "6 VOLUME_MOVES");
     assertThat(Cluster.FORMAT).isBetween(newestReleased, newestReleased + 1);
   }
 
