@@ -2,7 +2,7 @@ package dev.waggle.sim.agent;
 
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.model.policy.MountKind;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
@@ -33,7 +33,7 @@ public final class SimLocalVolumes {
     Task task = assigned.task();
     List<String> names =
         task.spec().orElseThrow().containerOrEmpty().mountsOrEmpty().stream()
-            .filter(LocalVolumes::isLocal)
+            .filter(mount -> MountKind.of(mount).isLocalVolume())
             .flatMap(mount -> mount.source().stream())
             .map(name -> name.replace("{{.Task.Slot}}", Long.toString(task.slot())))
             .toList();

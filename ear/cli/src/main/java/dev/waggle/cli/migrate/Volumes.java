@@ -2,15 +2,11 @@ package dev.waggle.cli.migrate;
 
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.MountKind;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.volume.Mount;
-import dev.waggle.model.spec.volume.MountType;
-import dev.waggle.model.spec.volume.VolumeOptions;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -34,11 +30,9 @@ final class Volumes {
   }
 
   private static boolean isLocal(Mount mount) {
-    Optional<Driver> driver = mount.volumeOptions().flatMap(VolumeOptions::driverConfig);
-    String type = driver.flatMap(Driver::options).orElse(Map.of()).getOrDefault("type", "");
-    return mount.kind().equals(Optional.of(MountType.VOLUME))
-        && Set.of("", "local").contains(driver.flatMap(Driver::name).orElse(""))
-        && !REMOTE.contains(type);
+    MountKind kind = MountKind.of(mount);
+    return kind.isLocalVolume()
+        || (kind == MountKind.OFF_DISK && !REMOTE.contains(mount.driverOption("type")));
   }
 
   private static boolean takesTasks(String host, Inventory waggle) {

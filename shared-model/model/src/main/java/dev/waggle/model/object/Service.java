@@ -15,6 +15,7 @@ import dev.waggle.model.object.service.ServiceStatus;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.policy.DataPolicy;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.policy.Policies;
@@ -123,6 +124,10 @@ public record Service(
 
   public Policies policies() {
     return bookkeeping.policy().map(PolicyState::policies).orElse(Policies.NONE);
+  }
+
+  public DataPolicy dataPolicy() {
+    return new DataPolicy(spec, policies());
   }
 
   public Optional<Hold> hold() {

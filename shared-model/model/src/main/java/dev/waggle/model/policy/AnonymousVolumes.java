@@ -25,7 +25,8 @@ public final class AnonymousVolumes {
 
   /** Returns the service's name, if the volume's name follows this scheme. */
   public static Optional<String> serviceOf(String volume) {
-    return Optional.of(NAME.matcher(volume)).filter(Matcher::matches).map(name -> name.group(1));
+    Matcher name = NAME.matcher(volume);
+    return name.matches() ? Optional.of(name.group(1)) : Optional.empty();
   }
 
   public static boolean isOfSlot(String volume, String service, long slot) {
@@ -33,6 +34,6 @@ public final class AnonymousVolumes {
   }
 
   public static boolean isAnonymous(Mount mount) {
-    return LocalVolumes.isLocal(mount) && mount.source().orElse("").isEmpty();
+    return MountKind.of(mount) == MountKind.ANONYMOUS;
   }
 }

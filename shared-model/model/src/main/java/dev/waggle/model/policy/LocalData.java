@@ -4,12 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
-import dev.waggle.model.spec.volume.MountType;
-import dev.waggle.model.spec.volume.VolumeOptions;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -26,6 +24,8 @@ public record LocalData(
 
   private static final String PATH = "path.";
   private static final Pattern PATH_KEY = Pattern.compile("path\\.[\\w-]*-\\p{XDigit}{12}");
+  private static final Pattern SLOT = Pattern.compile("\\{\\{-?\\s*\\.Task\\.Slot\\s*-?}}");
+  private static final Pattern SERVICE = Pattern.compile("\\{\\{-?\\s*\\.Service\\.Name\\s*-?}}");
   private static final int MAX_STEM = 40;
 
   /** System paths are never pinned: a task wants those of whichever node it runs on. */
@@ -43,21 +43,38 @@ public record LocalData(
   }
 
   public static Optional<LocalData> of(String service, Mount mount, long slot) {
-    String source = LocalVolumes.source(service, mount, slot);
+    String source = sourceOf(service, mount, slot);
     String target = mount.target().orElse("");
-    boolean writable = !mount.readOnly().orElse(false);
-    boolean isCache =
-        Label.VOLUMES.is(
-            mount.volumeOptions().flatMap(VolumeOptions::labels).orElse(Map.of()),
-            VolumeRules.PER_NODE);
-    if (LocalVolumes.isLocal(mount) && !isCache && Labels.isVolumeName(source)) {
-      return Optional.of(
-          new LocalData(source, source, LocalVolumes.boundDirectory(mount), target, writable));
-    }
-    return Optional.of(normalized(source))
-        .filter(path -> mount.kind().equals(Optional.of(MountType.BIND)) && path.startsWith("/"))
-        .filter(path -> !path.contains("{{") && !isSystemPath(path))
-        .map(path -> new LocalData(PATH + nameOf(path), path, Optional.of(path), target, writable));
+    return switch (MountKind.of(mount, source)) {
+      case VOLUME ->
+          Optional.of(
+              new LocalData(source, source, boundDirectory(mount), target, mount.isWritable()));
+      case PATH -> {
+        String path = normalized(source);
+        yield Optional.of(
+            new LocalData(
+                PATH + nameOf(path), path, Optional.of(path), target, mount.isWritable()));
+      }
+      default -> Optional.empty();
+    };
+  }
+
+  /** Returns the mount's source, with the slot and service name templates expanded. */
+  public static String sourceOf(String service, Mount mount, long slot) {
+    String source = mount.source().orElse("");
+    return source.contains("{{")
+        ? SERVICE
+            .matcher(SLOT.matcher(source).replaceAll(Long.toString(slot)))
+            .replaceAll(Matcher.quoteReplacement(service))
+        : source;
+  }
+
+  /** The host path of a volume with the options {@code o=bind} and {@code device=PATH}. */
+  private static Optional<String> boundDirectory(Mount mount) {
+    String path = mount.driverOption("device");
+    return path.startsWith("/") && !path.contains("{{") && mount.driverOption("o").contains("bind")
+        ? Optional.of(normalized(path))
+        : Optional.empty();
   }
 
   public static LocalData volume(String name) {

@@ -2,6 +2,7 @@ package dev.waggle.model.policy;
 
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.validation.GoText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -75,10 +76,36 @@ final class VolumeLabels {
           spec.isReplicated() || spec.modeOrDefault() instanceof ServiceMode.ReplicatedJob,
           ServiceLabels.needsMode(spec, "replicated or replicated-job"));
       // pinned-overlap needs no mount: it may refer to the image's VOLUMEs, unknown to managers.
-      LocalVolumes.check(
-          spec,
+      checkPinnable(
           !binds.isEmpty() || keepsAnonymous().orElse(false) || choice.equals(VolumeRules.OVERLAP));
     }
     return choice;
+  }
+
+  /** Refuses a service that has nothing to pin, or a volume that cannot be pinned. */
+  private void checkPinnable(boolean hasOtherData) {
+    List<String> names = volumeNames(1);
+    BadValue.unless(
+        hasOtherData || !names.isEmpty(),
+        "the service mounts no named volume on its node's own disk, and no writable bind");
+    for (String name : names) {
+      BadValue.unless(
+          Labels.isVolumeName(name),
+          "the volume "
+              + GoText.quoted(LabelFault.shown(name))
+              + " cannot be pinned: its name may have no other templates than {{.Task.Slot}} and {{.Service.Name}}");
+    }
+    // The first slot of a job is 0, which the template shows as the node's id.
+    BadValue.unless(
+        !spec.isJob() || names.equals(volumeNames(2)),
+        "the volume of a job cannot have {{.Task.Slot}} in its name");
+  }
+
+  private List<String> volumeNames(long slot) {
+    return spec.taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
+        .filter(mount -> MountKind.of(mount).isLocalVolume())
+        .map(mount -> LocalData.sourceOf("service", mount, slot))
+        .filter(name -> !name.isEmpty())
+        .toList();
   }
 }

@@ -156,7 +156,7 @@ class LabelsTest {
     String mount =
         "{\"Type\":\"volume\",\"VolumeOptions\":{\"DriverConfig\":{\"Name\":\"%s\",\"Options\":{\"type\":\"%s\"}}}}"
             .formatted(driver, type);
-    assertThat(LocalVolumes.isLocal(EngineJson.api().fromJson(mount, Mount.class)))
+    assertThat(MountKind.of(EngineJson.api().fromJson(mount, Mount.class)).isLocalVolume())
         .isEqualTo(local);
   }
 

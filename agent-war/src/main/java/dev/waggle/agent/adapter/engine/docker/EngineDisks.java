@@ -12,7 +12,7 @@ import dev.waggle.agent.adapter.engine.host.OwnUser;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
-import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.model.policy.MountKind;
 import dev.waggle.model.stack.StackName;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
@@ -186,7 +186,7 @@ final class EngineDisks implements VolumeEngine {
   }
 
   private static boolean isOnOwnDisk(JsonNode volume) {
-    return LocalVolumes.isLocalType(volume.at("/Options/type").asText(""));
+    return MountKind.isLocalType(volume.at("/Options/type").asText(""));
   }
 
   /** Returns the volume's directory. Empty for a device, which is mounted only while in use. */

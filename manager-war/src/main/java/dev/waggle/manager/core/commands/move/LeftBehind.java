@@ -94,7 +94,7 @@ public record LeftBehind(MovePlan plan) {
     if (data == null
         || Place.isGlobal(service)
         || service.isOneOff()
-        || TaskData.ignoresPins(service.policies())) {
+        || service.dataPolicy().ignoresPins()) {
       return;
     }
     VolumePins pins = VolumePins.of(plan.state());
@@ -155,8 +155,9 @@ public record LeftBehind(MovePlan plan) {
       throw refusal(
           text + ", and " + plan.to().displayName() + " lacks it" + howToPin(service, data));
     }
-    return Optional.of(text + ": it gets the copy that " + plan.to().displayName() + " has")
-        .filter(any -> hasFiles && !old.network());
+    return hasFiles && !old.network()
+        ? Optional.of(text + ": it gets the copy that " + plan.to().displayName() + " has")
+        : Optional.empty();
   }
 
   private Optional<String> checkTask(Task task) {

@@ -162,8 +162,9 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
     if (NodeStanding.isLost(state, node.id())) {
       return Optional.of(node.displayName() + " is Down: a move needs both nodes");
     }
-    return Optional.of(node.displayName() + " cannot move data: upgrade Waggle there")
-        .filter(any -> !node.supports(Feature.VOLUME_MOVES));
+    return node.supports(Feature.VOLUME_MOVES)
+        ? Optional.empty()
+        : Optional.of(node.displayName() + " cannot move data: upgrade Waggle there");
   }
 
   private Optional<String> unknownPath() {

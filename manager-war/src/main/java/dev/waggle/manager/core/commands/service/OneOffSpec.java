@@ -14,7 +14,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
-import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.model.policy.MountKind;
 import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.policy.VolumeRules;
 import dev.waggle.model.spec.Availability;
@@ -29,7 +29,6 @@ import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
-import dev.waggle.model.spec.volume.MountType;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.validation.ImageReference;
 import java.util.Comparator;
@@ -92,7 +91,7 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
         .keySet()
         .removeIf(key -> !key.equals(Label.RUN.key()) || service.policies().run().isEmpty());
     labels.put(OneOff.SERVICE, service.name());
-    if (!VolumePins.followsData(service)) {
+    if (!service.dataPolicy().followsPins()) {
       labels.put(Label.VOLUMES.key(), VolumeRules.PER_NODE);
     }
     if (request.detach()) {
@@ -132,7 +131,7 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
 
   private Mount ofFirstSlot(Mount mount) {
     return mount.withSource(
-        mount.source().map(any -> LocalVolumes.source(service.name(), mount, 1)));
+        mount.source().map(any -> LocalData.sourceOf(service.name(), mount, 1)));
   }
 
   private Placement placement(Placement own) {
@@ -149,7 +148,7 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
     if (VolumePins.of(state).tiedData(service, 1).stream().anyMatch(data::contains)) {
       return Optional.empty();
     }
-    boolean needsData = !data.isEmpty() && VolumePins.followsData(service);
+    boolean needsData = !data.isEmpty() && service.dataPolicy().followsPins();
     return state.tasksOf(service.id()).stream()
         .filter(task -> new TaskData(state, task).hasRun())
         .sorted(
@@ -201,12 +200,11 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
 
   private static List<String> writableData(String service, TaskSpec task, long slot) {
     return task.containerOrEmpty().mountsOrEmpty().stream()
-        .filter(mount -> !mount.readOnly().orElse(false))
+        .filter(Mount::isWritable)
         .filter(
             mount ->
-                !mount.kind().equals(Optional.of(MountType.BIND))
-                    || LocalData.of(service, mount, slot).isPresent())
-        .map(mount -> LocalVolumes.source(service, mount, slot))
+                !MountKind.of(mount).isBind() || LocalData.of(service, mount, slot).isPresent())
+        .map(mount -> LocalData.sourceOf(service, mount, slot))
         .filter(source -> !source.isEmpty())
         .toList();
   }

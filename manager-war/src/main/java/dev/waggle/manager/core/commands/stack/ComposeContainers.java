@@ -8,13 +8,13 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.DataPolicy;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
@@ -50,7 +50,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
     if (stack.service(spec.nameOrEmpty()).isEmpty()) {
       forgetMissing(prefix, adopted, notes);
       if (keepAnonymous.isPresent()
-          && VolumePins.isSingle(spec)
+          && spec.isSingle()
           && survey.keptVolumes(spec.nameOrEmpty(), 1).isEmpty()
           && adopted.keySet().stream().noneMatch(key -> key.startsWith(prefix))) {
         allowedMounts(spec).forEach(mount -> adopted.put(prefix + mount.target(), mount.source()));
@@ -141,8 +141,8 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
         || survey.isOneEngine()
         || !stack.isNew()
         || !spec.isReplicated()
-        || !VolumePins.isSingle(spec)
-        || !DataLabels.mayBePinned(spec)
+        || !spec.isSingle()
+        || !DataPolicy.of(spec).mayBePinned()
         || spec.labelsOrEmpty().containsKey(Label.VOLUMES_ANONYMOUS.key())) {
       return;
     }

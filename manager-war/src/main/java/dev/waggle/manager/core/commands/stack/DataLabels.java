@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.DataPolicy;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
@@ -38,7 +39,7 @@ final class DataLabels {
     writableSources = Specs.writableSources(specs);
     this.specs = specs;
     specs.stream()
-        .filter(DataLabels::mayJoinPin)
+        .filter(spec -> DataPolicy.of(spec).mayJoinPin())
         .forEach(
             spec ->
                 sources.put(
@@ -46,16 +47,6 @@ final class DataLabels {
                     DataClaims.mounted(spec).stream()
                         .map(LocalData::source)
                         .collect(Collectors.toSet())));
-  }
-
-  static boolean mayBePinned(ServiceSpec spec) {
-    return mayJoinPin(spec) && Labels.policies(spec).autoscale().isEmpty();
-  }
-
-  /** An autoscaled service spreads, unless its data is pinned or another service mounts it. */
-  private static boolean mayJoinPin(ServiceSpec spec) {
-    return (spec.isReplicated() || VolumePins.isSingle(spec))
-        && !Labels.policies(spec).volumeRules().perNode();
   }
 
   /** Adds the label that keeps anonymous volumes, unless several replicas update start-first. */
@@ -67,9 +58,9 @@ final class DataLabels {
             .map(running -> running.spec().labelsOrEmpty().get(Label.VOLUMES_ANONYMOUS.key()));
     boolean keeps =
         oldValue.isPresent()
-            || VolumePins.isSingle(spec)
+            || spec.isSingle()
             || spec.updateOrDefault().orderOrDefault() != UpdateOrder.START_FIRST;
-    return keeps && spec.isReplicated() && mayBePinned(spec)
+    return keeps && spec.isReplicated() && DataPolicy.of(spec).mayBePinned()
         ? Specs.withLabel(
             spec,
             Label.VOLUMES_ANONYMOUS,
@@ -80,11 +71,10 @@ final class DataLabels {
   ServiceSpec addPinLabels(ServiceSpec spec) {
     List<LocalData> dataToPin =
         DataClaims.mounted(spec).stream().filter(data -> needsPin(spec, data)).toList();
+    DataPolicy policy = DataPolicy.of(spec);
     boolean canPin =
-        (VolumePins.isSingle(spec) && mayBePinned(spec))
-            || Labels.policies(spec).pinned()
-            || dataToPin.stream().anyMatch(data -> pinsAllReplicas(spec, data));
-    if (dataToPin.isEmpty() || !canPin || !mayJoinPin(spec)) {
+        policy.followsPins() || dataToPin.stream().anyMatch(data -> pinsAllReplicas(spec, data));
+    if (dataToPin.isEmpty() || !canPin || !policy.mayJoinPin()) {
       return spec;
     }
     List<String> binds =
@@ -121,7 +111,8 @@ final class DataLabels {
     DataCopies copies =
         DataCopies.of(stack.state(), survey.inventory(), data, DataGroup.allowedFor(List.of(spec)));
     boolean decidedEarlier =
-        running.filter(old -> mayJoinPin(old.spec())).isPresent() && stack.memory().keepsData();
+        running.filter(old -> DataPolicy.of(old.spec()).mayJoinPin()).isPresent()
+            && stack.memory().keepsData();
     if ((copies.shared() && copies.copies() <= 1) || survey.isOneEngine()) {
       return false;
     }
@@ -130,8 +121,7 @@ final class DataLabels {
       boolean wasShared =
           decidedEarlier
               && (copies.filled().size() > copies.copies()
-                  || (!copies.silent().isEmpty()
-                      && VolumePins.isSingle(running.orElseThrow().spec())));
+                  || (!copies.silent().isEmpty() && running.orElseThrow().spec().isSingle()));
       return !wasShared;
     }
     // Copies of read-only data are interchangeable, so pin only if there may be just one.
@@ -178,7 +168,7 @@ final class DataLabels {
                         && Specs.overlaps(other.getValue(), data.source()));
     return Specs.overlaps(writableSources, data.source())
         ? shared
-            || (mayBePinned(spec) && !DataClaims.mounted(spec, 1).contains(data))
+            || (DataPolicy.of(spec).mayBePinned() && !DataClaims.mounted(spec, 1).contains(data))
             || (!runsUnpinned && pins.isPinned(data))
         : !data.isBind() && !runsUnpinned && (shared || pins.isPinned(data));
   }

@@ -14,8 +14,8 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.DataPolicy;
 import dev.waggle.model.policy.LocalData;
-import dev.waggle.model.policy.VolumeRules;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackPlan.DataLine;
@@ -111,15 +111,15 @@ final class DataLines {
 
   private void add(LocalData data, List<Service> users) {
     Optional<DataCopies> sightings =
-        Optional.of(data)
-            .filter(wanted.survey()::covers)
-            .map(any -> wanted.survey().of(after.state(), data));
+        wanted.survey().covers(data)
+            ? Optional.of(wanted.survey().of(after.state(), data))
+            : Optional.empty();
     Optional<Node> holder = pins.holder(data);
     List<String> pinnedUsers =
         users.stream()
             .filter(
                 user ->
-                    (VolumePins.followsData(user)
+                    (user.dataPolicy().followsPins()
                             && (user.policies().pinned()
                                 || !pins.isUnrelatedPath(user.spec(), data)))
                         || data.target().isEmpty())
@@ -168,8 +168,8 @@ final class DataLines {
       if (users.stream()
           .anyMatch(
               user ->
-                  DataLabels.mayBePinned(user.spec())
-                      && (users.size() > 1 || VolumePins.isSingle(user.spec())))) {
+                  DataPolicy.of(user.spec()).mayBePinned()
+                      && (users.size() > 1 || user.spec().isSingle()))) {
         unpinned.add(data.source());
       }
     }
@@ -229,13 +229,12 @@ final class DataLines {
   /** Adds lines for unpinned anonymous volumes. Pinned ones are listed with the other data. */
   private void addAnonymous(Service service, DataAdvice advice) {
     ServiceSpec spec = service.spec();
-    VolumeRules rules = service.policies().volumeRules();
-    if (rules.perNode()
+    if (service.policies().volumeRules().perNode()
         || advice.pinningData().stream().anyMatch(data -> data.target().isEmpty())) {
       return;
     }
-    boolean keeps = rules.keepsAnonymous().orElse(false);
-    boolean pinned = keeps && !rules.sharesAnonymous() && VolumePins.followsData(service);
+    boolean keeps = service.dataPolicy().keepsAnonymous(false);
+    boolean pinned = service.dataPolicy().pinsAnonymous();
     Optional<List<String>> imageTargets = wanted.survey().imageVolumes(spec);
     List<String> targets =
         Stream.concat(

@@ -153,10 +153,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, DesiredSta
 
   /** Returns the slot's kept anonymous volumes. A rejoin or restore may have lost their pins. */
   private List<LocalData> keptVolumes(Service service, long slot) {
-    VolumeRules rules = service.policies().volumeRules();
-    return VolumePins.followsData(service)
-            && rules.keepsAnonymous().orElse(false)
-            && !rules.sharesAnonymous()
+    return service.dataPolicy().pinsAnonymous()
         ? wanted.survey().keptVolumes(service.name(), slot)
         : List.of();
   }
@@ -165,10 +162,10 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, DesiredSta
   private Optional<NodeId> nodeWithOnlyCopy(Service service) {
     List<NodeId> nodes =
         DataClaims.mounted(service.spec(), 1).stream()
-            .filter(data -> data.writable() && VolumePins.isSingle(service.spec()))
+            .filter(data -> data.writable() && service.spec().isSingle())
             .flatMap(data -> wanted.survey().of(draft.state(), data).filled().keySet().stream())
             .distinct()
             .toList();
-    return nodes.stream().findFirst().filter(any -> nodes.size() == 1);
+    return nodes.size() == 1 ? Optional.of(nodes.get(0)) : Optional.empty();
   }
 }

@@ -6,7 +6,7 @@ import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.DataPolicy;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.ClientDirectory;
@@ -64,7 +64,7 @@ public record StackData(
               "the stack takes over anonymous volumes of Compose. After this deploy \"docker compose down\" is safe, without -v"));
     }
     specs.stream()
-        .filter(spec -> !Labels.policies(spec).volumeRules().perNode())
+        .filter(spec -> !DataPolicy.of(spec).ignoresPins())
         .forEach(compose::refuseWriters);
     boolean allSurveyed =
         specs.stream()
@@ -108,13 +108,12 @@ public record StackData(
             .filter(node -> !node.supports(Feature.LOCAL_DATA))
             .map(Node::displayName)
             .toList();
-    return Optional.of(older)
-        .filter(
-            any -> stack.isNew() && !older.isEmpty() && older.size() < stack.state().nodes().size())
-        .map(
-            names ->
-                Note.info(
-                    "the stack gets the rules 1, which take over no data of Compose. For the rules 2, upgrade %s before the first deploy"
-                        .formatted(Words.names(names))));
+    if (!stack.isNew() || older.isEmpty() || older.size() == stack.state().nodes().size()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Note.info(
+            "the stack gets the rules 1, which take over no data of Compose. For the rules 2, upgrade %s before the first deploy"
+                .formatted(Words.names(older))));
   }
 }

@@ -5,7 +5,6 @@ import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
@@ -99,19 +98,19 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
     boolean startsFirst =
         Stream.of(service.spec().updateOrDefault(), service.spec().rollbackOrDefault())
             .anyMatch(config -> config.orderOrDefault() == UpdateOrder.START_FIRST);
+    if (!startsFirst
+        || !service.spec().isReplicated()
+        || service.policies().volumeRules().overlap()) {
+      return Optional.empty();
+    }
     return Optional.of(
-            "it updates stop-first in spite of start-first, so that %s has one writer. The label %s=%s allows the overlap"
-                .formatted(data, Label.VOLUMES.key(), VolumeRules.OVERLAP))
-        .filter(
-            any ->
-                startsFirst
-                    && service.spec().isReplicated()
-                    && !service.policies().volumeRules().overlap());
+        "it updates stop-first in spite of start-first, so that %s has one writer. The label %s=%s allows the overlap"
+            .formatted(data, Label.VOLUMES.key(), VolumeRules.OVERLAP));
   }
 
   private Optional<String> startFirstWarning() {
     boolean overlaps =
-        VolumePins.followsData(service)
+        service.dataPolicy().followsPins()
             && service.spec().updateOrDefault().orderOrDefault() == UpdateOrder.START_FIRST
             && pinningData().isEmpty();
     return DataClaims.mounted(service.spec(), 1).stream()
@@ -129,7 +128,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
         .filter(
             data ->
                 data.writable()
-                    && (!VolumePins.isSingle(service.spec()) || autoscaled)
+                    && (!service.spec().isSingle() || autoscaled)
                     && !service.policies().volumeRules().overlap())
         .filter(pins.tiedData(service, 2)::contains)
         .findFirst()
@@ -149,7 +148,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
         .filter(
             data ->
                 !pins.tiedData(service, 1).contains(data)
-                    && !TaskData.ignoresPins(service.policies())
+                    && !service.dataPolicy().ignoresPins()
                     && pins.isPinned(data))
         .findFirst()
         .map(
@@ -159,7 +158,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
                         data.shown(),
                         pins.holder(data).map(Node::displayName).orElse("one node"),
                         !data.isBind()
-                                && !VolumePins.followsData(service)
+                                && !service.dataPolicy().followsPins()
                                 && service.spec().isReplicated()
                             ? "Keep them there with the label " + Label.VOLUMES.key() + "=pinned"
                             : "Keep them there with a constraint",
@@ -204,31 +203,28 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
     }
     Node taskNode = VolumePins.boundTo(state, task).orElse(null);
     if (taskNode != null) {
-      return task.status()
-          .err()
-          .filter(any -> isBlockedByNode(task))
-          .map(err -> "on " + taskNode.displayName() + ": " + err)
-          .or(
-              () ->
-                  pins.refusal(pins.tiedData(task), taskNode)
-                      .map(
-                          why ->
-                              "a task runs on %s with a copy of its own, but %s, and the next task goes there. To keep this copy, add the label %s and a constraint for its node"
-                                  .formatted(taskNode.displayName(), why, PER_NODE)));
+      if (isBlockedByNode(task)) {
+        return task.status().err().map(err -> "on " + taskNode.displayName() + ": " + err);
+      }
+      return pins.refusal(pins.tiedData(task), taskNode)
+          .map(
+              why ->
+                  "a task runs on %s with a copy of its own, but %s, and the next task goes there. To keep this copy, add the label %s and a constraint for its node"
+                      .formatted(taskNode.displayName(), why, PER_NODE));
     }
-    return DataSearch.whyWaits(state, pins, task)
-        .filter(any -> task.dataHint().searched())
-        .or(
-            () ->
-                pins.tiedData(task).stream()
-                    .flatMap(
-                        data ->
-                            pins
-                                .holder(data)
-                                .filter(node -> NodeStanding.losesTasks(state, node.id()))
-                                .map(node -> waitMessage(node, data))
-                                .stream())
-                    .findFirst());
+    Optional<String> search = DataSearch.whyWaits(state, pins, task);
+    if (search.isPresent() && task.dataHint().searched()) {
+      return search;
+    }
+    return pins.tiedData(task).stream()
+        .flatMap(
+            data ->
+                pins
+                    .holder(data)
+                    .filter(node -> NodeStanding.losesTasks(state, node.id()))
+                    .map(node -> waitMessage(node, data))
+                    .stream())
+        .findFirst();
   }
 
   private String waitMessage(Node node, LocalData data) {

@@ -44,7 +44,7 @@ public final class DataHints implements Decider {
 
   private static boolean mayHaveData(Service service) {
     return !Place.isGlobal(service)
-        && !TaskData.ignoresPins(service.policies())
+        && !service.dataPolicy().ignoresPins()
         && (service.policies().volumes().isPresent()
             || !DataClaims.mounted(service.spec(), 1).isEmpty());
   }

@@ -51,7 +51,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
     VolumePins pins = VolumePins.of(state);
     List<Task> waiting =
         state.services().stream()
-            .filter(VolumePins::followsData)
+            .filter(service -> service.dataPolicy().followsPins())
             .flatMap(service -> state.unassignedTasksOf(service.id()).stream())
             .filter(task -> DesiredState.isWanted(task) && whyWaits(state, pins, task).isPresent())
             .toList();
@@ -101,10 +101,11 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
 
   /** Why the scheduler may not choose a node for the task's data yet. */
   public static Optional<String> whyWaits(ClusterState state, VolumePins pins, Task task) {
-    return pins.withoutNode(pins.tiedData(task)).stream()
-        .findFirst()
-        .filter(any -> !task.dataHint().isNew() && !nodesOf(state).isEmpty())
-        .map(data -> task.dataHint().obstacle().orElse(UNDER_WAY + data.shown()));
+    List<LocalData> unlocated = pins.withoutNode(pins.tiedData(task));
+    if (unlocated.isEmpty() || task.dataHint().isNew() || nodesOf(state).isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(task.dataHint().obstacle().orElse(UNDER_WAY + unlocated.get(0).shown()));
   }
 
   public static DataGroup groupOf(ClusterState state, VolumePins pins, Task task) {

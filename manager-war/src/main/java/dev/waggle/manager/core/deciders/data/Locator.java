@@ -67,16 +67,16 @@ public final class Locator {
   }
 
   private Optional<Location> constraintConflict() {
-    return Optional.of(group.services())
-        .filter(all -> DataGroup.areKeptApart(state, all.stream().map(Service::spec).toList()))
-        .map(
-            all ->
-                new Location.Undecided(
-                    "%s share %s, and no node meets the placement constraints of all. Change them"
-                        .formatted(
-                            Words.names(all.stream().map(Service::name).toList()),
-                            sightings.get(0).data().shown()),
-                    false));
+    if (!DataGroup.areKeptApart(state, group.services().stream().map(Service::spec).toList())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Location.Undecided(
+            "%s share %s, and no node meets the placement constraints of all. Change them"
+                .formatted(
+                    Words.names(group.services().stream().map(Service::name).toList()),
+                    sightings.get(0).data().shown()),
+            false));
   }
 
   /** Returns the nodes with a copy. Constraints narrow the list, unless they exclude all. */

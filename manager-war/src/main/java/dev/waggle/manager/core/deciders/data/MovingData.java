@@ -11,7 +11,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.DataMove;
 import dev.waggle.model.policy.AnonymousVolumes;
-import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +44,7 @@ public record MovingData(Node from, DataMove move) {
         || move.items().stream()
             .anyMatch(item -> AnonymousVolumes.isOfSlot(item, spec.serviceName(), task.slot()))
         || spec.taskTemplate().containerOrEmpty().mountsOrEmpty().stream()
-            .map(mount -> LocalVolumes.source(spec.serviceName(), mount, task.slot()))
+            .map(mount -> LocalData.sourceOf(spec.serviceName(), mount, task.slot()))
             .anyMatch(move.items()::contains);
   }
 

@@ -31,7 +31,7 @@ public final class UnusedPins {
   public UnusedPins(ClusterState state) {
     this.state = state;
     for (Service service : state.services()) {
-      if (!TaskData.ignoresPins(service.policies())) {
+      if (!service.dataPolicy().ignoresPins()) {
         DataClaims.mounted(service.spec()).forEach(data -> mountedKeys.add(data.key()));
       }
     }

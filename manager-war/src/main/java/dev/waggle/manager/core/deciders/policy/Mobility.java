@@ -8,13 +8,12 @@ import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.manager.core.state.slot.TaskData;
-import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.EndedMove;
 import dev.waggle.model.policy.Label;
-import dev.waggle.model.policy.Policies;
+import dev.waggle.model.policy.MountKind;
 import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.network.EndpointSpec;
@@ -50,7 +49,7 @@ public record Mobility(ClusterState state, Service service) {
 
   /** Returns why the service's tasks never move, even with rebalancing enabled. */
   public Optional<String> whyForbidden() {
-    Policies policies = service.policies();
+
     if (isPinned()) {
       return Optional.of("its volumes are pinned");
     }
@@ -59,11 +58,11 @@ public record Mobility(ClusterState state, Service service) {
       return Optional.of("its label " + Label.REBALANCE.key() + " says never");
     }
     // The rebalance label accepts the loss of the spec's mounts, but not of an image's VOLUME.
-    if (!policies.volumeRules().perNode()
+    if (!service.dataPolicy().ignoresPins()
         && wantedTasks().anyMatch(data -> data.hasExtraVolumes(service.spec()))) {
       return Optional.of("it has data in its image's VOLUME");
     }
-    return policies.rebalance().isPresent() ? Optional.empty() : risk(service);
+    return service.policies().rebalance().isPresent() ? Optional.empty() : risk(service);
   }
 
   /** Whether the service is pinned by its own label, or mounts another service's pinned data. */
@@ -71,7 +70,7 @@ public record Mobility(ClusterState state, Service service) {
     return service.policies().pinned()
         || (service.lastGood().isPresent()
             && wantedTasks().anyMatch(data -> data.policies().pinned()))
-        || (VolumePins.followsData(service) && wantedTasks().anyMatch(TaskData::hasPinnedData));
+        || (service.dataPolicy().followsPins() && wantedTasks().anyMatch(TaskData::hasPinnedData));
   }
 
   private Stream<TaskData> wantedTasks() {
@@ -85,9 +84,17 @@ public record Mobility(ClusterState state, Service service) {
     ServiceSpec spec = service.spec();
     TaskSpec task = spec.taskTemplateOrEmpty();
     ContainerSpec container = task.containerOrEmpty();
-    Optional<String> data = TaskData.riskOfMove(container.mountsOrEmpty());
-    if (data.isPresent()) {
-      return data;
+    List<MountKind> kinds = container.mountsOrEmpty().stream().map(MountKind::of).toList();
+    if (kinds.stream().anyMatch(MountKind::isLocalVolume)) {
+      return Optional.of("it has a volume on its node's disk");
+    } else if (kinds.contains(MountKind.PLUGIN)) {
+      return Optional.of("it has a plugin's volume, which may stay with its node");
+    } else if (kinds.contains(MountKind.CLUSTER)) {
+      // The new task starts first: it would wait, or take another volume of the group.
+      return Optional.of("it has a cluster volume");
+    } else if (container.mountsOrEmpty().stream()
+        .anyMatch(mount -> mount.isWritable() && MountKind.of(mount).isBind())) {
+      return Optional.of("it has a writable bind mount");
     } else if (spec.endpointSpec().orElse(EndpointSpec.EMPTY).portsOrEmpty().stream()
         .anyMatch(port -> port.publishModeOrDefault() == PublishMode.HOST)) {
       return Optional.of("it publishes a port in host mode");
@@ -100,7 +107,9 @@ public record Mobility(ClusterState state, Service service) {
     }
     boolean isSingleton =
         spec.replicas() == 1 && spec.updateOrDefault().orderOrDefault() != UpdateOrder.START_FIRST;
-    return Optional.of("it has one replica and updates stop-first").filter(any -> isSingleton);
+    return isSingleton
+        ? Optional.of("it has one replica and updates stop-first")
+        : Optional.empty();
   }
 
   public Optional<String> whyBusy() {
@@ -124,8 +133,9 @@ public record Mobility(ClusterState state, Service service) {
         live.size() == service.spec().replicas()
             && live.stream()
                 .allMatch(task -> task.state() == TaskState.RUNNING && DesiredState.isWanted(task));
-    return Optional.of("some of its tasks are missing, starting or stopping")
-        .filter(any -> !allRunning);
+    return allRunning
+        ? Optional.empty()
+        : Optional.of("some of its tasks are missing, starting or stopping");
   }
 
   boolean isCoolingDown(long nowMillis) {

@@ -37,7 +37,10 @@ public final class VolumePinner implements Decider {
     boolean nodesChanged = !draft.changedNodes().isEmpty();
     List<TaskData> started =
         AffectedServices.of(draft).stream()
-            .filter(id -> state.services().get(id).map(VolumePins::followsData).orElse(true))
+            .filter(
+                id ->
+                    state.services().get(id).stream()
+                        .allMatch(found -> found.dataPolicy().followsPins()))
             .flatMap(
                 id -> (nodesChanged ? state.tasksOf(id) : DirtyPlaces.tasks(draft, id)).stream())
             .filter(task -> mayHaveStarted(draft, task) || ranBeforeLabel(draft, task))

@@ -4,7 +4,6 @@ import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.TaskData;
-import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
@@ -44,7 +43,7 @@ record LastNode(ClusterState state, Task task) {
   boolean hasOtherReplicas() {
     return new TaskData(state, task)
         .service()
-        .filter(service -> !VolumePins.isSingle(service.spec()))
+        .filter(service -> !service.spec().isSingle())
         .isPresent();
   }
 

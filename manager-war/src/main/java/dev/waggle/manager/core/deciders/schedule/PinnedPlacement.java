@@ -166,7 +166,7 @@ final class PinnedPlacement {
     }
     if (old.slot() != task.slot()) {
       return !DesiredState.isWanted(old)
-          && earlier.service().filter(taskData -> VolumePins.isSingle(taskData.spec())).isPresent();
+          && earlier.service().filter(taskData -> taskData.spec().isSingle()).isPresent();
     }
     // A task with desired state READY may be assigned: DelayedStart makes it wait for the old.
     return DesiredState.isWanted(old)

@@ -9,7 +9,6 @@ import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.TaskData;
-import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
@@ -222,7 +221,7 @@ final class SchedulingRound {
         && data.service()
             .filter(
                 service ->
-                    (VolumePins.followsData(service) && !data.mounted().isEmpty())
+                    (service.dataPolicy().followsPins() && !data.mounted().isEmpty())
                         || !task.dataHint().kept().isEmpty()
                         || pinOwners().contains(service.name()))
             .isPresent();

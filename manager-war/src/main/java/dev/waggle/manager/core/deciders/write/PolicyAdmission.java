@@ -122,8 +122,7 @@ public final class PolicyAdmission {
     }
     VolumePins pins = VolumePins.of(state);
     for (Task task : state.tasksOf(service.id())) {
-      Node node =
-          VolumePins.boundTo(state, task).filter(any -> DesiredState.isWanted(task)).orElse(null);
+      Node node = DesiredState.isWanted(task) ? VolumePins.boundTo(state, task).orElse(null) : null;
       List<LocalData> next = DataClaims.of(spec, wanted, task.slot());
       List<LocalData> mounted = next.stream().filter(new TaskData(state, task)::mounts).toList();
       boolean addsPins =

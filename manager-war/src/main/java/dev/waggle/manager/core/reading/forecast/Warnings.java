@@ -8,8 +8,8 @@ import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.policy.LocalVolumes;
-import dev.waggle.model.spec.volume.MountType;
+import dev.waggle.model.policy.MountKind;
+import dev.waggle.model.spec.volume.Mount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -108,11 +108,9 @@ final class Warnings {
       all.add(
           "The update of "
               + name
-              + service
-                  .updateStatus()
-                  .filter(any -> service.hold().isPresent())
-                  .map(status -> " would not begin: it " + status.message() + ".")
-                  .orElse(" would not finish while its new tasks are pending."));
+              + (service.hold().isPresent() && service.updateStatus().isPresent()
+                  ? " would not begin: it " + service.updateStatus().get().message() + "."
+                  : " would not finish while its new tasks are pending."));
     }
     if (stops) {
       new DataAdvice(last, pins, service)
@@ -135,10 +133,9 @@ final class Warnings {
 
   private static boolean hasLocalData(ClusterState state, Service service) {
     return service.spec().taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
-            .filter(mount -> !mount.readOnly().orElse(false))
-            .anyMatch(
-                mount ->
-                    LocalVolumes.isLocal(mount) || mount.kind().equals(Optional.of(MountType.BIND)))
+            .filter(Mount::isWritable)
+            .map(MountKind::of)
+            .anyMatch(kind -> kind.isLocalVolume() || kind.isBind())
         || state.tasksOf(service.id()).stream()
             .anyMatch(task -> !task.anonymousVolumes().isEmpty());
   }

@@ -5,7 +5,6 @@ import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodePins;
-import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.api.VolumeListing.Copy;
 import dev.waggle.model.api.VolumeListing.FirstNames;
@@ -59,7 +58,7 @@ final class VolumeRows {
             .toList();
     boolean hasSeveralCopies =
         found.stream().filter(place -> place.presence == Presence.PRESENT).count() > 1
-            && services.stream().anyMatch(VolumePins::followsData);
+            && services.stream().anyMatch(service -> service.dataPolicy().followsPins());
     List<Copy> rows = new ArrayList<>();
     for (DataPlace place : places) {
       Optional<Node> pin = holder.filter(place::isOn);
@@ -71,7 +70,10 @@ final class VolumeRows {
         advice =
             pin.map(node -> pinAdvice(data, place, node))
                 .orElseGet(
-                    () -> hasSeveralCopies ? chooseCopyAdvice(data, place) : Optional.empty())
+                    () ->
+                        hasSeveralCopies && place.presence == Presence.PRESENT
+                            ? Optional.of(chooseCopyAdvice(data, place))
+                            : Optional.empty())
                 .or(() -> trouble(data, services));
       }
       rows.add(
@@ -116,9 +118,11 @@ final class VolumeRows {
                       + " "
                       + nodeArgument(node))));
     }
+    if (place.services.isEmpty()) {
+      return Optional.empty();
+    }
     return place.writers.stream()
         .findFirst()
-        .filter(any -> !place.services.isEmpty())
         .map(
             name ->
                 plain(
@@ -127,13 +131,11 @@ final class VolumeRows {
                         + " can write to it, too. Stop it, unless the data allows two writers"));
   }
 
-  private Optional<Advice> chooseCopyAdvice(LocalData data, DataPlace place) {
+  private Advice chooseCopyAdvice(LocalData data, DataPlace place) {
     String command =
         NodePins.command(List.of(data)).replaceFirst("NODE$", nodeArgument(place.nodes.get(0)));
-    return Optional.of(
-            new Advice(
-                "Several nodes have a copy. If this one counts, pin it", Optional.of(command)))
-        .filter(any -> place.presence == Presence.PRESENT);
+    return new Advice(
+        "Several nodes have a copy. If this one counts, pin it", Optional.of(command));
   }
 
   /**
@@ -141,13 +143,14 @@ final class VolumeRows {
    * answer, because both nodes might share one storage.
    */
   private Optional<Advice> strayCopyAdvice(DataPlace place, Node holder, List<Service> services) {
+    if (!inventory.reports().containsKey(holder.id())) {
+      return Optional.empty();
+    }
     return services.stream()
         .filter(
             service ->
-                place.services.contains(service.name())
-                    && !TaskData.ignoresPins(service.policies()))
+                place.services.contains(service.name()) && !service.dataPolicy().ignoresPins())
         .findFirst()
-        .filter(any -> inventory.reports().containsKey(holder.id()))
         .map(
             service ->
                 plain(

@@ -43,8 +43,7 @@ public final class NodePins {
   /** Returns the data that the pin refers to, even if no service mounts it. */
   public static LocalData data(Node node, String key) {
     Optional<String> path = note(node, key).path();
-    return new LocalData(
-        key, path.filter(any -> LocalData.isKeyOfPath(key)).orElse(key), path, "", true);
+    return new LocalData(key, LocalData.isKeyOfPath(key) ? path.orElse(key) : key, path, "", true);
   }
 
   /** Adds a pin for data that is known to exist on the node. */
@@ -122,12 +121,11 @@ public final class NodePins {
 
   /** Stores the node if the change makes a difference. */
   public static void change(Draft draft, Instant now, NodeId id, UnaryOperator<Node> change) {
-    draft
-        .state()
-        .nodes()
-        .get(id)
-        .flatMap(node -> Optional.of(change.apply(node)).filter(next -> !next.equals(node)))
-        .ifPresent(next -> draft.byPolicy(Label.VOLUMES, () -> draft.put(next.withUpdatedAt(now))));
+    Optional<Node> old = draft.state().nodes().get(id);
+    Optional<Node> next = old.map(change);
+    if (!next.equals(old)) {
+      draft.byPolicy(Label.VOLUMES, () -> draft.put(next.orElseThrow().withUpdatedAt(now)));
+    }
   }
 
   /** Returns instructions for moving a service and its data off the node. */
@@ -171,6 +169,6 @@ public final class NodePins {
                 has(node, pin.getKey()) == pin.getValue().movedAway()
                     || pin.getValue().equals(PinNote.NONE));
     return node.withBookkeeping(
-        node.bookkeeping().withPins(Optional.of(notes).filter(any -> !notes.isEmpty())));
+        node.bookkeeping().withPins(notes.isEmpty() ? Optional.empty() : Optional.of(notes)));
   }
 }

@@ -7,14 +7,15 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.Release;
 import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.DataPolicy;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
-import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.model.policy.MountKind;
 import dev.waggle.model.policy.Policies;
+import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
-import dev.waggle.model.spec.volume.MountType;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.data.DataGuard;
 import java.util.List;
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
 
 /** The volumes and host paths of one task. Pinned data ties its tasks to the node that has it. */
 public record TaskData(ClusterState state, Task task) {
+  private static final ServiceSpec ONE_REPLICA =
+      ServiceSpec.of("", TaskSpec.EMPTY, ServiceMode.Replicated.ONE);
+
   /** Returns the service's current policies, which also apply to its older tasks. */
   public Policies policies() {
     return service()
@@ -31,20 +35,25 @@ public record TaskData(ClusterState state, Task task) {
         .orElse(Policies.NONE);
   }
 
+  /** A removed service's mode is unknown, so its tasks count as a single replica's. */
+  DataPolicy dataPolicy() {
+    return service()
+        .map(Service::dataPolicy)
+        .orElseGet(() -> new DataPolicy(ONE_REPLICA, policies().withAutoscale(Optional.empty())));
+  }
+
   /** Returns the task's service. Until an update that drops the pin is over, old tasks keep it. */
   public Optional<Service> service() {
     return task.serviceId().flatMap(state.services()::get).map(this::withOldPin);
   }
 
   private Service withOldPin(Service service) {
-    return service
-        .lastGood()
-        .map(Release::policies)
-        .filter(
-            old -> old.pinned() && !service.policies().pinned() && service.hasUnfinishedUpdate())
-        .filter(any -> task.bookkeeping().specVersion() != service.bookkeeping().specVersion())
-        .map(old -> service.withPolicyState(policy -> policy.withPolicies(old)))
-        .orElse(service);
+    Policies old = service.lastGood().map(Release::policies).orElse(Policies.NONE);
+    boolean dropsPin =
+        old.pinned() && !service.policies().pinned() && service.hasUnfinishedUpdate();
+    return dropsPin && task.bookkeeping().specVersion() != service.bookkeeping().specVersion()
+        ? service.withPolicyState(policy -> policy.withPolicies(old))
+        : service;
   }
 
   /** Returns all mounted local data that outlives the task. */
@@ -75,12 +84,6 @@ public record TaskData(ClusterState state, Task task) {
         .isPresent();
   }
 
-  boolean pinsKeptVolumes() {
-    return keepsAnonymous(policies(), false)
-        && !policies().volumeRules().sharesAnonymous()
-        && service().map(VolumePins::followsData).orElse(true);
-  }
-
   /** Returns the data that the service's own labels pin to the node where the task starts. */
   public List<LocalData> claimed() {
     Policies policies = policies();
@@ -89,31 +92,19 @@ public record TaskData(ClusterState state, Task task) {
             policies.pinned()
                 ? declared().stream().filter(policies.volumeRules()::covers)
                 : Stream.empty(),
-            pinsKeptVolumes() ? keptVolumes().stream() : Stream.<LocalData>empty())
+            dataPolicy().pinsAnonymous() ? keptVolumes().stream() : Stream.<LocalData>empty())
         .toList();
-  }
-
-  /**
-   * @param byDefault the result if the label is absent; a slot's pins must survive a rollback, or a
-   *     client that drops the label
-   */
-  static boolean keepsAnonymous(Policies policies, boolean byDefault) {
-    return !ignoresPins(policies) && policies.volumeRules().keepsAnonymous().orElse(byDefault);
-  }
-
-  public static boolean ignoresPins(Policies policies) {
-    return policies.volumeRules().perNode() && !policies.pinned();
   }
 
   /** Whether the slot's next task must wait for this one to end, even with start-first. */
   public boolean isSoleWriter() {
-    Policies policies = policies();
-    if (policies.volumeRules().overlap() || ignoresPins(policies)) {
+    DataPolicy policy = dataPolicy();
+    if (policies().volumeRules().overlap() || policy.ignoresPins()) {
       return false;
     }
     // Until the task runs, its node may not have reported the image's volumes.
-    return (keepsAnonymous(policies, false) && task.state().isBefore(TaskState.RUNNING))
-        || (keepsAnonymous(policies, true) && !keptVolumes().isEmpty())
+    return (policy.keepsAnonymous(false) && task.state().isBefore(TaskState.RUNNING))
+        || (policy.keepsAnonymous(true) && !keptVolumes().isEmpty())
         || pinnedHere().anyMatch(LocalData::writable);
   }
 
@@ -131,18 +122,19 @@ public record TaskData(ClusterState state, Task task) {
   /** Returns the pinned data that the agent must check and keep for this task. */
   public Optional<DataGuard> guard() {
     Node node = node().orElse(null);
-    if (node == null || ignoresPins(policies())) {
+    if (node == null || dataPolicy().ignoresPins()) {
       return Optional.empty();
     }
     List<String> ofSlot = Labels.pins(node.spec()).stream().filter(this::isOfSlot).toList();
-    boolean keeps = keepsAnonymous(policies(), !ofSlot.isEmpty());
+    boolean keeps = dataPolicy().keepsAnonymous(!ofSlot.isEmpty());
     List<String> pinned =
-        Stream.concat(pinnedHere().map(LocalData::key), ofSlot.stream().filter(any -> keeps))
+        Stream.concat(pinnedHere().map(LocalData::key), keeps ? ofSlot.stream() : Stream.empty())
             .distinct()
             .toList();
     List<String> expected = pinned.stream().filter(key -> NodePins.isWritten(node, key)).toList();
-    return Optional.of(new DataGuard(pinned, expected, keeps))
-        .filter(any -> keeps || !pinned.isEmpty());
+    return keeps || !pinned.isEmpty()
+        ? Optional.of(new DataGuard(pinned, expected, keeps))
+        : Optional.empty();
   }
 
   /** Whether its container is known to have run, so that all its data exists. */
@@ -169,7 +161,7 @@ public record TaskData(ClusterState state, Task task) {
 
   /** Whether data keeps the task on its node, including data that it is about to write and pin. */
   public boolean isTiedToNode(VolumePins pins) {
-    boolean single = service().map(Service::spec).filter(VolumePins::isSingle).isPresent();
+    boolean single = service().map(Service::spec).filter(ServiceSpec::isSingle).isPresent();
     return !pins.tiedData(task).isEmpty()
         || !claimed().isEmpty()
         || (single && task.dataHint().lastNode().equals(task.nodeId()));
@@ -181,7 +173,7 @@ public record TaskData(ClusterState state, Task task) {
     // A node reports the image's volumes together with the container.
     boolean knowsVolumes =
         task.status().containerStatus().filter(own -> !own.containerId().isEmpty()).isPresent();
-    return !ignoresPins(policies())
+    return !dataPolicy().ignoresPins()
         && ((!knowsVolumes && isSoleWriter())
             || !mounted().isEmpty()
             || mountsOf(spec).anyMatch(TaskData::mayHoldData));
@@ -193,26 +185,10 @@ public record TaskData(ClusterState state, Task task) {
 
   /** Whether the mount may hold local data, including kinds that cannot be pinned. */
   private static boolean mayHoldData(Mount mount) {
-    String source = mount.source().orElse("");
-    return mount.kind().equals(Optional.of(MountType.BIND))
-        ? !mount.readOnly().orElse(false) && !source.endsWith(".sock")
-        : LocalVolumes.usesPlugin(mount) || (LocalVolumes.isLocal(mount) && source.contains("{{"));
-  }
-
-  /** Why a task with these mounts could lose its data in a move. */
-  public static Optional<String> riskOfMove(List<Mount> mounts) {
-    if (mounts.stream().anyMatch(LocalVolumes::isLocal)) {
-      return Optional.of("it has a volume on its node's disk");
-    } else if (mounts.stream().anyMatch(LocalVolumes::usesPlugin)) {
-      return Optional.of("it has a plugin's volume, which may stay with its node");
-    } else if (mounts.stream().anyMatch(Mount::isCluster)) {
-      // The new task starts first: it would wait, or take another volume of the group.
-      return Optional.of("it has a cluster volume");
-    }
-    return mounts.stream()
-        .filter(mount -> mount.kind().equals(Optional.of(MountType.BIND)))
-        .filter(mount -> !mount.readOnly().orElse(false))
-        .findAny()
-        .map(any -> "it has a writable bind mount");
+    return switch (MountKind.of(mount)) {
+      case PATH, UNPINNABLE_PATH, SYSTEM_PATH -> mount.isWritable();
+      case VOLUME, TEMPLATED_VOLUME, PLUGIN -> true;
+      case UNPINNABLE_VOLUME, ANONYMOUS, SOCKET, OFF_DISK, CLUSTER, OTHER -> false;
+    };
   }
 }

@@ -11,7 +11,6 @@ import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Policies;
-import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.HashMap;
@@ -59,7 +58,10 @@ public final class VolumePins {
         .filter(spec -> !spec.taskTemplate().containerOrEmpty().mountsOrEmpty().isEmpty())
         .map(RetainedSpec::serviceId)
         .distinct()
-        .filter(id -> state.services().get(id).map(VolumePins::followsData).orElse(true))
+        .filter(
+            id ->
+                state.services().get(id).stream()
+                    .allMatch(found -> found.dataPolicy().followsPins()))
         .forEach(service -> pins.assignTasksOf(service, TaskData::mounted));
     return pins;
   }
@@ -75,25 +77,12 @@ public final class VolumePins {
    * otherwise the pin could never be removed from that node.
    */
   public static Optional<Node> boundTo(ClusterState state, Task task) {
+    if (task.state().isBefore(TaskState.ASSIGNED) || task.state().isTerminal()) {
+      return Optional.empty();
+    }
     return task.nodeId()
-        .filter(any -> !task.state().isBefore(TaskState.ASSIGNED) && !task.state().isTerminal())
         .filter(node -> DesiredState.isWanted(task) || !NodeStanding.isLost(state, node))
         .flatMap(state.nodes()::get);
-  }
-
-  /** Whether the service's tasks follow the pinned data that they mount, whoever pinned it. */
-  public static boolean followsData(Service service) {
-    Policies policies = service.policies();
-    return policies.pinned()
-        || (!policies.volumeRules().perNode()
-            && policies.autoscale().isEmpty()
-            && isSingle(service.spec()));
-  }
-
-  /** Whether the spec is a replicated job or has at most one replica, so it need not spread. */
-  public static boolean isSingle(ServiceSpec spec) {
-    return spec.modeOrDefault() instanceof ServiceMode.ReplicatedJob
-        || (spec.isReplicated() && spec.replicas() <= 1);
   }
 
   public boolean isEmpty() {
@@ -107,17 +96,15 @@ public final class VolumePins {
   /** The data that ties the task to a node, or will once it has one. */
   public List<LocalData> tiedData(Task task) {
     TaskData taskData = new TaskData(state, task);
-    Stream<LocalData> inherited =
-        task.dataHint().kept().stream()
-            .filter(any -> task.state().isBefore(TaskState.ASSIGNED) && taskData.pinsKeptVolumes())
-            .map(LocalData::volume);
+    boolean inherits =
+        task.state().isBefore(TaskState.ASSIGNED) && taskData.dataPolicy().pinsAnonymous();
     return Stream.concat(
             taskData
                 .service()
                 .map(service -> tiedData(service, taskData.declared(), task.slot()))
                 .orElseGet(taskData::claimed)
                 .stream(),
-            inherited)
+            inherits ? task.dataHint().kept().stream().map(LocalData::volume) : Stream.empty())
         .distinct()
         .toList();
   }
@@ -134,7 +121,7 @@ public final class VolumePins {
             mounted.stream()
                 .filter(
                     data ->
-                        followsData(service)
+                        service.dataPolicy().followsPins()
                             && ((isPinned(data) && !isUnrelatedPath(service.spec(), data))
                                 || (policies.pinned() && policies.volumeRules().covers(data)))),
             Stream.of(holders.navigableKeySet(), moved)
@@ -142,7 +129,7 @@ public final class VolumePins {
                 .distinct()
                 .filter(
                     key ->
-                        TaskData.keepsAnonymous(policies, true)
+                        service.dataPolicy().keepsAnonymous(true)
                             && AnonymousVolumes.serviceOf(key).isPresent())
                 .map(LocalData::volume))
         .toList();
@@ -183,20 +170,16 @@ public final class VolumePins {
 
   /** Why a task with this data may not run on the node. */
   public Optional<String> refusal(List<LocalData> data, Node node) {
+    for (LocalData one : data) {
+      Node holder = holders.get(one.key());
+      if (holder != null && !holder.id().equals(node.id())) {
+        return Optional.of(describe(holder, one));
+      }
+    }
     int added = withoutNode(data).size();
-    boolean full = added > 0 && counts.getOrDefault(node.id(), 0) + added > MAX_ON_A_NODE;
-    return data.stream()
-        .flatMap(
-            one ->
-                holder(one)
-                    .filter(other -> !other.id().equals(node.id()))
-                    .map(other -> describe(other, one))
-                    .stream())
-        .findFirst()
-        .or(
-            () ->
-                Optional.of(node.displayName() + " has reached the limit of 1,000 pinned volumes")
-                    .filter(any -> full));
+    return added > 0 && counts.getOrDefault(node.id(), 0) + added > MAX_ON_A_NODE
+        ? Optional.of(node.displayName() + " has reached the limit of 1,000 pinned volumes")
+        : Optional.empty();
   }
 
   public static String describe(Node node, LocalData data) {

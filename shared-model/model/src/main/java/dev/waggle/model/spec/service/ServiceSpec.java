@@ -65,6 +65,12 @@ public record ServiceSpec(
     return modeOrDefault() instanceof ServiceMode.Global;
   }
 
+  /** Whether it is a replicated job or has at most one replica, so it need not spread. */
+  public boolean isSingle() {
+    return modeOrDefault() instanceof ServiceMode.ReplicatedJob
+        || (isReplicated() && replicas() <= 1);
+  }
+
   public boolean isJob() {
     return modeOrDefault().isJob();
   }

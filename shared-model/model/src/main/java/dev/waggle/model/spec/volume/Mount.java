@@ -1,6 +1,7 @@
 package dev.waggle.model.spec.volume;
 
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.spec.Driver;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
@@ -24,6 +25,19 @@ public record Mount(
     return type.filter(t -> !t.isEmpty())
         .map(MountType::fromApi)
         .orElse(Optional.of(MountType.BIND));
+  }
+
+  public boolean isWritable() {
+    return !readOnly.orElse(false);
+  }
+
+  public Optional<Driver> driver() {
+    return volumeOptions.flatMap(VolumeOptions::driverConfig);
+  }
+
+  /** An option of the volume's driver, or "". */
+  public String driverOption(String name) {
+    return driver().flatMap(Driver::options).map(all -> all.get(name)).orElse("");
   }
 
   public boolean isCluster() {

@@ -1,0 +1,45 @@
+package dev.waggle.model.policy;
+
+import dev.waggle.model.spec.service.ServiceSpec;
+
+/** What a service's mode and policies mean for its local data. Derived, never stored. */
+public record DataPolicy(ServiceSpec spec, Policies policies) {
+  /** Reads the spec's labels. A stored service has its own policies, which may differ. */
+  public static DataPolicy of(ServiceSpec spec) {
+    return new DataPolicy(spec, Labels.policies(spec));
+  }
+
+  /** Whether its tasks follow the pinned data that they mount, whoever pinned it. */
+  public boolean followsPins() {
+    return policies.pinned() || (spec.isSingle() && mayBePinned());
+  }
+
+  /** Whether it opts out. A rollback may leave a service pinned in spite of its label. */
+  public boolean ignoresPins() {
+    return policies.volumeRules().perNode() && !policies.pinned();
+  }
+
+  /** Whether a deploy may pin it to data that is pinned already, or that another service mounts. */
+  public boolean mayJoinPin() {
+    return (spec.isReplicated() || spec.isSingle()) && !policies.volumeRules().perNode();
+  }
+
+  /** Whether a deploy may pin it for the sake of its own data. */
+  public boolean mayBePinned() {
+    return mayJoinPin() && policies.autoscale().isEmpty();
+  }
+
+  /**
+   * Whether a slot's next task inherits its anonymous volumes.
+   *
+   * @param byDefault the result if the label is absent; a slot's pins must survive a rollback, or a
+   *     client that drops the label
+   */
+  public boolean keepsAnonymous(boolean byDefault) {
+    return !ignoresPins() && policies.volumeRules().keepsAnonymous().orElse(byDefault);
+  }
+
+  public boolean pinsAnonymous() {
+    return followsPins() && keepsAnonymous(false) && !policies.volumeRules().sharesAnonymous();
+  }
+}
