@@ -13,13 +13,14 @@ import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.VolumeRules;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.UpdateOrder;
+import dev.waggle.model.validation.ImageReference;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Adds the labels that pin a service to the node with its data. A pinned service stays pinned. */
 final class DataLabels {
@@ -27,26 +28,40 @@ final class DataLabels {
   private final DataSurvey survey;
   private final VolumePins pins;
   private final Set<String> writableSources;
-  private final List<ServiceSpec> specs;
 
   /** The mounted volumes and host paths, by service name, of the services that can be pinned. */
   private final Map<String, Set<String>> sources = new HashMap<>();
+
+  /** The writers that constraints keep apart, so that each has its own copy. */
+  private final Set<Writer> keptApart;
+
+  /** A program on its data. Services that are equal in both are replicas of each other. */
+  private record Writer(Optional<String> repository, LocalData data) {
+    Writer(ServiceSpec spec, LocalData data) {
+      this(
+          spec.taskTemplateOrEmpty().containerOrEmpty().image().flatMap(ImageReference::repository),
+          data);
+    }
+  }
 
   DataLabels(Stack stack, DataSurvey survey, List<ServiceSpec> specs) {
     this.stack = stack;
     this.survey = survey;
     pins = VolumePins.of(stack.state());
     writableSources = Specs.writableSources(specs);
-    this.specs = specs;
-    specs.stream()
-        .filter(spec -> DataPolicy.of(spec).mayJoinPin())
-        .forEach(
-            spec ->
-                sources.put(
-                    spec.nameOrEmpty(),
-                    DataClaims.mounted(spec).stream()
-                        .map(LocalData::source)
-                        .collect(Collectors.toSet())));
+    Map<Writer, List<ServiceSpec>> writers = new HashMap<>();
+    for (ServiceSpec spec : specs) {
+      if (DataPolicy.of(spec).mayJoinPin()) {
+        sources.put(
+            spec.nameOrEmpty(),
+            DataClaims.mounted(spec).stream().map(LocalData::source).collect(Collectors.toSet()));
+        for (LocalData data : spec.isJob() ? List.<LocalData>of() : DataClaims.mounted(spec, 1)) {
+          writers.computeIfAbsent(new Writer(spec, data), any -> new ArrayList<>()).add(spec);
+        }
+      }
+    }
+    writers.values().removeIf(same -> !DataGroup.areKeptApart(stack.state(), same));
+    keptApart = writers.keySet();
   }
 
   /** Adds the label that keeps anonymous volumes, unless several replicas update start-first. */
@@ -131,20 +146,7 @@ final class DataLabels {
 
   /** Whether constraints keep the data's writers apart, so that each has its own copy. */
   private boolean hasCopyPerWriter(ServiceSpec spec, LocalData data) {
-    Stream<ServiceSpec> users =
-        specs.stream()
-            .filter(
-                other ->
-                    sources.getOrDefault(other.nameOrEmpty(), Set.of()).contains(data.source()));
-    List<ServiceSpec> members =
-        users
-            .filter(
-                other ->
-                    !other.isJob()
-                        && Specs.haveSameRepository(other, spec)
-                        && DataClaims.mounted(other, 1).contains(data))
-            .toList();
-    return DataGroup.areKeptApart(stack.state(), members)
+    return keptApart.contains(new Writer(spec, data))
         || (pins.isUnrelatedPath(spec, data)
             && pins.claims().groupOf(Optional.empty(), List.of(data)).services().stream()
                 .anyMatch(other -> !stack.owns(other.spec().labelsOrEmpty())));

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
@@ -18,18 +19,22 @@ import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.validation.ImageReference;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds the node for tasks whose volumes are pinned, one task at a time. */
 final class PinnedPlacement {
   private final ClusterState state;
   private final VolumePins pins;
   private final Function<Node, NodeView> views;
+  private final Map<ServiceId, List<Demand>> demands = new HashMap<>();
   private Optional<VolumePins> inUse = Optional.empty();
 
   PinnedPlacement(ClusterState state, Function<Node, NodeView> views) {
@@ -98,20 +103,13 @@ final class PinnedPlacement {
     if (dataGroup.services().size() <= 1) {
       return any -> true;
     }
-    List<Demand> demands =
-        dataGroup.services().stream()
-            .flatMap(
-                service ->
-                    state
-                        .specsOf(service.id())
-                        .filter(spec -> spec.specVersion() == service.bookkeeping().specVersion()))
-            .map(spec -> Demand.of(state, spec))
-            .toList();
     Predicate<Node> allowed = dataGroup.allowed();
     Predicate<NodeView> fitsAll =
         view ->
             allowed.test(view.node())
-                && demands.stream().allMatch(demand -> Pipeline.refusal(view, demand).isEmpty());
+                && dataGroup.services().stream()
+                    .flatMap(this::demandsOf)
+                    .allMatch(demand -> Pipeline.refusal(view, demand).isEmpty());
     if (state.nodes().stream().map(views).anyMatch(fitsAll)) {
       return fitsAll;
     }
@@ -125,6 +123,19 @@ final class PinnedPlacement {
       }
       return !excluded;
     };
+  }
+
+  private Stream<Demand> demandsOf(Service service) {
+    return demands
+        .computeIfAbsent(
+            service.id(),
+            id ->
+                state
+                    .specsOf(id)
+                    .filter(spec -> spec.specVersion() == service.bookkeeping().specVersion())
+                    .map(spec -> Demand.of(state, spec))
+                    .toList())
+        .stream();
   }
 
   private VolumePins inUse() {

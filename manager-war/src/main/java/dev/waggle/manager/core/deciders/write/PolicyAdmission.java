@@ -117,10 +117,7 @@ public final class PolicyAdmission {
   /** Refuses to pin data that is spread over several nodes: the right copy is unknown. */
   private static Optional<LabelFault> scatteredData(
       ClusterState state, Service service, ServiceSpec spec, Policies wanted) {
-    if (state.taskCountOf(service.id()) == 0) {
-      return Optional.empty();
-    }
-    VolumePins pins = VolumePins.of(state);
+    VolumePins pins = null; // built lazily: a deploy may update hundreds of pinned services
     for (Task task : state.tasksOf(service.id())) {
       Node node = DesiredState.isWanted(task) ? VolumePins.boundTo(state, task).orElse(null) : null;
       List<LocalData> next = DataClaims.of(spec, wanted, task.slot());
@@ -130,8 +127,13 @@ public final class PolicyAdmission {
               || !mounted.equals(next)
               || !next.stream().allMatch(service.policies().volumeRules()::covers);
       if (node != null && addsPins && !mounted.isEmpty()) {
-        if (!service.policies().pinned() && !RestartRule.hasStarted(task)) {
-          lastRanOn(state, task, mounted).ifPresent(earlier -> pins.assign(mounted, earlier));
+        pins = pins == null ? VolumePins.of(state) : pins;
+        Optional<Node> earlier =
+            service.policies().pinned() || RestartRule.hasStarted(task)
+                ? Optional.empty()
+                : lastRanOn(state, task, mounted);
+        if (earlier.isPresent()) {
+          pins.assign(mounted, earlier.get());
         }
         Optional<String> refusal = pins.refusal(next, node);
         if (refusal.isPresent()) {

@@ -8,6 +8,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ public final class DataClaims {
   private record Claim(Service service, List<LocalData> data) {}
 
   private final NavigableMap<String, List<Claim>> bySource = new TreeMap<>();
+
+  /** The groups by the data from which they were reached. Many tasks may mount the same. */
+  private final Map<List<LocalData>, DataGroup> groups = new HashMap<>();
 
   DataClaims(ClusterState state) {
     for (Service service : state.servicesWithPolicies()) {
@@ -74,9 +78,13 @@ public final class DataClaims {
 
   /** The data of one task, and all that is connected to it through pinned services. */
   public DataGroup groupOf(Optional<Service> service, List<LocalData> taskData) {
+    DataGroup group = groups.computeIfAbsent(taskData, this::connectedTo);
+    return service.map(group::with).orElse(group);
+  }
+
+  private DataGroup connectedTo(List<LocalData> taskData) {
     Map<String, LocalData> data = new LinkedHashMap<>();
     Map<String, Service> services = new TreeMap<>();
-    service.ifPresent(first -> services.put(first.name(), first));
     Deque<LocalData> queue = new ArrayDeque<>(taskData);
     while (!queue.isEmpty()) {
       LocalData next = queue.remove();

@@ -8,15 +8,29 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
 /**
  * Data that must be on one node, because tasks mount it together.
  *
- * @param services the services that mount the data
+ * @param services the services that mount the data, sorted by name
  */
 public record DataGroup(List<LocalData> data, List<Service> services) {
+  /** Adds a service that follows the data, unless it pins the data itself. */
+  DataGroup with(Service user) {
+    int at = Collections.binarySearch(services, user, Comparator.comparing(Service::name));
+    if (at >= 0) {
+      return this;
+    }
+    List<Service> all = new ArrayList<>(services);
+    all.add(-at - 1, user);
+    return new DataGroup(data, List.copyOf(all));
+  }
+
   /** The nodes that meet the constraints of all its services. */
   public Predicate<Node> allowed() {
     return allowedFor(services.stream().map(Service::spec).toList());
