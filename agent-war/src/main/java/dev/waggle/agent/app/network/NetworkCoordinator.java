@@ -203,11 +203,9 @@ public final class NetworkCoordinator {
     hasFullTable |= message.whole();
     if (hasFullTable) {
       NetworkTable held =
-          desired
-              .fromLeader()
-              .filter(wanted -> !message.whole())
-              .map(DesiredNetworks::table)
-              .orElse(NetworkTable.EMPTY);
+          message.whole()
+              ? NetworkTable.EMPTY
+              : desired.fromLeader().map(DesiredNetworks::table).orElse(NetworkTable.EMPTY);
       DesiredNetworks wanted =
           new DesiredNetworks(
               message.fence().swarm(), self, held.apply(message.put(), message.removed()));

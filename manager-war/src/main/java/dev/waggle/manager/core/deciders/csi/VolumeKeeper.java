@@ -172,10 +172,11 @@ public final class VolumeKeeper implements Decider {
                     state.nodes().stream()
                         .filter(canControl)
                         .max(Comparator.comparing(node -> node.key().equals(context.leaderNode()))))
-            .map(Node::id)
-            .filter(any -> needed);
+            .map(Node::id);
     return volume.withBookkeeping(
-        bookkeeping.withController(next).withHandoverAtMillis(OptionalLong.empty()));
+        bookkeeping
+            .withController(needed ? next : Optional.empty())
+            .withHandoverAtMillis(OptionalLong.empty()));
   }
 
   private boolean isDue(long millis, DecisionContext context) {

@@ -62,10 +62,9 @@ public final class CronClock implements Decider {
       if (!next.equals(stored)) {
         draft.byPolicy(Label.CRON, () -> draft.put(next));
       }
-      next.cron()
-          .flatMap(CronState::next)
-          .filter(any -> startsRuns)
-          .ifPresent(due -> wakeAt(due, context));
+      if (startsRuns) {
+        next.cron().flatMap(CronState::next).ifPresent(due -> wakeAt(due, context));
+      }
     }
   }
 
@@ -87,16 +86,14 @@ public final class CronClock implements Decider {
       // Restore the status if replacing a secret has cleared it.
       return job.updateStatus().isPresent() ? job : CronRuns.refreshStatus(job, context);
     }
+    Optional<String> failure = progress.failed().map(task -> UpdateFailure.ofRun(state, task));
+    if (failure.isEmpty() && progress.lacksCompletions(job)) {
+      failure = Optional.of("no node could run it");
+    }
     return CronRuns.endRun(
         job,
-        progress
-            .failed()
-            .map(task -> UpdateFailure.ofRun(state, task))
-            .or(
-                () ->
-                    Optional.of("no node could run it")
-                        .filter(any -> progress.lacksCompletions(job)))
-            .map(why -> run.restored() ? "the swarm was restored before its end was known" : why),
+        failure.map(
+            why -> run.restored() ? "the swarm was restored before its end was known" : why),
         context);
   }
 

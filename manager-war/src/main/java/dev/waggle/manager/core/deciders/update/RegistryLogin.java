@@ -62,13 +62,12 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
    */
   public static Optional<String> forNext(Service service, ServiceSpec next) {
     RegistryLogin current = current(service);
+    if (current.hasRegistryOf(next)) {
+      return current.auth();
+    }
     return previous(service)
         .filter(older -> older.isLoggedIn() && older.hasRegistryOf(next))
-        .filter(older -> !current.hasRegistryOf(next))
-        .or(
-            () ->
-                Optional.of(current)
-                    .filter(own -> own.hasRegistryOf(next) || !own.namesOtherRegistry(next)))
+        .or(() -> current.namesOtherRegistry(next) ? Optional.empty() : Optional.of(current))
         .flatMap(RegistryLogin::auth);
   }
 

@@ -51,11 +51,11 @@ public final class CronRuns {
   }
 
   private static CronState initialState(ClusterState state, Service job, DecisionContext context) {
+    Optional<Instant> since = job.jobStatus().flatMap(JobStatus::lastExecution);
     Optional<CronState.Run> run =
-        job.jobStatus()
-            .flatMap(JobStatus::lastExecution)
-            .filter(any -> !JobProgress.of(state, job, context.clusterMillis()).isOver())
-            .map(since -> newRun(state, job, since, false));
+        since.isEmpty() || JobProgress.of(state, job, context.clusterMillis()).isOver()
+            ? Optional.empty()
+            : Optional.of(newRun(state, job, since.get(), false));
     return new CronState(context.wallClock(), Optional.empty(), run, List.of(), Optional.empty());
   }
 

@@ -75,11 +75,9 @@ public record NodeHealth(
         leads ? "leader" : node.role().apiName(),
         stateLabel(status.state(), unreachable, availability),
         reachable,
-        status
-            .message()
-            .filter(text -> !text.isEmpty())
-            .filter(any -> shown.isPresent() || status.state() != NodeState.READY)
-            .map(Texts::cut));
+        shown.isPresent() || status.state() != NodeState.READY
+            ? status.message().filter(text -> !text.isEmpty()).map(Texts::cut)
+            : Optional.empty());
   }
 
   private static String stateLabel(

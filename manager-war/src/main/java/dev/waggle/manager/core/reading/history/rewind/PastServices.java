@@ -181,6 +181,12 @@ final class PastServices {
             .get(id)
             .orElseGet(() -> rebuild(id, service, pastRow, changedAt.orElse(at)));
     Instant since = changedAt.orElse(task.createdAt());
+    Optional<JobIteration> jobIteration = task.jobIteration();
+    if (jobIteration.isEmpty() || PastPolicies.isOfEarlierRun(service, pastRow)) {
+      jobIteration = Optional.empty();
+    } else if (pastRow.isWanted()) {
+      jobIteration = service.jobStatus().map(JobStatus::jobIteration);
+    }
     return task.withNodeId(pastRow.row().facts().nodeId().map(NodeId::new))
         .withDesiredState(pastRow.desired())
         .withUpdatedAt(since)
@@ -189,14 +195,7 @@ final class PastServices {
                 .withErr(pastRow.error()))
         .withBookkeeping(
             task.bookkeeping().withMove(Optional.empty()).withFailures(pastRow.failures(at)))
-        .withJobIteration(
-            task.jobIteration()
-                .filter(any -> !PastPolicies.isOfEarlierRun(service, pastRow))
-                .flatMap(
-                    run ->
-                        pastRow.isWanted()
-                            ? service.jobStatus().map(JobStatus::jobIteration)
-                            : Optional.of(run)));
+        .withJobIteration(jobIteration);
   }
 
   /** Rebuilds a removed task as older than the rest of its slot: the oldest are removed first. */
