@@ -166,18 +166,21 @@ class ReleasedDataIT {
       assertThat(answer(api, "/waggle/v1/settings")).isEqualTo(stored(version, "settings"));
       assertThat(answer(api, "/waggle/v1/stacks/store/revisions"))
           .isEqualTo(stored(version, "revisions"));
-      assertPlanIsEmpty("1ff6247", "store", data);
+      plan("1ff6247", "store", data).required();
     }
     if (services.contains("desk_db")) {
       assertThat(answer(api, "/waggle/v1/stacks/desk/revisions"))
           .isEqualTo(stored(version, "desk-revisions"));
       Files.writeString(Files.createDirectory(dir.resolve("conf")).resolve("app.conf"), "two\n");
-      assertPlanIsEmpty("2d70465", "desk", data);
+      // Its volume was pinned after the last deploy, so 0.4 plans this label, too.
+      assertThat(plan("2d70465", "desk", data).output())
+          .contains("~ service desk_db", "+ Labels.dev.waggle.volumes\n")
+          .contains("1 to update, 2 services unchanged.", "No task starts or stops.");
     }
   }
 
   /** Plans the unchanged file with which that version has deployed the stack. */
-  private void assertPlanIsEmpty(String version, String stack, Path data) throws IOException {
+  private Command.Answer plan(String version, String stack, Path data) throws IOException {
     Path file = dir.resolve(stack + ".yaml");
     try (InputStream in = resource(version, stack + ".yaml")) {
       Files.copy(in, file);
@@ -186,7 +189,7 @@ class ReleasedDataIT {
         NodeProcess.builder(
             "stack", "plan", "--exit-code", "--data-dir=" + data, "-c", file.toString(), stack);
     plan.environment().put("RELEASE", "two");
-    new Command(plan.command(), plan.environment()).run(TIMEOUT).required();
+    return new Command(plan.command(), plan.environment()).run(TIMEOUT);
   }
 
   private void assertAllThere(UnixHttp api, String version, Instant stored, boolean networks)
