@@ -89,7 +89,7 @@ app-servers: ## run waggle.ear on Payara Server, WildFly and Open Liberty, each 
 	$(ITS) -P$(or $(SERVERS),$(ALL_SERVERS)) -Dit.test='*ServersIT' -Dwaggle.test.jvms=1
 
 dist: ## write the archive, the client archive, the Debian package and the SBOM to target/dist; with JDK 25 also those with their own Java. JAVA=17 or JAVA=21 builds only those for that Java, on a newer JDK
-	$(DIST) package -DskipTests
+	$(DIST) package -DskipTests -Dmaven.test.skip
 
 image: dist ## import the container image waggle:VERSION into the engine that docker uses (needs root and mmdebstrap)
 	ear/dist/image "$$(ls -t target/dist/*.deb | head -n 1)"

@@ -12,11 +12,6 @@
   <packaging>jar</packaging>
   <description>Loads and exports Compose files</description>
 
-  <properties>
-    <!-- Another JVM would take longer to start than it saves. -->
-    <waggle.unit.jvms>2</waggle.unit.jvms>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.waggle</groupId>

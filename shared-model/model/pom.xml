@@ -12,11 +12,6 @@
   <packaging>jar</packaging>
   <description>Specs and objects, their JSON and CBOR codec, and templates</description>
 
-  <properties>
-    <!-- Another JVM would take longer to start than it saves. -->
-    <waggle.unit.jvms>2</waggle.unit.jvms>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.soabase.record-builder</groupId>
@@ -49,6 +44,9 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
+              <!-- Other modules depend on this jar, also in a build that compiles no tests. -->
+              <skip>false</skip>
+              <skipIfEmpty>false</skipIfEmpty>
               <includes>
                 <include>dev/waggle/arch/Layering*.class</include>
                 <include>dev/waggle/arch/Verdict.class</include>

@@ -12,11 +12,6 @@
   <packaging>jar</packaging>
   <description>What manager, agent and command line share on a host</description>
 
-  <properties>
-    <!-- Another JVM would take longer to start than it saves. -->
-    <waggle.unit.jvms>2</waggle.unit.jvms>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.waggle</groupId>
@@ -77,6 +72,9 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
+              <!-- Other modules depend on this jar, also in a build that compiles no tests. -->
+              <skip>false</skip>
+              <skipIfEmpty>false</skipIfEmpty>
               <includes>
                 <include>dev/waggle/testing/*.class</include>
               </includes>

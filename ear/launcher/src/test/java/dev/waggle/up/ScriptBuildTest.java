@@ -16,12 +16,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When {@code bin/waggle} builds: in a project whose build only notes that it ran. */
 class ScriptBuildTest {
   private static final String BUILD =
       """
-      echo built >>builds
+      echo "$*" >>builds
       mkdir -p ear/target/node/server ear/target/node/lib
       cd ear/target/node
       if grep -q '"17' "$JAVA_HOME/release"; then echo 6.1.1; else echo 7.1.1; fi >server/domain.ready
@@ -44,6 +46,7 @@ class ScriptBuildTest {
     Files.createFile(project.resolve("shared-model/model/pom.xml"));
     executable("mvnw", BUILD);
     executable("jdk/bin/java", "");
+    executable("jdk/bin/javac", "");
     useJava(17);
   }
 
@@ -127,6 +130,59 @@ class ScriptBuildTest {
     node();
     node();
     assertThat(builds()).isEqualTo(2);
+  }
+
+  @Test
+  void a_build_compiles_no_tests_and_creates_no_class_archive() throws Exception {
+    executable("jdk/bin/java", "echo \"$*\" >>'" + project.resolve("started") + "'");
+    assertThat(waggle("up", Map.of())).isZero();
+    assertThat(project.resolve("builds")).content().contains("-Dmaven.test.skip");
+    assertThat(project.resolve("started")).content().hasLineCount(1).contains("-- up");
+  }
+
+  @Test
+  void a_build_shows_its_progress_and_its_failure() throws Exception {
+    executable(
+        "mvnw",
+        """
+        echo '[INFO] Building manager-war 1.0          [7/12]'
+        echo '[INFO] Building war: manager-war-1.0.war'
+        echo '[INFO] Downloading from central: https://example.com/1/payara-micro-6.1.jar'
+        echo '[ERROR] no space left'; exit 1
+        """);
+    assertThat(waggle("up", Map.of())).isOne();
+    assertThat(Files.readAllLines(project.resolve("said")))
+        .endsWith(
+            "waggle:   7 of 12: manager-war",
+            "waggle:   downloading payara-micro-6.1 (100 MB)",
+            "waggle: the build failed: see " + project.toRealPath().resolve("target/build.log"));
+    assertThat(project.resolve("target/build.log")).content().contains("no space left");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"up", "node", "prepare", "doctor", "clean"})
+  void another_system_is_refused_before_a_build(String command) throws Exception {
+    assertRefused(waggle(command, Map.of("OSTYPE", "darwin24")), command + " needs Linux");
+  }
+
+  @Test
+  void a_jre_is_refused_before_a_build() throws Exception {
+    Files.delete(project.resolve("jdk/bin/javac"));
+    assertRefused(waggle("up", Map.of()), "the build needs a JDK");
+  }
+
+  @Test
+  void a_path_with_a_colon_is_refused_before_a_build(@TempDir Path parent) throws Exception {
+    Path original = project;
+    project = Files.move(original, parent.resolve("a:b"));
+    Files.createDirectory(original);
+    assertRefused(waggle("up", Map.of()), "a path with a colon");
+  }
+
+  private void assertRefused(int status, String reason) {
+    assertThat(project.resolve("said")).content().hasLineCount(1).contains(reason);
+    assertThat(status).isOne();
+    assertThat(project.resolve("builds")).doesNotExist();
   }
 
   /** With sudo, a build would leave root's files in the user's checkout. */

@@ -63,7 +63,7 @@ public final class ClassArchive {
     this.nodes = List.of(new UpNode(1, home, ports.next()), new UpNode(2, home, ports.next()));
   }
 
-  public static void main(String[] arguments) throws InterruptedException {
+  public static void main(String[] arguments) throws IOException, InterruptedException {
     try {
       ClassArchive archive = new ClassArchive(Invocation.of(arguments).settings());
       Runtime.getRuntime().addShutdownHook(new Thread(archive::stop, "stop"));
@@ -74,9 +74,12 @@ public final class ClassArchive {
     }
   }
 
-  private void create() throws InterruptedException {
+  private void create() throws IOException, InterruptedException {
     List<String> options = List.of("--runtime", "process");
-    nodes.get(0).start(script, options, Map.of(OPTIONS, dump + "=" + archive));
+    // The variable is split at spaces, and the path may have one. A node runs in its directory.
+    String quoted = archive.toString().replace("\\", "\\\\").replace("\"", "\\\"");
+    Files.writeString(home.resolve("dump.options"), dump + "=\"" + quoted + "\"");
+    nodes.get(0).start(script, options, Map.of(OPTIONS, "@../dump.options"));
     nodes.get(1).start(script, options, Map.of());
     SwarmSetup setup = new SwarmSetup(nodes, line -> {});
     for (UpNode node : nodes) {

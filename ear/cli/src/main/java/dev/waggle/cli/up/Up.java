@@ -33,7 +33,6 @@ final class Up {
 
   private final Path script;
   private final Terminal terminal;
-  private final boolean prepared;
   private final String program;
   private final Path home;
   private final String engine;
@@ -48,20 +47,13 @@ final class Up {
     this.program = settings.getOrDefault("typed", "waggle");
     this.home = Path.of(settings.getOrDefault("home", "."));
     this.engine = call.caller().setting("WAGGLE_ENGINE").orElse("unix:///var/run/docker.sock");
-    this.prepared = settings.containsKey("prepared");
     this.requestedNodes = requestedNodes;
   }
 
   void runUntilStopped() throws InterruptedException {
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
     try {
-      if (!prepared) { // A failure is ignored, because the nodes also start without it.
-        new ProcessBuilder(script.toString(), "prepare").inheritIO().start().waitFor();
-        requireNotStopping();
-      }
       run();
-    } catch (IOException e) {
-      throw Failure.of("cannot run " + script, e);
     } catch (Failure e) {
       requireNotStopping();
       throw e;
