@@ -1,6 +1,5 @@
 package dev.waggle.dist;
 
-import static dev.waggle.dist.Shell.HERE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -15,6 +14,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code make dist} wrote, as far as it can be tried without installing it. */
 class ArchiveIT {
+  /** Without a cache, so that no client leaves a class archive in a home. */
+  private static final Shell HERE = Shell.HERE.then("env", "XDG_CACHE_HOME=/nonexistent");
+
   private static final String NAME =
       "waggle-" + Shell.version() + (Shell.OWN_JAVA ? "-" + Shell.ARCH : "");
   private static final Path ARCHIVE = Shell.built(NAME + ".tar.gz");
@@ -111,6 +113,31 @@ class ArchiveIT {
         .startsWith("waggle 0.")
         .contains("--watch", "nginx", "needs the server")
         .endsWith("status 1");
+  }
+
+  @Test
+  void the_client_creates_a_class_archive_at_its_first_use_and_loads_none_of_another_user() {
+    Path cache = directory.resolve("my cache");
+    // From a path with a space, Java 17 archives only its own classes.
+    HERE.run("mkdir '%s'; tar -C %s -xf '%s'", cache, directory, CLIENT);
+    Shell shell =
+        HERE.then("env", "XDG_CACHE_HOME=" + cache, "JAVA_HOME=" + System.getProperty("java.home"));
+    String typed =
+        """
+        cd %s; echo 'services: {web: {image: nginx}}' |
+          _JAVA_OPTIONS=-Xlog:class+load:file=loaded bin/waggle stack config -c - shop 2>&1 | grep nginx
+        grep ' dev.waggle.cli.Waggle ' loaded
+        """
+            .formatted(directory.resolve(CLIENT_NAME));
+    assertThat(shell.run("%s", typed)).contains("cli.jar");
+
+    int java = Runtime.version().feature();
+    if (java == 17 || java >= 25) {
+      shell.until("cd \"$XDG_CACHE_HOME/waggle\"; ls *.jsa", "client-");
+      assertThat(shell.run("%s", typed)).contains("shared objects file");
+      HERE.run("chown -R nobody '%s'", cache);
+    }
+    assertThat(shell.run("%s", typed)).contains("cli.jar");
   }
 
   @Test
