@@ -82,16 +82,16 @@
     <!-- ITs that run at once, each in a JVM of its own. With more than two swarms on two cores nodes take
          longer to join than Docker's commands wait. -->
     <waggle.test.jvms>2</waggle.test.jvms>
-    <!-- The same for unit tests. Many wait for a socket or a disk, so three keep two cores busy. -->
-    <waggle.unit.jvms>3</waggle.unit.jvms>
+    <!-- The same for a module's unit tests. Two modules are built at once (.mvn/maven.config). -->
+    <waggle.unit.jvms>2</waggle.unit.jvms>
     <!-- The optimizing compiler costs unit tests more than it saves them, unless they play all seeds. -->
     <waggle.unit.jit>1</waggle.unit.jit>
-    <!-- Tests with this tag are left out. -Pfull sets a name that no test has. -->
+    <!-- Tests with this tag are left out. -Plong and -Pfull set a name that no test has. -->
     <waggle.skip.tag>long</waggle.skip.tag>
     <skipTests>false</skipTests>
     <waggle.skip.units>${skipTests}</waggle.skip.units>
     <!-- Which seeds the long property tests and simulations play (SeedShare). -->
-    <waggle.seeds>few</waggle.seeds>
+    <waggle.seeds>first</waggle.seeds>
     <waggle.quiet>true</waggle.quiet>
     <waggle.skip.its>false</waggle.skip.its>
     <waggle.warnings>-Werror</waggle.warnings>
@@ -425,6 +425,13 @@
         <scope>test</scope>
       </dependency>
       <dependency>
+        <groupId>software.amazon.cryptools</groupId>
+        <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+        <version>${corretto-crypto.version}</version>
+        <classifier>linux-x86_64</classifier>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-core</artifactId>
         <version>${jmh.version}</version>
@@ -569,7 +576,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${waggle.unit.jit} -Dwaggle.seeds=${waggle.seeds} -Dwaggle.test.jvm=${surefire.forkNumber} ${surefire.jvm.options}</argLine>
+            <argLine>-Xms256m -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=${waggle.unit.jit} -Dwaggle.seeds=${waggle.seeds} -Dwaggle.test.jvm=${surefire.forkNumber} ${surefire.jvm.options}</argLine>
             <forkCount>${waggle.unit.jvms}</forkCount>
             <excludedGroups>${waggle.skip.tag}</excludedGroups>
             <!-- In every clone the same, with long classes among the first: none runs alone at the end. -->
@@ -659,6 +666,21 @@
               </rules>
             </configuration>
           </execution>
+          <execution>
+            <id>system</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <rules>
+                <requireOS>
+                  <name>linux</name>
+                  <message>Waggle's nodes and tests need Linux: use a Linux machine, a VM or WSL 2. To build only, add -DskipTests.</message>
+                </requireOS>
+              </rules>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>
@@ -686,6 +708,14 @@
       <properties>
         <spotless.check.skip>true</spotless.check.skip>
         <waggle.warnings>-nowarn</waggle.warnings>
+      </properties>
+    </profile>
+    <!-- The long runs, and an eighth of the seeds: what .ci/run adds to a plain verify. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <waggle.seeds>few</waggle.seeds>
+        <waggle.skip.tag>unused</waggle.skip.tag>
       </properties>
     </profile>
     <!-- All seeds, the long scenes and the formatter; integration-tests adds the ITs. -->
@@ -721,7 +751,7 @@
         <module>ear/dist</module>
       </modules>
     </profile>
-    <!-- Of the unit tests, only the seeds that a plain verify leaves out. -Pfull,rest adds the lanes. -->
+    <!-- Of the unit tests, only the seeds that -Plong leaves out. -Pfull,rest adds the lanes. -->
     <profile>
       <id>rest</id>
       <properties>

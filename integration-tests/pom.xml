@@ -14,8 +14,6 @@
   <properties>
     <!-- This module has tests only. -->
     <maven.install.skip>true</maven.install.skip>
-    <!-- A third would take the processor from the Arquillian cluster, which ends last. -->
-    <waggle.unit.jvms>2</waggle.unit.jvms>
   </properties>
 
   <dependencies>

@@ -11,6 +11,11 @@
   <artifactId>manager-war</artifactId>
   <packaging>war</packaging>
 
+  <properties>
+    <!-- These tests end last, and many wait for a socket or a disk. -->
+    <waggle.unit.jvms>3</waggle.unit.jvms>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.waggle</groupId>
@@ -139,6 +144,16 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.cryptools</groupId>
+      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+      <classifier>linux-x86_64</classifier>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

@@ -69,6 +69,10 @@ final class MicroNode {
     Trees.delete(temp);
     try {
       Files.createDirectories(temp);
+      // The adapter splits its options at spaces, and the checkout's path may have one.
+      for (String file : List.of("pre.asadmin", "agent.war")) {
+        Files.copy(NODE_DIR.resolve(file), temp.resolve(file));
+      }
       // Payara gives up if the machine's name does not resolve.
       String machine = Files.readString(Path.of("/proc/sys/kernel/hostname"));
       Files.writeString(temp.resolve("hosts"), "127.0.0.1 localhost " + machine);
@@ -95,14 +99,19 @@ final class MicroNode {
         "cmdOptions",
         String.join(" ", jvmOptions(temp)),
         "extraMicroOptions",
-        String.join(" ", serverOptions()));
+        String.join(" ", serverOptions(temp)));
   }
 
   private List<String> jvmOptions(Path temp) {
     List<String> options =
         new ArrayList<>(
             List.of(
+                "-Xms192m",
                 "-Xmx192m",
+                "-XX:+UseTransparentHugePages",
+                // A node's class archive spares it this, too.
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
                 "-XX:+UseSerialGC",
                 "-Xss512k",
                 "-XX:TieredStopAtLevel=1",
@@ -122,7 +131,7 @@ final class MicroNode {
     return options;
   }
 
-  private List<String> serverOptions() {
+  private List<String> serverOptions(Path temp) {
     return List.of(
         "--nohazelcast",
         "--disablephonehome",
@@ -133,8 +142,8 @@ final class MicroNode {
         "--minhttpthreads",
         "8",
         "--prebootcommandfile",
-        NODE_DIR.resolve("pre.asadmin").toString(),
+        temp.resolve("pre.asadmin").toString(),
         "--deploy",
-        NODE_DIR.resolve("agent.war") + ":/agent");
+        temp.resolve("agent.war") + ":/agent");
   }
 }

@@ -31,7 +31,9 @@ class LinearizabilityPropertyTest {
   @Test
   void the_search_agrees_with_trying_every_order() {
     List<Boolean> verdicts = new ArrayList<>();
-    for (long seed : SeedShare.current().of(0, 4000).toArray()) {
+    // One seed cannot give both verdicts.
+    SeedShare share = SeedShare.current().isMany() ? SeedShare.current() : SeedShare.FEW;
+    for (long seed : share.of(0, 4000).toArray()) {
       Random random = new Random(seed);
       List<Call> history = withOneCallMoved(Histories.correct(random, 14, 2), random);
       List<Call> possible = history.stream().filter(c -> c.outcome() != Outcome.FAILED).toList();

@@ -20,21 +20,28 @@ public final class Seeds {
 
   /** Whether {@link #tryShare} runs enough seeds to cover every fault and state. */
   public static boolean areMany() {
-    return !isReplay() && SeedShare.current() != SeedShare.FEW;
+    return !isReplay() && SeedShare.current().isMany();
   }
 
   public static boolean isReplay() {
     return System.getProperty("waggle.sim.seed") != null;
   }
 
-  /** Runs {@code runs} seeds, unless a property overrides it. Fails at the end if any did. */
+  /**
+   * Runs {@code runs} seeds, unless a property overrides it, and in a plain {@code verify} one.
+   * Fails at the end if any did.
+   */
   public static void tryAll(int runs, LongConsumer run) {
-    tryAll(SeedShare.ALL, runs, run);
+    tryAll(allOrFirst(), runs, run);
   }
 
   /** Like {@code tryAll}, but only for this build's {@link SeedShare}. */
   public static void tryShare(int runs, LongConsumer run) {
     tryAll(SeedShare.current(), runs, run);
+  }
+
+  private static SeedShare allOrFirst() {
+    return SeedShare.current() == SeedShare.FIRST ? SeedShare.FIRST : SeedShare.ALL;
   }
 
   private static void tryAll(SeedShare share, int runs, LongConsumer run) {
@@ -61,7 +68,7 @@ public final class Seeds {
   public static LongStream toRepeat(int runs) {
     return isReplay()
         ? LongStream.of(Long.getLong("waggle.sim.seed"))
-        : LongStream.range(0, runs).map(seed -> seed + Long.getLong("waggle.sim.first", 0));
+        : allOrFirst().of(Long.getLong("waggle.sim.first", 0), runs);
   }
 
   private void attempt(long seed, LongConsumer run) {

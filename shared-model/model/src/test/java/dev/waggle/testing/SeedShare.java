@@ -8,7 +8,9 @@ import java.util.stream.LongStream;
  * tag {@link #TAG}, by which {@code -Pfull,rest} finds it.
  */
 public enum SeedShare {
-  /** The first eighth, which a plain {@code verify} runs. */
+  /** One seed, which a plain {@code verify} runs. */
+  FIRST,
+  /** The first eighth, which {@code -Plong} runs. */
   FEW,
   REST,
   ALL;
@@ -19,9 +21,14 @@ public enum SeedShare {
     return valueOf(System.getProperty("waggle.seeds", "all").toUpperCase(Locale.ROOT));
   }
 
+  /** Whether the share has enough seeds to cover every fault and state. */
+  public boolean isMany() {
+    return this == REST || this == ALL;
+  }
+
   /** Returns this share of the {@code count} seeds that begin at {@code first}. */
   public LongStream of(long first, long count) {
-    long few = first + (count + 7) / 8;
-    return LongStream.range(this == REST ? few : first, this == FEW ? few : first + count);
+    long few = first + (this == FIRST ? Math.min(count, 1) : (count + 7) / 8);
+    return LongStream.range(this == REST ? few : first, isMany() ? first + count : few);
   }
 }

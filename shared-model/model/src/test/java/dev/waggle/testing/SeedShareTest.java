@@ -20,6 +20,7 @@ class SeedShareTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 8, 150})
   void the_few_and_the_rest_are_all_seeds_each_once(long count) {
+    assertThat(SeedShare.FIRST.of(1, count)).containsExactly(1L);
     assertThat(SeedShare.FEW.of(1, count)).isNotEmpty();
     assertThat(LongStream.concat(SeedShare.FEW.of(1, count), SeedShare.REST.of(1, count)).toArray())
         .containsExactly(SeedShare.ALL.of(1, count).toArray())

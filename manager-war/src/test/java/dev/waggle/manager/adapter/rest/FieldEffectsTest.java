@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The fields of {@code SpecFieldTable} that the managers act on, warn of or refuse. */
+@Tag("long")
 class FieldEffectsTest {
   /** Caches results, since many rows have the same baseline request. */
   private static final Map<String, List<Object>> PLAYED = new ConcurrentHashMap<>();

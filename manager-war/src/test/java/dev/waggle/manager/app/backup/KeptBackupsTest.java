@@ -3,6 +3,7 @@ package dev.waggle.manager.app.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.NativeCiphers;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackReport;
@@ -31,6 +32,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Every later version restores these files, which {@code waggle backup} wrote. Never replace one:
@@ -41,6 +43,7 @@ class KeptBackupsTest {
 
   /** One manager, two workers, and a service on an overlay. */
   @Test
+  @ExtendWith(NativeCiphers.Without.class)
   void format_1_is_restored() throws IOException {
     ClusterState state = restored("format-1.backup", "a backup of format 1");
 

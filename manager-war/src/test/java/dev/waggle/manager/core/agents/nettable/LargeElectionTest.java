@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.NetworkedSwarm;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** 900 nodes have 18 s to find a new leader, which is more than a node may lag. */
+@Tag("long")
 class LargeElectionTest {
   private final NetworkedSwarm swarm = new NetworkedSwarm().with("n1");
 

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -187,6 +188,7 @@ class AllocatorPropertyTest {
   }
 
   @Test
+  @Tag("long")
   void ten_thousand_services_come_and_go_in_stacks_and_neither_starve_nor_leak() {
     NetworkedSwarm swarm =
         new NetworkedSwarm(new NewCluster.Addresses(TIGHT.pool(), 26, 0), 1).with("n1");

@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** After a restore no running task is replaced, and no address that a node uses is given out. */
@@ -253,6 +254,7 @@ class RestoredSwarmTest {
   }
 
   @Test
+  @Tag("long")
   void a_thousand_nodes_are_all_called_in_three_rounds_that_reach_480_each() {
     swarm.joinAtOnce(IntStream.rangeClosed(4, 1_001).mapToObj(i -> "n" + i).toList());
     ClusterState large = swarm.state();

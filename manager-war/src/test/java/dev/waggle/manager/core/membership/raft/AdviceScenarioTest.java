@@ -25,6 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Simulates an operator who follows the recovery advice of three managers, on real Raft members
  * with real logs, for each combination of faults.
  */
+@Tag("long")
 class AdviceScenarioTest {
 
   private static final List<String> THREE = List.of("a.1", "b.1", "c.1");

@@ -44,7 +44,7 @@ class RaftSimTest {
           group.members.values().stream().mapToInt(m -> m.installs).sum(),
           Integer::sum);
     }
-    if (share != SeedShare.FEW) {
+    if (share.isMany()) {
       assertAllHappened(counts, seeds.length);
     }
   }
@@ -80,6 +80,7 @@ class RaftSimTest {
 
   /** The iteration order of JDK sets differs between JVMs, and must not affect a run. */
   @Test
+  @Tag("long")
   void a_seed_is_the_same_run_in_another_process() throws Exception {
     Process other =
         new ProcessBuilder(
