@@ -8,7 +8,6 @@ import dev.waggle.agent.core.task.TaskAction;
 import dev.waggle.manager.core.deciders.image.ImageAccess;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.image.StoredImageName;
-import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Task;
 import dev.waggle.protocol.PullOrder;
 import dev.waggle.protocol.PullReport;
@@ -65,6 +64,8 @@ public final class SimEngine {
   private final Set<TaskId> cancelled = new TreeSet<>();
   private final Map<TaskId, SimProgram> programs = new HashMap<>();
   private final Set<TaskId> completed = new HashSet<>();
+  private final Set<String> pulled = new HashSet<>();
+  private boolean failsPulls;
   private Condition condition = Condition.ANSWERS;
   private Optional<Long> stopTakes = Optional.empty();
   private final Map<String, Long> pluginBusyUntil = new HashMap<>();
@@ -111,7 +112,9 @@ public final class SimEngine {
 
   /** Reports the local volumes; empty while the engine does not answer. */
   public Optional<DataReport> report(DataQuery query) {
-    return Optional.of(host.volumes().report(host.name(), query)).filter(any -> answers());
+    return answers()
+        ? Optional.of(host.volumes().report(query, containers.running(), pulled))
+        : Optional.empty();
   }
 
   /** Begins an action. Calls {@code ended} unless the agent's process has ended by then. */
@@ -198,6 +201,17 @@ public final class SimEngine {
     stallsUntil = world.now() + millis;
   }
 
+  /** Sets whether the engine gets no image that it does not have yet. */
+  public void failPulls(boolean fails) {
+    failsPulls = fails;
+  }
+
+  /** Hands the containers and images to another node's engine. */
+  public void moveTo(SimEngine other) {
+    containers.moveTo(other.containers);
+    other.pulled.addAll(pulled);
+  }
+
   /** Fixes the duration of all further stops. */
   public void stopsTake(long millis) {
     stopTakes = Optional.of(millis);
@@ -246,6 +260,10 @@ public final class SimEngine {
     if (refusal.isPresent() && !images.present().contains(image)) {
       return StepOutcome.fatal("No such image: " + image + ": the pull failed: " + refusal.get());
     }
+    if (failsPulls && !pulled.contains(image)) {
+      return StepOutcome.fatal("No such image: " + image + ": no space left on device");
+    }
+    pulled.add(image);
     images.pull(image);
     return StepOutcome.done();
   }
@@ -323,9 +341,13 @@ public final class SimEngine {
     if (pull(imageOf(local), local.assigned().logins()) instanceof StepOutcome.Failed failed) {
       return failed;
     }
-    Optional<String> gone = host.volumes().gone(local.assigned());
-    if (gone.isPresent()) {
-      return StepOutcome.temporary("volume " + gone.get() + FrozenText.DATA_GONE.text());
+    Optional<String> waits = host.volumes().whyWaits(local.assigned());
+    if (waits.isPresent()) {
+      return StepOutcome.temporary(waits.get());
+    }
+    Optional<String> missing = host.volumes().missingPath(local.assigned());
+    if (missing.isPresent()) {
+      return StepOutcome.fatal("bind source path does not exist: " + missing.get());
     }
     host.volumes().prepared(local.assigned());
     programs.computeIfAbsent(local.id(), id -> new SimProgram(local));

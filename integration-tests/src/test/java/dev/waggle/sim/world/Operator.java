@@ -12,6 +12,7 @@ import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.ForwardedRequest;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
@@ -35,6 +36,7 @@ import dev.waggle.sim.check.Invariants;
 import dev.waggle.sim.manager.SimLog;
 import dev.waggle.sim.manager.SimManager;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,9 +85,17 @@ public final class Operator {
         .ifPresent(leader -> ask(what, leader, any -> true, command.apply(leader.state())));
   }
 
-  private <R> void ask(
+  /** Submits the command once, and returns what a client would hear. */
+  public <R> Verdict<R> call(String what, Command<R> command) {
+    world.trace().line("operator", what);
+    return world.passUntil(Budgets.LEADER, () -> world.leader().isPresent())
+        ? ask(what, world.leader().orElseThrow(), any -> true, command)
+        : Verdict.refused(LeaderErrors.NO_LEADER);
+  }
+
+  private <R> Verdict<R> ask(
       String what, SimManager leader, Predicate<ClusterState> done, Command<R> command) {
-    boolean[] answered = {false};
+    List<Verdict<R>> answers = new ArrayList<>();
     leader
         .host()
         .process(
@@ -94,13 +104,14 @@ public final class Operator {
                     command,
                     Optional.of(new ForwardedRequest(world.idDice().id(), false)),
                     verdict -> {
-                      answered[0] = true;
+                      answers.add(verdict);
                       answered(what, leader, done, verdict);
                     }));
     long end = world.now() + ANSWER;
-    while (!answered[0] && world.queue().runNext(end)) {
+    while (answers.isEmpty() && world.queue().runNext(end)) {
       // until the answer or the timeout
     }
+    return answers.isEmpty() ? Verdict.refused(LeaderErrors.DEADLINE) : answers.get(0);
   }
 
   private void answered(

@@ -44,7 +44,7 @@ public final class SimHost {
   private final SimDisk disk;
   private final SimClock clock;
   private final SimHome home = new SimHome();
-  private final SimLocalVolumes volumes = new SimLocalVolumes();
+  private final SimLocalVolumes volumes;
   private final SimRejoin rejoin;
   private final Listeners listeners;
   private Optional<SimNode> node = Optional.empty();
@@ -72,6 +72,7 @@ public final class SimHost {
     this.world = world;
     this.name = name;
     this.id = id;
+    this.volumes = new SimLocalVolumes("disk of " + name + " " + id.value());
     this.engine = new SimEngine(world, this);
     this.kernel = new SimKernel(world, this);
     this.clock = new SimClock(world);
@@ -369,7 +370,7 @@ public final class SimHost {
   void becomes(SimHost another) {
     killProcess();
     powered = false;
-    containers().moveTo(another.containers());
+    engine.moveTo(another.engine);
     volumes.moveTo(another.volumes);
   }
 

@@ -56,8 +56,16 @@ public final class SimSwarm {
 
   /** {@code swarm init}. */
   public SimHost init(String name) {
-    SimHost first = machine(name);
+    return init(machine(name), world.log().epoch());
+  }
 
+  /** {@code swarm init} in place of a lost swarm, whose managers must be gone. */
+  public void initAnew(SimHost first) {
+    init(first, new Epoch(1, world.idDice().id()));
+    world.goesOnWith(first.manager().orElseThrow());
+  }
+
+  private SimHost init(SimHost first, Epoch epoch) {
     NewCluster founded =
         new NewCluster(
             new ClusterId(world.idDice().id()),
@@ -69,8 +77,7 @@ public final class SimSwarm {
                 TlsInfo.EMPTY,
                 new JoinTokens("SWMTKN-1-a-b", "SWMTKN-1-a-c")),
             joining(first, Role.MANAGER));
-    Install install =
-        founder(first, founded.id(), world.log().epoch(), RaftSeat.raftId(first.id(), 1));
+    Install install = founder(first, founded.id(), epoch, RaftSeat.raftId(first.id(), 1));
     achieve(
         first,
         () ->
@@ -169,7 +176,8 @@ public final class SimSwarm {
     return hosts;
   }
 
-  private void admit(SimHost host, Role role) {
+  /** {@code swarm join} of a machine that is in no swarm. */
+  public void admit(SimHost host, Role role) {
     achieve(
         host, () -> joinAt(world.log().leader().orElse(world.voters().get(0)), role), () -> true);
   }
@@ -229,9 +237,15 @@ public final class SimSwarm {
 
   /** Rejoins a machine as a new node with its old name and engine, but no data directory. */
   public SimHost rejoinWithoutData(SimHost former, Role role) {
-    SimHost reborn = machine(former.name());
-    former.becomes(reborn);
+    SimHost reborn = wipe(former, former.name());
     admit(reborn, role);
+    return reborn;
+  }
+
+  /** Empties the machine's data directory, and gives it this host name. Containers run on. */
+  public SimHost wipe(SimHost former, String name) {
+    SimHost reborn = machine(name);
+    former.becomes(reborn);
     return reborn;
   }
 }
