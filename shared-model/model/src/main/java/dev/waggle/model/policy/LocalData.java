@@ -31,8 +31,8 @@ public record LocalData(
   /** System paths are never pinned: a task wants those of whichever node it runs on. */
   private static final Pattern SYSTEM_PATHS =
       Pattern.compile(
-          "/(proc|sys|dev|run|boot|bin|sbin|lib|lib64|usr/(s?bin|lib|src|share/zoneinfo)|etc/ssl/certs|var/run|var/lib/docker/containers)(/.*)?"
-              + "|/(|etc|tmp|usr|var|var/log|var/lib/docker|var/lib/docker/volumes)|.*\\.sock"
+          "/(proc|sys|dev|run|boot|bin|sbin|lib|lib64|usr/(s?bin|lib|share/zoneinfo)|etc/ssl/certs|var/run|var/lib/docker/containers)(/.*)?"
+              + "|/(|etc|tmp|usr|usr/src|var|var/log|var/lib/docker|var/lib/docker/volumes)|.*\\.sock"
               + "|/etc/(localtime|timezone|hosts|hostname|passwd|group|machine-id|os-release|resolv\\.conf)");
 
   /** Returns the mounts of a task in this slot that can be pinned. */

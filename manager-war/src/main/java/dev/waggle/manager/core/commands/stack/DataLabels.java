@@ -5,12 +5,15 @@ import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.DataPolicy;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.VolumeRules;
+import dev.waggle.model.spec.network.PublishMode;
+import dev.waggle.model.spec.service.Placement;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.UpdateOrder;
 import dev.waggle.model.validation.ImageReference;
@@ -158,10 +161,17 @@ final class DataLabels {
         .filter(running -> DataClaims.mounted(running.spec(), 1).contains(data));
   }
 
-  /** Whether the data pins all replicas: it is per slot, pinned, or used by another service. */
+  /**
+   * Whether the data pins all replicas: it is per slot, pinned, filled, or used by another service.
+   */
   private boolean pinsAllReplicas(ServiceSpec spec, LocalData data) {
     boolean runsUnpinned =
         deployedUser(spec, data).filter(running -> !running.policies().pinned()).isPresent();
+    if (deployedUser(spec, data).isEmpty()
+        && (data.writable() || !data.isBind())
+        && mayStayWithOnlyCopy(spec, data)) {
+      return true;
+    }
     boolean shared =
         sources.entrySet().stream()
             .anyMatch(
@@ -173,5 +183,24 @@ final class DataLabels {
             || (DataPolicy.of(spec).mayBePinned() && !DataClaims.mounted(spec, 1).contains(data))
             || (!runsUnpinned && pins.isPinned(data))
         : !data.isBind() && !runsUnpinned && (shared || pins.isPinned(data));
+  }
+
+  /**
+   * Whether one node has the data, as after Compose, and no placement rule spreads the replicas.
+   */
+  private boolean mayStayWithOnlyCopy(ServiceSpec spec, LocalData data) {
+    Placement placement = spec.taskTemplateOrEmpty().placementOrDefault();
+    long limit = placement.maxReplicasOrZero();
+    Set<NodeId> filled = survey.of(stack.state(), data).filled().keySet();
+    return filled.size() == 1
+        && stack.state().nodes().get(filled.iterator().next()).stream()
+            .allMatch(DataGroup.allowedFor(List.of(spec)))
+        && placement.preferencesOrEmpty().isEmpty()
+        && (limit == 0 || limit >= spec.replicas())
+        && spec.portsOrEmpty().stream()
+            .noneMatch(
+                port ->
+                    port.publishModeOrDefault() == PublishMode.HOST
+                        && port.publishedPortOrZero() != 0);
   }
 }

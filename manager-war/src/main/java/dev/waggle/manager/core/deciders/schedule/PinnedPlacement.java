@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
@@ -26,7 +27,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds the node for tasks whose volumes are pinned, one task at a time. */
@@ -35,6 +35,7 @@ final class PinnedPlacement {
   private final VolumePins pins;
   private final Function<Node, NodeView> views;
   private final Map<ServiceId, List<Demand>> demands = new HashMap<>();
+  private final Map<String, StackAffinity> stacks = new HashMap<>();
   private Optional<VolumePins> inUse = Optional.empty();
 
   PinnedPlacement(ClusterState state, Function<Node, NodeView> views) {
@@ -50,12 +51,12 @@ final class PinnedPlacement {
   /**
    * Tries to assign the task. Returns the reason if it stays pending.
    *
-   * @param ranked the ranked nodes, used if the task's data has no node yet
+   * @param ranked ranks the nodes by these affinities, if the task's data has no node yet
    */
   Optional<String> place(
       Task task,
       RefusalMemory.Group group,
-      Supplier<SpreadRanker.Branch> ranked,
+      Function<Map<NodeId, Integer>, SpreadRanker.Branch> ranked,
       Consumer<NodeView> assign) {
     Optional<String> waitReason = DataSearch.whyWaits(state, pins, task);
     if (waitReason.isPresent()) {
@@ -92,9 +93,28 @@ final class PinnedPlacement {
       }
     }
     Predicate<NodeView> suitsAll = suitsAll(dataGroup, group, obstacles);
-    return ranked.get().place(candidate -> suitsAll.and(tryAssign).test(candidate.view()))
+    return ranked
+            .apply(affinities(task))
+            .place(candidate -> suitsAll.and(tryAssign).test(candidate.view()))
         ? Optional.empty()
         : Optional.of(obstacles.stream().findFirst().orElseGet(group::publishExplanation));
+  }
+
+  private Map<NodeId, Integer> affinities(Task task) {
+    Optional<Service> service = new TaskData(state, task).service();
+    return service
+        .flatMap(Service::stack)
+        .map(stack -> stacks.computeIfAbsent(stack, this::affinityOf).of(service.get()))
+        .orElse(Map.of());
+  }
+
+  private StackAffinity affinityOf(String stack) {
+    return new StackAffinity(
+        state,
+        pins,
+        state.servicesWithPolicies().stream()
+            .filter(one -> one.policies().pinned() && one.stack().equals(Optional.of(stack)))
+            .toList());
   }
 
   /** Prefers nodes that suit all services sharing the data, since the first task pins it. */

@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** One round of the scheduler. Each placement sees the earlier placements of the round. */
@@ -294,8 +294,9 @@ final class SchedulingRound {
   private void placePinned(List<WaitingTask> tasks, Group group) {
     // Rank lazily: most pinned tasks have only one possible node.
     Map<Demand, SpreadRanker.Branch> rankCache = new HashMap<>();
-    Supplier<SpreadRanker.Branch> ranked =
-        () -> rankCache.computeIfAbsent(group.demand(), demand -> ranked(demand, Map.of()));
+    Function<Map<NodeId, Integer>, SpreadRanker.Branch> ranked =
+        affinities ->
+            rankCache.computeIfAbsent(group.demand(), demand -> ranked(demand, affinities));
     for (WaitingTask task : tasks) {
       Optional<String> why =
           pinned()

@@ -34,7 +34,7 @@ class HandoverTest {
           """
     "Type":"volume","Source":"db","VolumeOptions":{"DriverConfig":{"Name":"persist"}} | false
     "Type":"volume","Source":"db-{{.Node.Hostname}}" | false
-    "Type":"bind","Source":"/usr/src/app/data" | false
+    "Type":"bind","Source":"/usr/lib/app/data" | false
     "Type":"bind","Source":"/var/run/docker.sock" | true
     """)
   void data_that_cannot_be_pinned_holds_a_task_too(String fields, boolean leaves) {
