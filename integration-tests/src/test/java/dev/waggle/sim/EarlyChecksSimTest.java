@@ -143,6 +143,31 @@ class EarlyChecksSimTest {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_dependency_that_starts_for_the_first_time_must_pass_a_regular_check(
+      boolean isFirstDeploy) {
+    work.begin(1, 0);
+    operator.create(
+        PolicySpecs.labelled(
+            Mishap.image(OLD).apply(Operator.pinging(APP, 1)), "depends-on", "db"));
+    if (!isFirstDeploy) {
+      operator.create(Operator.pinging("db", 1));
+      operator.awaitRunning(APP, 1, 2 * INTERVAL);
+      operator.scale(APP, 0);
+      operator.remove("db");
+      world.pass(INTERVAL);
+    }
+    operator.create(
+        PolicySpecs.pinned(Mishap.image(GOOD).apply(Operator.pinging("db", 1)), "empty"));
+    operator.scale(APP, 1);
+
+    world.pass(INTERVAL - 5_000);
+    assertThat(wanted(GOOD)).map(Task::state).containsExactly(TaskState.RUNNING);
+    assertThat(wanted(OLD)).map(Task::state).containsExactly(TaskState.PENDING);
+    operator.awaitRunning(APP, 1, INTERVAL);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "start-first, exit20, 3, 1, 3",
     "start-first, sick20, global, 2, 4",

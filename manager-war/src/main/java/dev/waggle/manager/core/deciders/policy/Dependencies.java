@@ -162,7 +162,13 @@ public record Dependencies(
             && state
                 .streamTasksOf(other.id())
                 .noneMatch(task -> RestartRule.mayStillRun(state, task))
-        : whyUnready(other, any -> true).isEmpty();
+        : whyNotServing(other).isEmpty();
+  }
+
+  /** An early pass is enough during an update, but not at a first start. */
+  private Optional<String> whyNotServing(Service service) {
+    return whyUnready(
+        service, task -> !task.status().isProvisional() || service.hasUnfinishedUpdate());
   }
 
   /** Treats a dependency as pending during a deploy: its state may be from the previous one. */
@@ -257,9 +263,7 @@ public record Dependencies(
         .filter(other -> other.spec().isGlobal() || other.spec().replicas() > 0)
         .flatMap(
             other ->
-                whyUnready(other, any -> true)
-                    .map(why -> new Unready(other.name(), why, false))
-                    .stream())
+                whyNotServing(other).map(why -> new Unready(other.name(), why, false)).stream())
         .findFirst();
   }
 }

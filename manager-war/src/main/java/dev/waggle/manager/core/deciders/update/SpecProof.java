@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -32,14 +33,16 @@ public final class SpecProof {
   private long cachedIndex;
 
   private final Map<ServiceId, Boolean> proven = new HashMap<>();
-  private final Map<ServiceId, Boolean> holdsLive = new HashMap<>();
+
+  /** The names of all dependencies, and whether a held service depends on each. */
+  private Optional<Map<String, Boolean>> dependencies = Optional.empty();
 
   /** Returns the checks for the container that the task has yet to get; empty for regular ones. */
   public Optional<EarlyChecks> earlyChecks(ClusterState state, Task task) {
     if (state.appliedIndex() != cachedIndex) {
       cachedIndex = state.appliedIndex();
       proven.clear();
-      holdsLive.clear();
+      dependencies = Optional.empty();
     }
     return task.state().isBefore(TaskState.READY)
         ? task.serviceId()
@@ -69,7 +72,7 @@ public final class SpecProof {
     boolean isNew =
         service.hasUnfinishedUpdate()
             || service.lastGood().isPresent()
-            || holdsLive.computeIfAbsent(service.id(), id -> holdsLiveService(state, service));
+            || isAwaited(state, service, task);
     return Optional.of(
         isNew && !isProven(state, service) ? EarlyChecks.PROVISIONAL : EarlyChecks.TRUSTED);
   }
@@ -84,12 +87,30 @@ public final class SpecProof {
         .anyMatch(other -> TaskStaleness.isDirty(state, service, other));
   }
 
-  private static boolean holdsLiveService(ClusterState state, Service service) {
-    return state.servicesWithPolicies().stream()
-        .anyMatch(
-            other ->
-                other.previousSpecServes()
-                    && other.policies().dependsOn().contains(service.name()));
+  /**
+   * Whether a dependant must not start on an early pass. A database that starts empty runs its init
+   * scripts on a temporary server, which may pass the check.
+   */
+  private boolean isAwaited(ClusterState state, Service service, Task task) {
+    dependencies = dependencies.or(() -> Optional.of(dependenciesOf(state)));
+    Boolean holds = dependencies.orElseThrow().get(service.name());
+    return holds != null
+        && (holds
+            || new TaskData(state, task)
+                .guard()
+                .filter(data -> !data.expected().containsAll(data.pinned()))
+                .isPresent());
+  }
+
+  private static Map<String, Boolean> dependenciesOf(ClusterState state) {
+    Map<String, Boolean> held = new HashMap<>();
+    for (Service other : state.servicesWithPolicies()) {
+      other
+          .policies()
+          .dependsOn()
+          .forEach(name -> held.merge(name, other.hold().isPresent(), Boolean::logicalOr));
+    }
+    return held;
   }
 
   private boolean isProven(ClusterState state, Service service) {
