@@ -83,6 +83,7 @@ public final class ImageBuilder implements AutoCloseable {
       }
       api.progress().accept("Building " + Words.names(step.services()));
       if (run(command(step.arguments(), tag, built), step.build().inline()) != 0) {
+        api.checkBeforeBuild(tag); // the manager says so if it has ended the build
         throw new Failure(
             "the build of "
                 + Words.names(step.services())

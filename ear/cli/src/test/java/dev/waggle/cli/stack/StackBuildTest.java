@@ -159,6 +159,16 @@ class StackBuildTest {
   }
 
   @Test
+  void the_manager_says_why_it_has_ended_a_build() {
+    user.answer(
+        Paths.IMAGES,
+        Session.error(404, "No such image"),
+        Session.error(507, "the build was ended"));
+    user.environment.put("FAIL", "1");
+    assertRefused("the build was ended");
+  }
+
+  @Test
   void old_tags_go_but_not_those_of_other_deploys() {
     String temporary = "waggle-build.invalid/shop_web:";
     String older = "waggle.invalid/shop_web:" + "c".repeat(32);

@@ -166,6 +166,10 @@ final class Handlers {
             engine("POST /containers/*/restart", new ContainerStart()),
             engine("POST /build", new BuildNetwork()),
 
+            // Builds, which must not fill the Raft log's disk
+            engine("POST /build", images.builds().handler(false)),
+            engine("POST /grpc", images.builds().handler(true)),
+
             // Translations for an engine of another version than the client's
             engine(CREATE_CONTAINER, creation),
             engine("POST /networks/create", new OlderNetworkCreation()),

@@ -24,12 +24,14 @@ import dev.waggle.model.image.ImageContent;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.validation.ImageReference;
+import dev.waggle.node.DiskSpace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.function.UnaryOperator;
@@ -101,6 +103,13 @@ public final class ImageStore implements Images, AutoCloseable {
       lock.unlock();
       keeper.wake();
     }
+  }
+
+  @Override
+  public OptionalLong freeBytes() {
+    return manager.localState().isPresent()
+        ? DiskSpace.free(home.directory())
+        : OptionalLong.empty();
   }
 
   /** Checks the source. The default is its repository without the registry. */

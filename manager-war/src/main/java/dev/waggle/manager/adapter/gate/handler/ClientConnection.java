@@ -32,6 +32,9 @@ public interface ClientConnection {
   /** Whether the head of the answer has been written. */
   boolean hasAnswerStarted();
 
+  /** Whether the request has ended, or its connection has become a tunnel. */
+  boolean isFinished();
+
   /** Sends this answer, or closes the connection if another answer has started. */
   void finishWith(DockerAnswer answer);
 

@@ -28,6 +28,9 @@ public interface Handler {
     return true;
   }
 
+  /** Called when the request goes to this node's engine. */
+  default void onSentToEngine(ClientConnection client) {}
+
   /**
    * Returns the replacement for a manager's answer: a {@link NextHop.Answered} or a {@link
    * NextHop.TakenOver}. Empty if the client gets the answer unchanged.

@@ -39,6 +39,10 @@ public final class HandlerChain {
     return runFrom(0, client).thenCompose(this::applyFilter).exceptionally(NextHop::failed);
   }
 
+  public void onSentToEngine(ClientConnection client) {
+    steps.forEach(step -> step.handler().onSentToEngine(client));
+  }
+
   /** Returns the first non-empty result of {@link Handler#filterAnswer}. */
   public Optional<AnswerFilter> filterAnswer() {
     return steps.stream()

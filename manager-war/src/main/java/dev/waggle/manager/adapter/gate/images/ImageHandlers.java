@@ -3,13 +3,16 @@ package dev.waggle.manager.adapter.gate.images;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.handler.Progress;
 import dev.waggle.manager.adapter.gate.handler.ProgressAnswer;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.Blob;
+import dev.waggle.model.image.ImageAdded;
 import dev.waggle.node.Threads;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -21,6 +24,9 @@ public final class ImageHandlers implements AutoCloseable {
   private final ExecutorService adders = pool("gate-image-add", 8);
   private final ExecutorService readers = pool("gate-image-read", 4);
   private volatile Optional<Images> source = Optional.empty();
+
+  private final BuildWatch builds =
+      new BuildWatch(() -> source.map(Images::freeBytes).orElse(OptionalLong.empty()));
 
   private static ExecutorService pool(String name, int threads) {
     ThreadPoolExecutor pool =
@@ -40,6 +46,10 @@ public final class ImageHandlers implements AutoCloseable {
     source = Optional.of(images);
   }
 
+  public BuildWatch builds() {
+    return builds;
+  }
+
   private Images images() {
     return source.orElseThrow(() -> new Refusal(503, LocalSwarm.MANAGER_NOT_READY));
   }
@@ -48,17 +58,21 @@ public final class ImageHandlers implements AutoCloseable {
     return NextHop.takenOver(
         client ->
             new ProgressAnswer(
-                client,
-                request,
-                adders,
-                "store the image",
-                progress ->
-                    images()
-                        .add(
-                            request.value("source"),
-                            request.value("repository"),
-                            request.caller().actor().orElse(""),
-                            progress)));
+                client, request, adders, "store the image", progress -> add(request, progress)));
+  }
+
+  private ImageAdded add(ApiRequest request, Progress progress) throws InterruptedException {
+    try {
+      return images()
+          .add(
+              request.value("source"),
+              request.value("repository"),
+              request.caller().actor().orElse(""),
+              progress);
+    } catch (Refusal e) {
+      // BuildKit's connection cannot carry the reason, so the client asks for the missing image.
+      throw builds.recentEnd().orElse(e);
+    }
   }
 
   public CompletableFuture<NextHop> read(ApiRequest request) {

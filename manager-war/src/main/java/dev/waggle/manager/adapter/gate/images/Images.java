@@ -7,6 +7,7 @@ import dev.waggle.model.image.ImageAdded;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** This manager's stored images, as the gate needs them. Thread-safe. */
 public interface Images {
@@ -27,6 +28,9 @@ public interface Images {
    */
   ImageAdded add(String source, String repository, String actor, Progress progress)
       throws InterruptedException;
+
+  /** The free space beside the Raft log; empty if this node has no log. */
+  OptionalLong freeBytes();
 
   /** The blob, if it exists and the node may read it. Does not block. */
   Optional<Blob> readable(NodeId node, String hash, String part);

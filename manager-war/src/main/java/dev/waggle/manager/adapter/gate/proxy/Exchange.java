@@ -75,7 +75,8 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
     return routing;
   }
 
-  boolean isFinished() {
+  @Override
+  public boolean isFinished() {
     return finished;
   }
 

@@ -202,6 +202,9 @@ final class Routing implements HandlerChain.Client {
       exchange.finishWith(WithoutEngine.answer(request.method().name(), request.uri()));
       return;
     }
+    if (handlers != null) {
+      handlers.onSentToEngine(exchange);
+    }
     body.sendContinueIfExpected();
     delivery.sendTo(new Target.Engine(socket.get()));
   }
