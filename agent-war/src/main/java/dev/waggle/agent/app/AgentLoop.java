@@ -15,6 +15,8 @@ import dev.waggle.agent.core.task.StepOutcome;
 import dev.waggle.agent.core.task.TaskAction;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.FrozenText;
+import dev.waggle.model.object.node.DiskShortage;
 import dev.waggle.node.AgentSocket.Condition;
 import dev.waggle.node.Threads;
 import dev.waggle.protocol.AgentMessage;
@@ -214,13 +216,19 @@ final class AgentLoop
     swarm.report(tasks);
     Map<TaskId, LocalTask> all = tasks.tasks();
     ports.meter().measure(all.values(), swarm::sendUsage);
-    images.step(all, engineDirectories().stream().findFirst());
+    Optional<DiskShortage> shortage = disks.shortage(isSpaceAwaited(all), nowMillis());
+    images.step(all, engineDirectories().stream().findFirst(), shortage.isPresent());
     volumes.step(all, swarm.hasSession(), engine.trouble().isEmpty());
-    boolean healthy = publishStatus();
+    boolean healthy = publishStatus(shortage);
     requireEngineUnlessMember();
     stepAtMillis =
         LongStream.concat(tasks.nextWakeUp().stream(), swarm.nextReportMillis(tasks).stream())
             .reduce(nowMillis() + (healthy ? IDLE_MILLIS : MEMBER_POLL_MILLIS), Math::min);
+  }
+
+  private boolean isSpaceAwaited(Map<TaskId, LocalTask> all) {
+    return all.values().stream().anyMatch(task -> FrozenText.DISK_WAIT.is(task.status().err()))
+        || pulls.core().reports().stream().anyMatch(pull -> FrozenText.DISK_WAIT.is(pull.text()));
   }
 
   private long waitMillis() {
@@ -317,7 +325,7 @@ final class AgentLoop
   }
 
   /** Publishes the node's status. Returns true if all is healthy, so that the loop may idle. */
-  private boolean publishStatus() {
+  private boolean publishStatus(Optional<DiskShortage> shortage) {
     swarm.setHighestFence(tasks.work().highest());
     Optional<String> notReady =
         effects.trouble().or(engine::trouble).or(runner::trouble).or(ports.condition()::deadThread);
@@ -341,7 +349,7 @@ final class AgentLoop
                 tasks.otherNodes(),
                 remarks(),
                 ports.networks().report())
-            .withFaults(faults)
+            .withFaults(faults.withDisk(shortage))
             .withVolumes(volumes.core().outcomes())
             .withPulls(pulls.core().reports())
             .withImages(images.sweeper().question()));

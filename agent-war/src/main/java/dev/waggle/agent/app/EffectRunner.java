@@ -12,6 +12,8 @@ import dev.waggle.agent.core.task.StepOutcome;
 import dev.waggle.agent.core.task.TaskAction;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.FrozenText;
+import dev.waggle.node.DiskSpace;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -24,8 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The executor of the core's effects. It first writes the last version of each task to disk, then
- * starts the rest. A write failure delays only new tasks, which fail after a minute. Confined to
- * the loop's thread.
+ * starts the rest. A write failure delays only new tasks, which fail after a minute unless the disk
+ * is full. Confined to the loop's thread.
  */
 final class EffectRunner {
   private static final Logger LOG = System.getLogger(EffectRunner.class.getName());
@@ -40,6 +42,7 @@ final class EffectRunner {
   private final PendingEffects pending;
   private final Set<TaskRef> removing = ConcurrentHashMap.newKeySet();
   private Optional<String> trouble = Optional.empty();
+  private boolean isDiskFull;
   private long retryAtMillis;
 
   /** Receives the outcome of each action, on the thread that ran it. */
@@ -77,10 +80,12 @@ final class EffectRunner {
     }
     PendingEffects.WriteFailure failure = pending.onWriteFailed(nowMillis);
     failure.toStart().forEach(effect -> begin(effect, node));
-    StepOutcome waitStatus = new StepOutcome.Progress("waiting for the node's disk", trouble);
+    String why = isDiskFull ? FrozenText.DISK_WAIT.text(trouble.orElse("")) : trouble.orElse("");
+    StepOutcome waitStatus =
+        new StepOutcome.Progress("waiting for the node's disk", Optional.of(why));
     failure.newlyDelayed().forEach(delayed -> report(delayed, waitStatus));
     failure.cancelled().forEach(delayed -> report(delayed, NOT_BEGUN));
-    failure.timedOut().forEach(delayed -> report(delayed, StepOutcome.fatal(trouble.orElse(""))));
+    failure.timedOut().forEach(delayed -> report(delayed, new StepOutcome.Failed(isDiskFull, why)));
   }
 
   private void report(Effect.Begin delayed, StepOutcome outcome) {
@@ -101,6 +106,7 @@ final class EffectRunner {
         LOG.log(Level.ERROR, "{0}", why);
       }
       trouble = Optional.of(why);
+      isDiskFull = DiskSpace.isFull(e);
       retryAtMillis = nowMillis + RETRY_MILLIS;
       return false;
     }

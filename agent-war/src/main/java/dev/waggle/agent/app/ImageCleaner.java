@@ -43,7 +43,7 @@ final class ImageCleaner {
     return sweeper;
   }
 
-  void step(Map<TaskId, LocalTask> tasks, Optional<Path> imageDirectory) {
+  void step(Map<TaskId, LocalTask> tasks, Optional<Path> imageDirectory, boolean isShort) {
     long now = clock.getAsLong();
     if (now >= measureAtMillis) {
       measureAtMillis = now + MEASURE_MILLIS;
@@ -55,6 +55,9 @@ final class ImageCleaner {
     }
     store.takePulls().forEach(pull -> sweeper.onPulled(pull, now));
     sweeper.next(tasks, now).ifPresent(removal -> worker.execute(() -> remove(removal)));
+    if (sweeper.prunesBuildCache(isShort, now)) {
+      worker.execute(store::pruneBuildCache);
+    }
     sweeper.takeUnsaved(now).ifPresent(file::write);
   }
 

@@ -3,6 +3,7 @@ package dev.waggle.agent.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.app.DiskWatch.Space;
+import dev.waggle.model.object.node.DiskShortage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +27,20 @@ class DiskWatchTest {
     disks.put(directory, new Space(freeMb * MB, sizeMb * MB));
     millis += 60_000;
     return watch.warnings(List.of(IMAGES, ENGINE), millis);
+  }
+
+  @Test
+  void a_node_is_short_of_space_by_its_fullest_disk_and_for_a_while_after_a_wait() {
+    with(DATA, 400, 1_000);
+    assertThat(watch.shortage(false, millis)).isEmpty();
+    with(ENGINE, 1_900, 50_000);
+    assertThat(watch.shortage(false, millis)).contains(DiskShortage.LOW);
+    with(IMAGES, 150, 20_000);
+    assertThat(watch.shortage(false, millis)).contains(DiskShortage.FULL);
+    with(IMAGES, 9_000, 20_000);
+    assertThat(watch.shortage(true, millis)).contains(DiskShortage.FULL);
+    assertThat(watch.shortage(false, millis + 299_000)).contains(DiskShortage.FULL);
+    assertThat(watch.shortage(false, millis + 300_000)).contains(DiskShortage.LOW);
   }
 
   @Test

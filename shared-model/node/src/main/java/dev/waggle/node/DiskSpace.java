@@ -23,6 +23,9 @@ public final class DiskSpace {
   /** What stored images leave free for the Raft log: 2 GB, and what writers add between checks. */
   public static final long IMAGE_RESERVE_BYTES = 2_010_000_000;
 
+  /** What a pull leaves free for the Raft log. Much less, because a task depends on the pull. */
+  public static final long PULL_RESERVE_BYTES = 200_000_000;
+
   /** What frees a disk: of old releases, of BuildKit's cache, and of the legacy builder's. */
   public static final List<String> REMEDIES =
       List.of("waggle settings cleanup=on", "docker builder prune", "docker image prune");
@@ -66,6 +69,11 @@ public final class DiskSpace {
       }
     }
     return false;
+  }
+
+  /** Whether an engine's error, which is always in English, is for lack of space. */
+  public static boolean isFull(String engineError) {
+    return engineError.contains(NO_SPACE);
   }
 
   /** The bytes that this user may still write there; empty if unknown. */

@@ -1,5 +1,7 @@
 package dev.waggle.agent.adapter.engine;
 
+import dev.waggle.model.meta.FrozenText;
+import dev.waggle.node.DiskSpace;
 import java.net.BindException;
 import java.net.SocketException;
 import java.util.Objects;
@@ -64,6 +66,17 @@ public abstract sealed class EngineFailure extends RuntimeException {
 
   public static EngineFailure unclear(String text) {
     return new Unclear(text, null);
+  }
+
+  /** Makes the task wait. The text is fixed, because each new one costs a log entry. */
+  public static EngineFailure noRoom() {
+    return unclear(
+        FrozenText.DISK_WAIT.text("the engine has no space left: free some on this node"));
+  }
+
+  /** A refusal for lack of space is no fault of the task. */
+  public EngineFailure orNoRoom() {
+    return DiskSpace.isFull(text()) ? noRoom() : this;
   }
 
   public static EngineFailure fatal(String text, Throwable cause) {

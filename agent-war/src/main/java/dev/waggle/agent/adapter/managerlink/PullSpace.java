@@ -45,7 +45,7 @@ public final class PullSpace {
     long promised = 2 * pullByBlob.keySet().stream().mapToLong(Blob::size).sum();
     long left = Math.min(free, freeBefore - promised) - 2 * blob.size();
     // An interrupted pull may have had its release.
-    if (left < DiskSpace.IMAGE_RESERVE_BYTES || Thread.currentThread().isInterrupted()) {
+    if (left < DiskSpace.PULL_RESERVE_BYTES || Thread.currentThread().isInterrupted()) {
       return false;
     }
     pullByBlob.put(blob, pull);

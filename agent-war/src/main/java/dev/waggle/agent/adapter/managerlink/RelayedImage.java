@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.model.image.Blob;
 import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Sha256;
+import dev.waggle.node.DiskSpace;
 import dev.waggle.node.LocalHttpExchange;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.Paths;
@@ -90,7 +92,8 @@ final class RelayedImage {
     while (!space.admit(this, blob)) {
       troubleByFile.put(
           blob.digest(),
-          "waiting for disk space: the image would leave this manager less than 2 GB: free some space");
+          FrozenText.DISK_WAIT.text(
+              "the image would leave this manager less than 200 MB: " + DiskSpace.ADVICE));
       Thread.sleep(1_000);
     }
     download(blob.digest(), new Copy(blob, offset, out));

@@ -62,6 +62,9 @@ public interface ImageStore {
     return List.of();
   }
 
+  /** Removes the build cache that no image and no running build uses. Blocks. */
+  default void pruneBuildCache() {}
+
   /** Removes the image without force. Blocks, and makes pulls of its names wait meanwhile. */
   Result remove(Removal removal);
 }

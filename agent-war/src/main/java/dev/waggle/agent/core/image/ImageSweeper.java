@@ -48,6 +48,8 @@ public final class ImageSweeper {
   private boolean queryEarly;
   private boolean removing;
   private boolean diskPressure;
+  private boolean isShort;
+  private long pruneAtMillis = Long.MIN_VALUE;
 
   public ImageSweeper(ImageNotes stored, long nowMillis) {
     images = new PulledImages(stored, nowMillis);
@@ -132,6 +134,28 @@ public final class ImageSweeper {
     return Optional.empty();
   }
 
+  /**
+   * Whether to remove the build cache now. It goes after the images, and only while space is short,
+   * because a build without it restarts tasks.
+   */
+  public boolean prunesBuildCache(boolean isSpaceShort, long nowMillis) {
+    if (isSpaceShort && !isShort) {
+      // Ask first: the last answer may be old.
+      queryEarly = true;
+      maxIdle = Optional.empty();
+    }
+    isShort = isSpaceShort;
+    if (!isShort
+        || maxIdle.isEmpty()
+        || question.isPresent()
+        || removing
+        || nowMillis < pruneAtMillis) {
+      return false;
+    }
+    pruneAtMillis = nowMillis + PRESSURE_IDLE_MILLIS;
+    return true;
+  }
+
   public void onRemovalResult(
       ImageStore.Removal removal, ImageStore.Result result, long nowMillis) {
     removing = false;
@@ -178,7 +202,8 @@ public final class ImageSweeper {
     queryAtMillis = nowMillis + QUERY_MILLIS;
     queryNumber++;
     boolean needsQuery =
-        removed.count() > 0
+        isShort
+            || removed.count() > 0
             || images.all().stream()
                 .anyMatch(image -> nowMillis - image.usedMillis >= QUERY_MILLIS);
     question =
@@ -213,7 +238,7 @@ public final class ImageSweeper {
     long idle = nowMillis - image.usedMillis;
     return maxIdle.isPresent()
         && (idle >= Math.max(QUERY_MILLIS, maxIdle.get().toMillis())
-            || (diskPressure && idle >= PRESSURE_IDLE_MILLIS));
+            || ((diskPressure || isShort) && idle >= PRESSURE_IDLE_MILLIS));
   }
 
   private static Set<String> endedContainers(Map<TaskId, LocalTask> tasks) {

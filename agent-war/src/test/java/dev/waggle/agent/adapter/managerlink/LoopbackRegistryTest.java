@@ -90,7 +90,7 @@ class LoopbackRegistryTest {
 
   @Test
   void a_layer_waits_for_space_and_for_a_holder() throws Exception {
-    managers.freeBytes = DiskSpace.IMAGE_RESERVE_BYTES + layer.length;
+    managers.freeBytes = DiskSpace.PULL_RESERVE_BYTES + layer.length;
     listen();
     managers.answer(Fault.UNKNOWN, Fault.NO_COPY);
     FutureTask<HttpAnswer> answer = new FutureTask<>(() -> get(layer, login()));
@@ -112,8 +112,14 @@ class LoopbackRegistryTest {
   }
 
   @Test
+  void a_small_image_needs_little_space() {
+    PullSpace space = new PullSpace(() -> 500_000_000);
+    assertThat(space.admit("a", new Blob(ImageManagers.digest(layer), 2_000_000))).isTrue();
+  }
+
+  @Test
   void pulls_share_the_space() {
-    PullSpace space = new PullSpace(() -> DiskSpace.IMAGE_RESERVE_BYTES + 30);
+    PullSpace space = new PullSpace(() -> DiskSpace.PULL_RESERVE_BYTES + 30);
     Blob second = new Blob(ImageManagers.digest(new byte[0]), 10);
     assertThat(space.admit("a", new Blob(ImageManagers.digest(layer), 10))).isTrue();
     assertThat(space.admit("b", second)).isFalse();

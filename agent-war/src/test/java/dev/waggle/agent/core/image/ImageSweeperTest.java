@@ -186,6 +186,27 @@ class ImageSweeperTest {
   }
 
   @Test
+  void a_shortage_takes_the_images_and_then_the_build_cache_if_the_leader_agrees() {
+    pull("a");
+    pass(10);
+    assertThat(sweeper.prunesBuildCache(false, now)).isFalse();
+    assertThat(sweeper.prunesBuildCache(true, now)).isFalse();
+    sweeper.next(tasks, now);
+    answer(Answers.FENCE, sweeper.question().orElseThrow().number(), Optional.empty());
+    assertThat(sweeper.prunesBuildCache(true, now)).as("the label forbids it").isFalse();
+
+    now += 60_000;
+    sweeper.next(tasks, now);
+    release();
+    sweeper.next(tasks, now);
+    assertThat(sweeper.prunesBuildCache(true, now)).as("the image goes first").isFalse();
+    release();
+    assertThat(next(Result.REMOVED)).contains("a");
+    assertThat(sweeper.prunesBuildCache(true, now)).isTrue();
+    assertThat(sweeper.prunesBuildCache(true, now + 60_000)).isFalse();
+  }
+
+  @Test
   void a_node_that_has_pulled_nothing_neither_asks_nor_warns() {
     sweeper.setDiskUsage(90);
     pass(60);

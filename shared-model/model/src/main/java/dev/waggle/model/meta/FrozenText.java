@@ -30,6 +30,7 @@ public enum FrozenText {
   NO_SUCH_IMAGE("No such image: <\\S+>"),
   PULL_FAILED("<>: the pull failed: <>"),
   NETWORK_WAIT("network <>: <>"),
+  DISK_WAIT("waiting for disk space: <>"),
   PINNED("pinned <>"),
   DATA_GONE(" is gone from this node"),
   OLD_COPY(" is an old copy that a move has left"),

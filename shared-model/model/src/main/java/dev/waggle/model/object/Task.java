@@ -5,6 +5,7 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.id.VolumeId;
 import dev.waggle.model.meta.Copies;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.service.DataHint;
 import dev.waggle.model.object.service.JobIteration;
@@ -68,6 +69,10 @@ public record Task(
         + (slot > 0 ? Long.toString(slot) : nodeId.map(NodeId::value).orElse(""))
         + "."
         + id;
+  }
+
+  public boolean awaitsDisk() {
+    return FrozenText.DISK_WAIT.is(status.err());
   }
 
   public TaskState state() {

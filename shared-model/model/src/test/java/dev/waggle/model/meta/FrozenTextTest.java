@@ -34,6 +34,7 @@ class FrozenTextTest {
       NO_SUCH_IMAGE|No such image: {reg:5000/web:1}|
       PULL_FAILED|{No such image: web:1}: the pull failed: {denied: log in}|
       NETWORK_WAIT|network {back}: {dnsmasq: it is missing}|
+      DISK_WAIT|waiting for disk space: {the image would leave this manager less than 2 GB: free some space}|
       PINNED|pinned {volume db}|
       DATA_GONE| is gone from this node|
       OLD_COPY| is an old copy that a move has left|

@@ -258,7 +258,7 @@ public final class DockerEngine
           .map(own -> own.create(task, change -> createContainer(withVolumes, change)))
           .orElseGet(() -> createContainer(withVolumes, request -> {}));
     } catch (RuntimeException e) {
-      throw TaskNetworks.classify(task, EngineAnswers.failure("", e));
+      throw TaskNetworks.classify(task, EngineAnswers.failure("", e).orNoRoom());
     }
   }
 
@@ -286,7 +286,7 @@ public final class DockerEngine
       return inspect(ref).orElseThrow(() -> missing(task)); // started by the call before this one
     } catch (RuntimeException e) {
       EngineFailure refusal = EngineAnswers.failure("starting container failed: ", e);
-      return runningOrThrow(task, TaskNetworks.classify(task, refusal));
+      return runningOrThrow(task, TaskNetworks.classify(task, refusal.orNoRoom()));
     }
     return inspect(ref).orElseThrow(() -> missing(task));
   }
@@ -503,7 +503,11 @@ public final class DockerEngine
 
   private CreateContainerCmd request(ContainerSpecTranslator translator, List<Path> sources) {
     CreateContainerCmd request = docker.createContainerCmd(translator.image().name());
-    translator.fill(request, sources, security(sources.size()).selinux());
+    translator.fill(
+        request,
+        sources,
+        security(sources.size()).selinux(),
+        path -> !queries.supportsApi("1.42") && disks.lacks(Path.of(path)));
     return request;
   }
 

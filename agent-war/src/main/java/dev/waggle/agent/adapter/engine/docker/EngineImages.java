@@ -5,11 +5,13 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.SyncDockerCmd;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.PruneType;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.docker.pull.ImageNames;
 import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.validation.ImageReference;
 import dev.waggle.protocol.PullOrder;
 import java.lang.System.Logger;
@@ -178,6 +180,21 @@ final class EngineImages implements ImageStore {
     } finally {
       removal.keys().forEach(key -> removals.remove(key, done));
       done.countDown();
+    }
+  }
+
+  @Override
+  public void pruneBuildCache() {
+    try {
+      Long bytes = client.pruneCmd(PruneType.BUILD).exec().getSpaceReclaimed();
+      if (bytes != null && bytes > 0) {
+        LOG.log(Level.INFO, "disk space is short: removed {0} of build cache", Words.bytes(bytes));
+      }
+    } catch (RuntimeException e) {
+      LOG.log(
+          Level.WARNING,
+          "cannot remove the build cache, will try again: {0}",
+          EngineAnswers.failure("", e).text());
     }
   }
 

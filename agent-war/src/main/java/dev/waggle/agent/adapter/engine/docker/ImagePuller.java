@@ -11,6 +11,7 @@ import dev.waggle.model.api.RegistryError;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.FrozenText;
+import dev.waggle.node.DiskSpace;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.PullOrder;
 import java.lang.System.Logger;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -30,6 +32,11 @@ final class ImagePuller implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ImagePuller.class.getName());
   private static final int MAX_ENTRIES = 1_000;
   private static final String PRUNED = "the image was removed after its pull: pulling it again";
+
+  /**
+   * The pause after a pull has filled the disk. Each attempt fills it again, for all containers.
+   */
+  private static final long FULL_DISK_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** How a pull ends when the engine or its containerd shuts down. */
   private static final Pattern ABORTED = Pattern.compile("context canceled$|connection is closing");
@@ -44,6 +51,9 @@ final class ImagePuller implements AutoCloseable {
 
   /** The update run for which each service's image was last pulled ahead. */
   private final Map<ServiceId, PulledAhead> pulledAhead = recentEntries();
+
+  /** When each image's pull last found the disk full. */
+  private final Map<String, Long> fullNanos = recentEntries();
 
   private record PulledAhead(long run, ImageRef image) {}
 
@@ -101,6 +111,12 @@ final class ImagePuller implements AutoCloseable {
         && (preferOffline || image.isBareId() || StoredImageName.isReserved(image.name()))) {
       return Optional.empty();
     }
+    Long full = fullNanos.get(image.name());
+    if (full != null
+        && System.nanoTime() - full < FULL_DISK_PAUSE_NANOS
+        && !queries.hasImage(image.name())) {
+      throw EngineFailure.noRoom();
+    }
     WantedImage wanted = new WantedImage(image.name(), logins.stream().findFirst());
     store.ifPresent(own -> own.awaitRemoval(image.name()));
     Supplier<Optional<String>> pull =
@@ -116,6 +132,10 @@ final class ImagePuller implements AutoCloseable {
     if (!error.equals(errors.put(wanted, error))) {
       error.ifPresent(
           why -> LOG.log(Level.INFO, "image {0} could not be pulled: {1}", wanted, why));
+    }
+    if (error.filter(DiskSpace::isFull).isPresent() && !queries.hasImage(image.name())) {
+      fullNanos.put(image.name(), System.nanoTime());
+      throw EngineFailure.noRoom();
     }
     return error;
   }

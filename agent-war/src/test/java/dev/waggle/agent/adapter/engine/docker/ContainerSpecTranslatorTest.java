@@ -48,7 +48,7 @@ class ContainerSpecTranslatorTest {
   private static CreateContainerCmd requestFor(AssignedTask task) {
     CreateContainerCmd request =
         new CreateContainerCmdImpl(never -> null, new AuthConfig(), "alpine:latest");
-    new ContainerSpecTranslator(task).fill(request, List.of(), false);
+    new ContainerSpecTranslator(task).fill(request, List.of(), false, path -> false);
     return request;
   }
 

@@ -11,9 +11,11 @@ import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
+import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.volume.BindOptions;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.node.SharedSocket;
@@ -96,6 +98,53 @@ class DockerEngineTest {
     shows("c1", "running");
     assertThat(engine.start(task)).isEqualTo(ContainerView.running("c1", 7));
     assertThat(answering.asked).containsOnlyOnce("POST /containers/c1/start");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.41, true, true", "1.41, false, false", "1.42, true, false"})
+  void an_engine_without_create_mountpoint_gets_a_missing_source_as_a_bind(
+      String api, boolean creates, boolean isBind) {
+    answering.speaks(api);
+    answering.answers("GET /info", 200, "{\"NCPU\":1}");
+    answering.answers(
+        "POST /containers/create", 400, "{\"message\":\"bind source path does not exist\"}");
+    String json = "{\"Propagation\":\"rslave\",\"CreateMountpoint\":" + creates + "}";
+    Mount mount =
+        bind("/srv/new", "/data")
+            .withReadOnly(Optional.of(true))
+            .withBindOptions(Optional.of(EngineJson.api().fromJson(json, BindOptions.class)));
+    AssignedTask db =
+        TestTasks.assigned(1, TaskState.RUNNING, ContainerSpec.of("db").withMounts(List.of(mount)));
+
+    assertThatThrownBy(() -> engine.create(db)).isInstanceOf(EngineFailure.Fatal.class);
+
+    assertThat(answering.bodies)
+        .last()
+        .asString()
+        .contains(isBind ? "\"Binds\":[\"/srv/new:/data:ro,rslave\"]" : "\"Source\":\"/srv/new\"")
+        .containsOnlyOnce("/srv/new");
+  }
+
+  @Test
+  void a_full_disk_makes_each_step_wait_and_is_not_filled_again_at_once() {
+    String full = "{\"message\":\"write /var/lib/docker/tmp/1: no space left on device\"}";
+    answering.answers("POST /images/create", 500, full);
+    answering.answers("POST /containers/create", 500, full);
+    assertWaitsForDisk(() -> engine.pull(task, progress -> {}));
+    assertWaitsForDisk(() -> engine.pull(task, progress -> {}));
+    assertThat(answering.asked).containsOnlyOnce("POST /images/create");
+    assertWaitsForDisk(() -> engine.create(task));
+
+    make();
+    shows("c1", "created");
+    answering.answers("POST /containers/c1/start", 500, full);
+    assertWaitsForDisk(() -> engine.start(task));
+  }
+
+  private static void assertWaitsForDisk(Runnable step) {
+    assertThatThrownBy(step::run)
+        .isInstanceOf(EngineFailure.Unclear.class)
+        .hasMessageStartingWith("waiting for disk space: ");
   }
 
   @Test

@@ -87,7 +87,10 @@ class FieldEffectsTest {
     CreateContainerCmd request =
         new CreateContainerCmdImpl(never -> null, new AuthConfig(), translator.image().name());
     translator.fill(
-        request, Collections.nCopies(translator.fileTargets().size(), Path.of("/file")), false);
+        request,
+        Collections.nCopies(translator.fileTargets().size(), Path.of("/file")),
+        false,
+        path -> false);
     return List.of(
         DockerClientConfig.getDefaultObjectMapper().valueToTree(request),
         TaskContent.files(task, supply));

@@ -16,6 +16,7 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.object.node.RemovedImages;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -74,7 +75,11 @@ public final class ImageCleanup {
 
   private static boolean isOn(ClusterState state, NodeId node) {
     return minIdleTime(state, node).isPresent()
-        && byLabel(state, node).orElse(state.settings().cleanup());
+        && byLabel(state, node).orElse(state.settings().cleanup() || isShort(state, node));
+  }
+
+  private static boolean isShort(ClusterState state, NodeId node) {
+    return state.nodes().get(node).flatMap(stored -> Impairment.of(stored).disk()).isPresent();
   }
 
   private static Optional<Boolean> byLabel(ClusterState state, NodeId node) {

@@ -275,7 +275,10 @@ public final class Impairments {
             .faults(node.id())
             .map(
                 faults ->
-                    stored.withBlind(faults.engineAway()).withBroken(brokenNetworks(state, faults)))
+                    stored
+                        .withBlind(faults.engineAway())
+                        .withBroken(brokenNetworks(state, faults))
+                        .withDisk(faults.disk()))
             .orElse(stored);
     OptionalLong behind = behindSince(node, progress, nowMillis);
     boolean hasExtension =

@@ -7,6 +7,9 @@ import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredImage;
+import dev.waggle.model.object.node.Impairment;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.Label;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -19,6 +22,9 @@ import java.util.stream.Collectors;
  */
 public final class ImageKeeper implements Decider {
   public static final long UNUSED_MILLIS = Duration.ofDays(1).toMillis();
+
+  /** The rest of that day while a manager is short of space. A deploy may be about to name it. */
+  private static final long SHORTAGE_MILLIS = Duration.ofMinutes(10).toMillis();
 
   /** The tables that the last decision left. Most rounds change only tasks, and are skipped. */
   private List<Table<?, ?>> checked = List.of();
@@ -60,11 +66,16 @@ public final class ImageKeeper implements Decider {
             .flatMap(id -> state.services().get(id).stream())
             .map(service -> service.spec().imageOrEmpty())
             .collect(Collectors.toSet());
+    long latest =
+        state.nodes().stream().anyMatch(ImageKeeper::needsRoom)
+            ? now + SHORTAGE_MILLIS
+            : Long.MAX_VALUE;
     for (StoredImage image : state.images()) {
       OptionalLong expires =
           named.contains(image.key())
               ? OptionalLong.empty()
-              : OptionalLong.of(image.expiresMillis().orElse(now + retentionMillis(state)));
+              : OptionalLong.of(
+                  Math.min(latest, image.expiresMillis().orElse(now + retentionMillis(state))));
       if (expires.orElse(Long.MAX_VALUE) <= now) {
         draft.remove(image);
       } else {
@@ -76,6 +87,13 @@ public final class ImageKeeper implements Decider {
                     updating.contains(image.key()) ? image.pullingAhead() : List.of()));
       }
     }
+  }
+
+  private static boolean needsRoom(Node node) {
+    return ImageCopies.mayHold(node)
+        && node.status().state() == NodeState.READY
+        && Impairment.of(node).disk().isPresent()
+        && !Label.CLEANUP.is(node.spec().labelsOrEmpty(), "never");
   }
 
   /** A shorter {@code cleanup-after} applies to the managers' copies, too. */

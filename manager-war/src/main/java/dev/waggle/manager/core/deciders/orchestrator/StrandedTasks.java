@@ -16,6 +16,7 @@ import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.DiskShortage;
 import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.task.TaskState;
 import java.util.HashMap;
@@ -27,14 +28,14 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Replaces a task that waits for a broken network of its node, if another node can run it. Confined
- * to the control thread.
+ * Replaces a task that waits for disk space or a broken network of its node, if another node can
+ * run it. Confined to the control thread.
  */
 public final class StrandedTasks implements Decider {
   private final Replacement replacement = new Replacement(new RestartRule(), new TaskFactory());
   private final Predicate<NodeId> takesTasks;
 
-  /** Nodes with a broken network. Checked every round, since any other node may gain capacity. */
+  /** Nodes with such a fault. Checked every round, since any other node may gain capacity. */
   private final SortedSet<NodeId> impairedNodes = new TreeSet<>();
 
   public StrandedTasks(Predicate<NodeId> takesTasks) {
@@ -50,13 +51,20 @@ public final class StrandedTasks implements Decider {
             state
                 .nodes()
                 .get(id)
-                .filter(node -> !Impairment.of(node).broken().isEmpty())
+                .filter(
+                    node -> !Impairment.of(node).broken().isEmpty() || Impairment.lacksRoom(node))
                 .isEmpty());
-    // Skip nodes that do not respond: their last report may be stale.
+    // Skip nodes that do not respond: their last report may be stale. A node with a full disk
+    // responds, but takes no tasks.
     List<Task> stranded =
         impairedNodes.stream()
-            .filter(takesTasks)
-            .flatMap(node -> state.tasksOn(node).stream())
+            .flatMap(
+                node ->
+                    state.tasksOn(node).stream()
+                        .filter(
+                            task ->
+                                takesTasks.test(node)
+                                    || (task.awaitsDisk() && task.jobIteration().isEmpty())))
             .filter(task -> isStranded(state, task))
             .toList();
     if (stranded.isEmpty()) {
@@ -64,20 +72,22 @@ public final class StrandedTasks implements Decider {
     }
     VolumePins pins = VolumePins.of(state);
     NodeChecks checks = new NodeChecks(state, takesTasks);
-    Map<ServiceId, Boolean> fits = new HashMap<>();
+    Map<Map.Entry<ServiceId, Boolean>, Boolean> fits = new HashMap<>();
     for (Task task : stranded) {
       Service service = task.serviceId().flatMap(state.services()::get).orElse(null);
 
       if (service != null
           && mayReplace(service, task)
           && !new TaskData(state, task).isTiedToNode(pins)
-          && fits.computeIfAbsent(service.id(), id -> fitsAnywhere(state, checks, service))) {
+          && fits.computeIfAbsent(
+              Map.entry(service.id(), task.awaitsDisk()),
+              key -> fitsAnywhere(state, checks, service, task.awaitsDisk()))) {
         replacement.replaceUnstarted(draft, context, service, task);
       }
     }
   }
 
-  /** Whether the task reports that it waits for a broken network, not for a health check. */
+  /** Whether the task reports that it waits for its node's fault, not for a health check. */
   private static boolean isStranded(ClusterState state, Task task) {
     Impairment node =
         task.nodeId().flatMap(state.nodes()::get).map(Impairment::of).orElse(Impairment.NONE);
@@ -89,6 +99,9 @@ public final class StrandedTasks implements Decider {
                 && task.jobIteration().isEmpty());
     Optional<String> awaited =
         task.status().err().flatMap(FrozenText.NETWORK_WAIT::parse).map(wait -> wait.group(1));
+    if (task.awaitsDisk()) {
+      return waits && node.disk().equals(Optional.of(DiskShortage.FULL));
+    }
     return waits
         && task.attachmentsOrEmpty().stream()
             .map(NetworkAttachment::network)
@@ -98,8 +111,10 @@ public final class StrandedTasks implements Decider {
                         && awaited.equals(Optional.of(network.name())));
   }
 
-  private static boolean fitsAnywhere(ClusterState state, NodeChecks checks, Service service) {
+  private static boolean fitsAnywhere(
+      ClusterState state, NodeChecks checks, Service service, boolean needsRoom) {
     return state.nodes().stream()
+        .filter(node -> !(needsRoom && Impairment.lacksRoom(node)))
         .map(checks.of(TaskFactory.retainedSpec(TaskFactory.effective(service))))
         .anyMatch(Optional::isEmpty);
   }

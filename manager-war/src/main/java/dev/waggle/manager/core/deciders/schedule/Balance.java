@@ -5,6 +5,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.Impairment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -81,6 +82,7 @@ public final class Balance {
             bySpread.thenComparing(mustWait::test).thenComparingLong(this::load),
             entry ->
                 mayTake.test(entry.view.node().id())
+                    && !Impairment.lacksRoom(entry.view.node())
                     && Pipeline.refusal(entry.view, demand).isEmpty());
     for (NodeEntry source : sources) {
       for (NodeEntry target : targets) {

@@ -16,11 +16,18 @@ record LastNode(ClusterState state, Task task) {
   /** After so many failed attempts the node itself may be broken. */
   private static final int MAX_FAILED_STARTS = 5;
 
-  /** Returns the node to try. Empty if the old task keeps running there, to avoid two writers. */
+  /**
+   * Returns the node to try. Empty if the old task keeps running there, to avoid two writers, or
+   * was passed on for lack of disk space.
+   */
   Optional<NodeId> node() {
     return task.dataHint()
         .lastNode()
-        .filter(node -> !failsToStart() && liveOn(node).noneMatch(DesiredState::isWanted));
+        .filter(node -> !failsToStart() && liveOn(node).noneMatch(this::rulesOut));
+  }
+
+  private boolean rulesOut(Task old) {
+    return DesiredState.isWanted(old) || (old.awaitsDisk() && hasOtherReplicas());
   }
 
   /** Whether the task's predecessor is about to free resources or a host port on the node. */

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.deciders.schedule;
 
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.spec.service.PlacementPreference;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,9 +25,21 @@ public final class SpreadRanker {
 
   private SpreadRanker() {}
 
-  /** The tree over the candidates. A preference for anything but a label is left out. */
+  /**
+   * The tree over the candidates. A preference for anything but a label is left out. Nodes without
+   * disk space come last, whatever their branch.
+   */
   static Branch rank(Collection<Candidate> candidates, List<PlacementPreference> preferences) {
-    return branch("", candidates, levels(preferences));
+    List<Function<Node, String>> levels = levels(preferences);
+    Predicate<Candidate> lacksRoom = one -> Impairment.lacksRoom(one.view().node());
+    if (candidates.stream().noneMatch(lacksRoom)) {
+      return branch("", candidates, levels);
+    }
+    Branch last = branch("", candidates.stream().filter(lacksRoom).toList(), levels);
+    last.tasks = Integer.MAX_VALUE;
+    return new Fork(
+        "",
+        List.of(branch("", candidates.stream().filter(lacksRoom.negate()).toList(), levels), last));
   }
 
   static List<Function<Node, String>> levels(List<PlacementPreference> preferences) {

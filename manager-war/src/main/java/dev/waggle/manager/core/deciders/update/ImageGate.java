@@ -8,6 +8,7 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.node.Impairment;
 import dev.waggle.protocol.PullReport;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -119,8 +120,13 @@ final class ImageGate {
     return report.state() == PullReport.State.MISSING;
   }
 
+  /** False on a node without disk space, whose pull may never end. */
   private boolean isPulling(SlotUpdate slot) {
-    return slot.healthyOn().filter(node -> pulls.isPulling(draft.state(), node)).isPresent();
+    return slot.healthyOn()
+        .filter(node -> pulls.isPulling(draft.state(), node))
+        .flatMap(draft.state().nodes()::get)
+        .filter(node -> !Impairment.lacksRoom(node))
+        .isPresent();
   }
 
   private boolean stopsFirst(SlotUpdate slot) {

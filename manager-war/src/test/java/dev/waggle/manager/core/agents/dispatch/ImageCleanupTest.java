@@ -19,6 +19,8 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.node.DiskShortage;
+import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.node.RemovedImages;
 import dev.waggle.model.object.service.Release;
@@ -87,6 +89,23 @@ class ImageCleanupTest {
     set(setting);
     Optional.ofNullable(label).ifPresent(this::label);
     assertThat(unused("app")).hasSize(released);
+  }
+
+  @Test
+  void a_node_that_is_short_of_space_cleans_up_unless_its_label_forbids_it() {
+    Cluster cluster = world.state.cluster().orElseThrow();
+    put(cluster.withBookkeeping(cluster.bookkeeping().withFormat(Feature.STORED_IMAGES.format())));
+    put(service("app").image("used").build());
+    Node node = world.stored("w1");
+    put(
+        node.withBookkeeping(
+            node.bookkeeping()
+                .withImpairment(
+                    Optional.of(Impairment.NONE.withDisk(Optional.of(DiskShortage.LOW))))));
+    assertThat(unused("used", "old")).containsExactly("old");
+
+    label("never");
+    assertThat(unused("old")).isEmpty();
   }
 
   @Test

@@ -13,6 +13,7 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.deciders.image.ImageAccess;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
+import dev.waggle.manager.core.deciders.policy.Specs;
 import dev.waggle.manager.core.deciders.update.ImagePulls;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
@@ -26,7 +27,9 @@ import dev.waggle.model.image.ImageContent;
 import dev.waggle.model.image.ImageSummary;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredImage;
+import dev.waggle.model.object.node.DiskShortage;
 import dev.waggle.model.object.node.EngineDescription;
+import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.PullOrder;
 import dev.waggle.protocol.PullReport;
@@ -124,6 +127,22 @@ class StoredImagesTest {
 
   private Map<NodeId, List<PullOrder>> orders() {
     return pulls.orders(world.state(), any -> List.of());
+  }
+
+  @Test
+  void a_manager_that_is_short_of_space_soon_drops_what_nothing_names() {
+    add(1, 2);
+    world.deploy(Specs.spec(Clusters.service("web").image(image(1))));
+    Optional<Impairment> low = Optional.of(Impairment.NONE.withDisk(Optional.of(DiskShortage.LOW)));
+    change("n2", node -> node.withBookkeeping(node.bookkeeping().withImpairment(low)));
+    world.skip(HOUR);
+    assertThat(world.state().images()).as("a worker stores none").hasSize(2);
+
+    change("n1", node -> node.withBookkeeping(node.bookkeeping().withImpairment(low)));
+    world.skip(HOUR / 12);
+    assertThat(world.state().images()).as("a deploy may be under way").hasSize(2);
+    world.skip(HOUR / 12);
+    assertThat(world.state().images()).map(StoredImage::key).containsExactly(image(1));
   }
 
   @Test

@@ -5,12 +5,16 @@ import static dev.waggle.testing.NetworkFixtures.overlay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.FrozenText;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.DiskShortage;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -23,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StrandedTasksTest {
@@ -135,6 +140,76 @@ class StrandedTasksTest {
     assertThat(swarm.tasks("web"))
         .map(Task::nodeId)
         .containsExactly(first.nodeId(), first.nodeId());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{\"Replicated\":{}}", "{\"ReplicatedJob\":{}}"})
+  void a_node_without_room_passes_it_on_even_against_a_spread_preference(String mode) {
+    swarm.write(
+        draft -> {
+          Node first = draft.state().nodes().get(Clusters.nodeId("n1")).orElseThrow();
+          draft.put(first.withSpec(first.spec().withLabels(Optional.of(Map.of("zone", "z")))));
+        });
+    List.of("n2", "n3").forEach(node -> set(node, Availability.PAUSE));
+    swarm.create(
+        spec(
+            mode,
+            "\"Placement\":{\"Preferences\":[{\"Spread\":{\"SpreadDescriptor\":\"node.labels.zone\"}}]},\"RestartPolicy\":{\"Condition\":\"none\"},\"ContainerSpec\":{\"Image\":\"a\"}"));
+    Task first = newest();
+    lacksRoom(first);
+    assertThat(newest().id()).as("no other node").isEqualTo(first.id());
+
+    set("n2", Availability.ACTIVE);
+    Task second = newest();
+    assertThat(nodeOf(second)).isEqualTo("n2");
+    swarm.observes(first, TaskState.SHUTDOWN);
+    lacksRoom(second);
+    assertThat(newest().id()).as("no node has room").isEqualTo(second.id());
+
+    swarm.agent("n1").faults = NodeFaults.NONE;
+    swarm.pass(2);
+    assertThat(nodeOf(newest())).isEqualTo("n1");
+  }
+
+  @Test
+  void a_node_that_cannot_even_save_the_task_passes_it_on_and_fails_no_update() {
+    swarm.create(on("web", 1, "app"));
+    swarm.work();
+    Task old = newest();
+    swarm.done(swarm.updateTo(spec("{\"Replicated\":{}}", "\"ContainerSpec\":{\"Image\":\"b\"}")));
+    swarm.beat(); // reports the pull
+    swarm.observes(old, TaskState.SHUTDOWN);
+    Task stranded = newest();
+    swarm.agent(nodeOf(stranded)).notReady = Optional.of("cannot save the state of tasks");
+
+    lacksRoom(stranded);
+    assertThat(newest().nodeId()).isPresent().isNotEqualTo(stranded.nodeId());
+    swarm.work();
+    swarm.pass(40);
+
+    assertThat(updateState()).isEqualTo(UpdateState.COMPLETED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "3, false"})
+  void only_a_single_replica_waits_for_room_beside_its_unpinned_data(long replicas, boolean stays) {
+    swarm.create(DATABASE.withReplicas(replicas));
+    swarm.work();
+    Task first = newest();
+    swarm.observes(first, TaskState.FAILED);
+    swarm.pass(10);
+    assertThat(newest().nodeId()).isEqualTo(first.nodeId());
+
+    lacksRoom(newest());
+
+    assertThat(newest().nodeId().orElseThrow().equals(first.nodeId().orElseThrow()))
+        .isEqualTo(stays);
+  }
+
+  private void lacksRoom(Task task) {
+    swarm.agent(nodeOf(task)).faults = NodeFaults.NONE.withDisk(Optional.of(DiskShortage.FULL));
+    swarm.beat();
+    tells(task, TaskState.PREPARING, FrozenText.DISK_WAIT.text("free some"));
   }
 
   private static ServiceSpec spec(String mode, String template) {

@@ -18,6 +18,8 @@ import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.DiskShortage;
+import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -154,6 +156,24 @@ class PullAheadTest {
 
     report(PRESENT, "n2");
     assertThat(running()).isEqualTo("n2=web:2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stop-first", "start-first"})
+  void an_update_takes_its_tasks_from_a_node_without_room(String order) {
+    update(web(6, "pause").updating(config -> config.withOrder(order)));
+    Node full = world.node("n1");
+    Optional<Impairment> fault =
+        Optional.of(Impairment.NONE.withDisk(Optional.of(DiskShortage.FULL)));
+    world.change(
+        draft -> draft.put(full.withBookkeeping(full.bookkeeping().withImpairment(fault))));
+
+    report(PullReport.State.STALLED, "n1");
+    report(PRESENT, "n2", "n3");
+    world.pass(50);
+
+    assertThat(world.status("web")).isEqualTo("completed: update completed");
+    assertThat(running()).isEqualTo("n2=web:2 n2=web:2 n2=web:2 n3=web:2 n3=web:2 n3=web:2");
   }
 
   @Test

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The networking faults of a node that other nodes and the allocator must account for. An older
+ * The faults of a node that other nodes, the allocator and the scheduler must account for. An older
  * manager drops this record, and the next leader of this version detects the faults again.
  *
  * @param blind whether the node's engine does not answer, so that task exits go unnoticed
@@ -17,9 +17,14 @@ import java.util.Optional;
  * @param lastTable present while the node has not applied the leader's latest network table
  */
 @RecordBuilder
-public record Impairment(boolean blind, List<NetworkId> broken, Optional<LastTable> lastTable)
+public record Impairment(
+    boolean blind,
+    List<NetworkId> broken,
+    Optional<LastTable> lastTable,
+    Optional<DiskShortage> disk)
     implements ImpairmentBuilder.With {
-  public static final Impairment NONE = new Impairment(false, List.of(), Optional.empty());
+  public static final Impairment NONE =
+      new Impairment(false, List.of(), Optional.empty(), Optional.empty());
 
   public Impairment {
     broken = Copies.of(broken);
@@ -39,6 +44,10 @@ public record Impairment(boolean blind, List<NetworkId> broken, Optional<LastTab
     public LastTable {
       numbers = Copies.of(numbers);
     }
+  }
+
+  public static boolean lacksRoom(Node node) {
+    return of(node).disk().orElse(null) == DiskShortage.FULL;
   }
 
   public static Impairment of(Node node) {

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -90,8 +91,14 @@ public final class ContainerSpecTranslator {
    *
    * @param files on this host, one for each of {@link #fileTargets()}
    * @param selinux whether the engine must label them for the container
+   * @param staysMissing whether a bind's source is missing, and the engine ignores {@code
+   *     CreateMountpoint}
    */
-  public void fill(CreateContainerCmd request, List<Path> files, boolean selinux) {
+  public void fill(
+      CreateContainerCmd request,
+      List<Path> files,
+      boolean selinux,
+      Predicate<String> staysMissing) {
     request.withName(ContainerName.of(assigned)).withLabels(ContainerName.labels(assigned));
     fillCommand(request);
     fillEnvironment(request);
@@ -109,7 +116,7 @@ public final class ContainerSpecTranslator {
     StopRule.of(assigned).seconds().ifPresent(request::withStopTimeout);
     List<PortBinding> ports = hostPorts().stream().map(ContainerSpecTranslator::binding).toList();
     request.withExposedPorts(ports.stream().map(PortBinding::getExposedPort).distinct().toList());
-    request.withHostConfig(hostConfig(ports, files, selinux));
+    request.withHostConfig(hostConfig(ports, files, selinux, staysMissing));
   }
 
   /** Appends the variables for the task's generic resources to those of the spec. */
@@ -130,7 +137,8 @@ public final class ContainerSpecTranslator {
     container.args().filter(args -> !args.isEmpty()).ifPresent(request::withCmd);
   }
 
-  private HostConfig hostConfig(List<PortBinding> ports, List<Path> files, boolean selinux) {
+  private HostConfig hostConfig(
+      List<PortBinding> ports, List<Path> files, boolean selinux, Predicate<String> staysMissing) {
     HostConfig host = new HostConfig().withPortBindings(ports);
     container.groups().ifPresent(host::withGroupAdd);
     container.init().ifPresent(host::withInit);
@@ -139,8 +147,15 @@ public final class ContainerSpecTranslator {
     MountTranslator.setRaw(host, "OomScoreAdj", container.oomScoreAdj());
     MountTranslator.setRaw(host, "ConsoleSize", OneOff.size(assigned.serviceLabels()));
     List<Mount> mounts = new ArrayList<>();
-    container.mountsOrEmpty().forEach(mount -> mounts.add(MountTranslator.translate(mount)));
     List<String> binds = new ArrayList<>();
+    for (var mount : container.mountsOrEmpty()) {
+      Optional<String> bind = MountTranslator.creatingBind(mount);
+      if (bind.isPresent() && staysMissing.test(mount.source().orElse(""))) {
+        binds.add(bind.get());
+      } else {
+        mounts.add(MountTranslator.translate(mount));
+      }
+    }
     for (int index = 0; index < files.size(); index++) {
       if (selinux) {
         binds.add(MountTranslator.labelledFile(files.get(index), fileTargets().get(index)));

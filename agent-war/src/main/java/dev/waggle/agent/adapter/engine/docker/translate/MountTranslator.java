@@ -63,6 +63,26 @@ public final class MountTranslator {
     return translated;
   }
 
+  /**
+   * Returns a bind that may create its source in the {@code source:target:options} syntax, for
+   * which every engine creates it. A new directory has no submounts, so the options for those are
+   * moot.
+   */
+  static Optional<String> creatingBind(Mount mount) {
+    var options = mount.bindOptions().orElse(null);
+    String source = mount.source().orElse("");
+    String target = mount.target().orElse("");
+    if (type(mount) != MountType.BIND
+        || options == null
+        || !options.createMountpoint().orElse(false)
+        || (source + target).contains(":")) {
+      return Optional.empty();
+    }
+    String propagation =
+        options.propagation().filter(mode -> !mode.isEmpty()).map(mode -> "," + mode).orElse("");
+    return Optional.of(source + ":" + target + (mount.isWritable() ? ":rw" : ":ro") + propagation);
+  }
+
   /** A file of this host that the container can only read. */
   public static com.github.dockerjava.api.model.Mount file(Path source, String target) {
     return new com.github.dockerjava.api.model.Mount()
