@@ -306,6 +306,27 @@ groups:
         annotations:
           summary: "A task of the job {{ $labels.service }} has run for {{ $value | humanizeDuration }}"
           description: "See its logs. The label dev.waggle.timeout stops a run that hangs."
+      # The service runs, so no other rule tells that its data is missing.
+      - alert: WaggleDataStartedEmpty
+        expr: |
+          max by (job, data) (
+            waggle_data_started_empty == 1 and on (job, instance) (waggle_manager_has_leader == 1)
+          )
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.data }} started empty after docker node rm --force"
+          description: "Restore it. docker info on a manager shows the command that ends this alert."
+      - alert: WaggleOldDataTurnedUp
+        expr: |
+          max by (job, data) (
+            waggle_data_turned_up == 1 and on (job, instance) (waggle_manager_has_leader == 1)
+          )
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The old data of {{ $labels.data }} has turned up, and its services run without it"
+          description: "Go back to it or delete it. docker info on a manager says how."
       - alert: WaggleNetworkNearlyFull
         expr: |
           min by (job, network) (

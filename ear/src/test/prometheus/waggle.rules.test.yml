@@ -354,6 +354,28 @@ tests:
         eval_time: 30m
         exp_samples: []
 
+  - name: data that started empty is named, and then its old copy
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
+        values: 1x30
+      - series: 'waggle_data_started_empty{job="waggle",instance="a",data="shop_data"}'
+        values: 1x9 stale
+      - series: 'waggle_data_turned_up{job="waggle",instance="a",data="shop_data"}'
+        values: _x10 1x9 stale
+    promql_expr_test:
+      - expr: count by (alertname, data) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="WaggleDataStartedEmpty",data="shop_data"}', value: 1}
+      - expr: count by (alertname, data) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="WaggleOldDataTurnedUp",data="shop_data"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: []
+
   # The clock of a case begins at 0, so two days are over in its 14th minute.
   - name: a backup is missed after two days, also across a restart, unless some manager knows a newer one
     interval: 1m

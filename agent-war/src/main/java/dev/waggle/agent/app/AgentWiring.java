@@ -6,6 +6,7 @@ import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskContainers;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.docker.DockerEngine;
+import dev.waggle.agent.adapter.engine.docker.move.NodeNotes;
 import dev.waggle.agent.adapter.engine.docker.move.Stagings;
 import dev.waggle.agent.adapter.engine.process.ProcessDisks;
 import dev.waggle.agent.adapter.engine.process.ProcessEngine;
@@ -210,6 +211,12 @@ public class AgentWiring {
                   NodeTls tls = NodeTls.of(credentials, identity.clusterId());
                   managers.use(HttpManagers.withTls(tls));
                   standby.setIdentity(identity.nodeId(), tls);
+                  tls.proof(identity.nodeId())
+                      .map(
+                          proof ->
+                              new NodeNotes(identity.nodeId(), credentials.certificate(), proof))
+                      .ifPresent(
+                          notes -> dockerEngine.ifPresent(docker -> docker.keepNotes(notes)));
                   return new AgentPorts.Link(managerClient, tls.tlsInfo());
                 },
                 store,

@@ -63,6 +63,7 @@ public final class ClusterFixture implements Clusters.Part {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty())
             .withFormat(format));
   }

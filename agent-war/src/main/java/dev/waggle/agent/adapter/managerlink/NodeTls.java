@@ -1,7 +1,9 @@
 package dev.waggle.agent.adapter.managerlink;
 
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.node.TlsInfo;
+import dev.waggle.node.NodeProof;
 import dev.waggle.protocol.NodeCredentials;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -32,8 +34,10 @@ public final class NodeTls {
 
   private final SSLContext context;
   private final TlsInfo tlsInfo;
+  private final PrivateKey key;
 
-  private NodeTls(SSLContext context, TlsInfo tlsInfo) {
+  private NodeTls(SSLContext context, TlsInfo tlsInfo, PrivateKey key) {
+    this.key = key;
     this.context = context;
     this.tlsInfo = tlsInfo;
   }
@@ -58,7 +62,7 @@ public final class NodeTls {
       context.init(
           keys.getKeyManagers(), new TrustManager[] {new ManagersOnly(roots, cluster)}, null);
       X509Certificate issuer = chain.size() > 1 ? chain.get(1) : roots.get(0);
-      return new NodeTls(context, tlsInfo(credentials.root(), issuer));
+      return new NodeTls(context, tlsInfo(credentials.root(), issuer), key);
     } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
       throw new ManagerFailure.Refused("this node's certificate is unusable: " + e.getMessage());
     }
@@ -78,6 +82,15 @@ public final class NodeTls {
                     plain, plain.getInetAddress().getHostAddress(), plain.getPort(), true);
     socket.setEnabledProtocols(new String[] {PROTOCOL});
     return socket;
+  }
+
+  /** Returns a {@link NodeProof} by this node's key; empty for a kind of key that makes none. */
+  public Optional<String> proof(NodeId node) {
+    try {
+      return Optional.of(NodeProof.sign(node, key));
+    } catch (GeneralSecurityException e) {
+      return Optional.empty();
+    }
   }
 
   /** Returns the trust root and issuer for the node's description. */

@@ -6,11 +6,19 @@ import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.slot.LostData;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.node.LeftData;
+import dev.waggle.node.NodeProof;
 import dev.waggle.node.Threads;
+import dev.waggle.protocol.data.DataReport;
+import dev.waggle.protocol.data.FormerNode;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -57,7 +65,7 @@ public final class DataSearcher implements AutoCloseable {
     this.period = period;
   }
 
-  /** Creates a searcher for waiting tasks and one for unused pins, so neither delays the other. */
+  /** Creates a searcher for each kind of search, so that none delays another. */
   public static List<DataSearcher> of(CurrentManager manager, NodeDisks disks) {
     Supplier<Optional<ClusterState>> leaderState =
         () -> manager.thisNodeLeads() ? manager.localState() : Optional.empty();
@@ -67,6 +75,8 @@ public final class DataSearcher implements AutoCloseable {
     manager.onStateChanged(taskSearcher::wake);
     return List.of(
         taskSearcher,
+        new DataSearcher(
+            leaderState, manager::submit, disks, DataSearch::ofLostNodes, Duration.ofSeconds(5)),
         new DataSearcher(
             leaderState, manager::submit, disks, DataSearch::ofUnusedPins, Duration.ofSeconds(30)));
   }
@@ -125,9 +135,31 @@ public final class DataSearcher implements AutoCloseable {
     if (!closed) {
       leaderState
           .get()
-          .flatMap(latest -> search.resultCommand(latest, inventory))
+          .flatMap(latest -> search.resultCommand(latest, verified(latest, inventory)))
           .ifPresent(submit);
     }
+  }
+
+  /** Drops unproven claims, or any worker could get a pin and its secrets by naming a node. */
+  private static Inventory verified(ClusterState state, Inventory inventory) {
+    Map<NodeId, DataReport> reports = new HashMap<>(inventory.reports());
+    reports.replaceAll(
+        (id, report) ->
+            report.withFormerNodes(
+                report.formerNodes().stream().filter(former -> isProven(state, former)).toList()));
+    return new Inventory(reports, inventory.silent());
+  }
+
+  private static boolean isProven(ClusterState state, FormerNode former) {
+    String certificates =
+        state
+            .nodes()
+            .get(former.id())
+            .flatMap(node -> node.bookkeeping().certificatePem())
+            .or(() -> LostData.of(state, former.id()).map(LeftData::certificatePem))
+            .orElse("");
+    return former.proofs().stream()
+        .anyMatch(proof -> NodeProof.holds(proof, former.id(), certificates));
   }
 
   @Override

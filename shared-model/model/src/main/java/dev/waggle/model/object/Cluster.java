@@ -5,6 +5,7 @@ import dev.waggle.model.meta.AnswerForm;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.node.LeftData;
 import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.stack.RemovedStack;
@@ -83,6 +84,7 @@ public record Cluster(
    *     the time of the last completed backup, or 1970. An older leader drops it
    * @param restoration present if the swarm was restored from a backup
    * @param removedStacks the newest first. An older leader drops them, so they redeploy as new
+   * @param leftData the data of removed nodes, the latest first. An older leader drops it
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -103,12 +105,14 @@ public record Cluster(
       Optional<Instant> backedUpAt,
       Optional<Instant> earlierBackupAt,
       Optional<Restoration> restoration,
-      Optional<List<RemovedStack>> removedStacks)
+      Optional<List<RemovedStack>> removedStacks,
+      Optional<List<LeftData>> leftData)
       implements ClusterBookkeepingBuilder.With {
     public Bookkeeping {
       removedNodes = Copies.of(removedNodes);
       clients = Copies.of(clients);
       removedStacks = removedStacks.map(Copies::of);
+      leftData = leftData.map(Copies::of);
     }
 
     public Bookkeeping withTokens(String workerToken, String managerToken) {

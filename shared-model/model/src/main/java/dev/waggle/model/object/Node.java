@@ -93,6 +93,7 @@ public record Node(
    * @param move present while pinned data moves away from the node
    * @param specSince a version since which the spec is unchanged, if one is known; older versions
    *     drop it, and then an update needs the newest version
+   * @param downAt when the node was last marked down; older versions store none
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -115,7 +116,8 @@ public record Node(
       Optional<RemovedImages> removedImages,
       Optional<Map<String, PinNote>> pins,
       Optional<DataMove> move,
-      OptionalLong specSince)
+      OptionalLong specSince,
+      Optional<Instant> downAt)
       implements NodeBookkeepingBuilder.With {
     public static final String PENDING = "pending";
     public static final String ACCEPTED = "accepted";
@@ -142,7 +144,8 @@ public record Node(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            OptionalLong.empty());
+            OptionalLong.empty(),
+            Optional.empty());
 
     public Bookkeeping {
       pins = pins.map(Copies::of);

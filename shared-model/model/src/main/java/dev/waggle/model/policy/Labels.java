@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /** Parses and validates Waggle's labels. */
 public final class Labels {
+  /** The value of a pin by which a person accepts that its data has started empty. */
+  public static final String LOSS_ACCEPTED = "accepted";
+
   /** The label by which the docker command groups a stack. */
   public static final String STACK = "com.docker.stack.namespace";
 
@@ -50,7 +53,7 @@ public final class Labels {
           Label.PIN,
           value -> {
             BadValue.unless(isVolumeName(volume), "it must end with the name of a volume");
-            return LabelReader.oneOf(value, "here");
+            return LabelReader.oneOf(value, "here", LOSS_ACCEPTED);
           });
     }
     return reader.faults();

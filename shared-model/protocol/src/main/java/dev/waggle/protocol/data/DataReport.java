@@ -15,6 +15,7 @@ import java.util.Map;
  *     plugin. A spec does not reveal this for an external volume
  * @param imagesFromRegistry whether each image was pulled from or pushed to its repository; no
  *     entry if the engine cannot tell
+ * @param formerNodes the nodes that the machine was before; none from older versions
  */
 public record DataReport(
     String storage,
@@ -23,7 +24,27 @@ public record DataReport(
     List<DataUser> containers,
     Map<String, List<String>> imageVolumes,
     List<String> remoteVolumes,
-    Map<String, Boolean> imagesFromRegistry) {
+    Map<String, Boolean> imagesFromRegistry,
+    List<FormerNode> formerNodes) {
+  public DataReport(
+      String storage,
+      List<VolumeCopy> volumes,
+      List<HostPath> paths,
+      List<DataUser> containers,
+      Map<String, List<String>> imageVolumes,
+      List<String> remoteVolumes,
+      Map<String, Boolean> imagesFromRegistry) {
+    this(
+        storage,
+        volumes,
+        paths,
+        containers,
+        imageVolumes,
+        remoteVolumes,
+        imagesFromRegistry,
+        List.of());
+  }
+
   public DataReport(
       String storage,
       List<VolumeCopy> volumes,
@@ -31,6 +52,18 @@ public record DataReport(
       List<DataUser> containers,
       Map<String, List<String>> imageVolumes) {
     this(storage, volumes, paths, containers, imageVolumes, List.of(), Map.of());
+  }
+
+  public DataReport withFormerNodes(List<FormerNode> former) {
+    return new DataReport(
+        storage,
+        volumes,
+        paths,
+        containers,
+        imageVolumes,
+        remoteVolumes,
+        imagesFromRegistry,
+        former);
   }
 
   /**

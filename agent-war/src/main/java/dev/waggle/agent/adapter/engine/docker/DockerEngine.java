@@ -14,6 +14,7 @@ import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskContainers;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.move.NodeNotes;
 import dev.waggle.agent.adapter.engine.docker.move.VolumeEngine;
 import dev.waggle.agent.adapter.engine.docker.pull.SharedPulls;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
@@ -193,6 +194,11 @@ public final class DockerEngine
     return disks.report(query);
   }
 
+  /** From now on the engine's data root shows that it has served this node. */
+  public void keepNotes(NodeNotes notes) {
+    disks.keepNotes(notes);
+  }
+
   public VolumeEngine volumes() {
     return disks;
   }
@@ -287,6 +293,9 @@ public final class DockerEngine
     } catch (RuntimeException e) {
       EngineFailure refusal = EngineAnswers.failure("starting container failed: ", e);
       return runningOrThrow(task, TaskNetworks.classify(task, refusal.orNoRoom()));
+    }
+    if (task.data().isPresent()) {
+      disks.renewNote(ref.node()); // its data may be new, and the node may end before the next poll
     }
     return inspect(ref).orElseThrow(() -> missing(task));
   }
@@ -394,6 +403,7 @@ public final class DockerEngine
 
   @Override
   public Map<TaskId, Boolean> runningTasks(NodeId node) {
+    disks.renewNote(node);
     Map<TaskId, Boolean> tasks = new TreeMap<>();
     containers(node)
         .forEach(

@@ -3,12 +3,14 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.move.NodeNotes;
 import dev.waggle.agent.adapter.engine.docker.move.OldCopies;
 import dev.waggle.agent.adapter.engine.docker.move.VolumeEngine;
 import dev.waggle.agent.adapter.engine.docker.pull.ImageNames;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.adapter.engine.host.DiskReads;
 import dev.waggle.agent.adapter.engine.host.OwnUser;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
@@ -44,6 +46,7 @@ final class EngineDisks implements VolumeEngine {
   private final NetworkRequests requests;
   private final Supplier<Optional<JsonNode>> cachedInfo;
   private final DiskReads reads = new DiskReads();
+  private volatile Optional<NodeNotes> notes = Optional.empty();
 
   /**
    * @param cachedInfo the cached {@code /info} response, because that request is slow
@@ -61,6 +64,16 @@ final class EngineDisks implements VolumeEngine {
 
   Optional<OldCopies> oldCopies() {
     return EngineAnswers.dataRoot(cachedInfo.get().orElseGet(queries::info)).map(OldCopies::new);
+  }
+
+  void keepNotes(NodeNotes own) {
+    notes = Optional.of(own);
+  }
+
+  void renewNote(NodeId node) {
+    notes
+        .filter(own -> own.self().equals(node))
+        .ifPresent(own -> cachedInfo.get().flatMap(EngineAnswers::dataRoot).ifPresent(own::renew));
   }
 
   @Override
@@ -151,14 +164,21 @@ final class EngineDisks implements VolumeEngine {
           .flatMap(inspection -> isFromRegistry(image, inspection))
           .ifPresent(is -> fromRegistry.put(image, is));
     }
-    return new DataReport(
-        paths.storage(),
-        volumes,
-        query.paths().stream().map(paths::inspect).toList(),
-        users,
-        images,
-        remoteVolumes(query, volumes),
-        fromRegistry);
+    DataReport report =
+        new DataReport(
+            paths.storage(),
+            volumes,
+            query.paths().stream().map(paths::inspect).toList(),
+            users,
+            images,
+            remoteVolumes(query, volumes),
+            fromRegistry);
+    Optional<Path> root =
+        paths.areOfThisProcess()
+            ? cachedInfo.get().flatMap(EngineAnswers::dataRoot)
+            : Optional.empty();
+    return report.withFormerNodes(
+        root.flatMap(at -> notes.map(own -> own.formerNodes(at, report))).orElse(List.of()));
   }
 
   /** Empty with containerd's image store, which lists every image's own id as a digest. */

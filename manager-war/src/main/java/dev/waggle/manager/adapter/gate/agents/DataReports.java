@@ -8,6 +8,7 @@ import dev.waggle.protocol.data.DataReport.DataUser;
 import dev.waggle.protocol.data.DataReport.HostPath;
 import dev.waggle.protocol.data.DataReport.UsedMount;
 import dev.waggle.protocol.data.DataReport.VolumeCopy;
+import dev.waggle.protocol.data.FormerNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,7 +47,18 @@ final class DataReports {
         mapAll(raw.containers(), DataReports::sanitized),
         images,
         mapAll(raw.remoteVolumes(), DataReports::text),
-        Map.copyOf(raw.imagesFromRegistry()));
+        Map.copyOf(raw.imagesFromRegistry()),
+        raw.formerNodes().stream().limit(FormerNode.MAX).map(DataReports::sanitized).toList());
+  }
+
+  /** Its texts are only compared, never shown. */
+  private static FormerNode sanitized(FormerNode raw) {
+    return new FormerNode(
+        Objects.requireNonNull(raw.id()),
+        List.copyOf(raw.proofs().stream().limit(FormerNode.MAX).toList()),
+        Objects.requireNonNull(raw.servedUntil()),
+        List.copyOf(raw.data()),
+        List.copyOf(raw.oldCopies()));
   }
 
   private static HostPath sanitized(HostPath raw) {

@@ -51,7 +51,11 @@ public final class NodeDeparture {
                 node.withStatus(node.status().withState(state).withMessage(reason))
                     .withBookkeeping(
                         node.bookkeeping()
-                            .withDownSinceMillis(OptionalLong.of(context.clusterMillis())))
+                            .withDownSinceMillis(OptionalLong.of(context.clusterMillis()))
+                            .withDownAt(
+                                state == NodeState.DOWN
+                                    ? Optional.of(context.wallClock())
+                                    : Optional.empty()))
                     .withUpdatedAt(context.wallClock()))
         .forEach(draft::put);
   }

@@ -14,15 +14,18 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.SpecFaults;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.manager.core.state.slot.LostData;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -82,6 +85,14 @@ public final class NodeCommands {
             draft.state(),
             node,
             changed.withBookkeeping(bookkeepingFor(node, spec.wantedRole(), demotes))));
+    for (String key : Labels.pins(spec)) {
+      // Whoever sets a pin or changes its value has decided which data counts.
+      String label = Label.PIN.key() + key;
+      if (!Objects.equals(
+          spec.labelsOrEmpty().get(label), node.spec().labelsOrEmpty().get(label))) {
+        LostData.accept(draft, key);
+      }
+    }
     return Verdict.accepted(node.id());
   }
 

@@ -5,28 +5,34 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.slot.LostData;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
-import dev.waggle.model.meta.Words;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Removes a node, blocks its certificate and orphans its tasks, all in one transaction. */
 final class NodeRemoval {
   // As in Docker, a removed node stays blocked for this long after its certificate expires.
   private static final Duration BLOCK_AFTER_EXPIRY = Duration.ofDays(7);
+
+  private static final int MAX_LISTED = 50;
 
   private static final String DELETED = "Task belonged to a node that has been deleted";
 
@@ -47,6 +53,7 @@ final class NodeRemoval {
     draft.state().tasksOn(node.id()).stream()
         .filter(task -> task.state().isBefore(TaskState.COMPLETE))
         .forEach(task -> draft.put(orphaned(task, why, context)));
+    LostData.keep(draft, node);
     draft.remove(node);
     return Verdict.accepted(node.id());
   }
@@ -60,27 +67,44 @@ final class NodeRemoval {
                   + " is a cluster manager and is a member of the raft cluster. It must be demoted"
                   + " to worker before removal"));
     }
-    if (!force && (node.status().state() == NodeState.READY || NodeStanding.isStarting(node))) {
-      return Optional.of(
-          Rejection.failedPrecondition("node " + node.id() + " is not down and can't be removed"));
+    if (force) {
+      return Optional.empty();
     }
-    return force ? Optional.empty() : pinRefusal(node);
+    List<LocalData> pinned =
+        Labels.pins(node.spec()).stream().map(key -> NodePins.data(node, key)).toList();
+    if (node.status().state() == NodeState.READY || NodeStanding.isStarting(node)) {
+      String notDown = "node " + node.id() + " is not down and can't be removed";
+      return Optional.of(
+          Rejection.failedPrecondition(
+              pinned.isEmpty()
+                  ? notDown
+                  : "%s. It has the pinned %s: first move each with \"%s\""
+                      .formatted(notDown, listed(pinned), NodePins.moveCommand(pinned.get(0)))));
+    }
+    return pinned.isEmpty() ? Optional.empty() : Optional.of(pinRefusal(node, pinned));
   }
 
-  /** Refuses if volumes are pinned to the node: it may have rejoined with them under a new id. */
-  private static Optional<Rejection> pinRefusal(Node node) {
-    return Optional.of(Labels.pins(node.spec()))
-        .filter(volumes -> !volumes.isEmpty())
-        .map(
-            volumes ->
-                Rejection.failedPrecondition(
-                    "node %s has the pinned %s %s: without it tasks start elsewhere, empty or on a copy that another node has. If a move has left that copy, they wait until you pin or remove it. While the node runs, move each with \"%s\". If another node has the data, scale its services to 0 and move the label %sNAME there. Or give the data up with --force"
-                        .formatted(
-                            node.displayName(),
-                            Words.plural(volumes.size(), "volume"),
-                            Words.names(volumes),
-                            NodePins.moveCommand(NodePins.data(node, volumes.get(0))),
-                            Label.PIN.key())));
+  private static Rejection pinRefusal(Node node, List<LocalData> pinned) {
+    LocalData first = pinned.get(0);
+    return Rejection.failedPrecondition(
+        """
+        node %s has the pinned %s.
+        If its machine lives, join it first: the new node takes the pins over once this one is Down.
+        If the data is lost, give up each with "%s", and restore it.
+        If another node has it, scale its services to 0 and move the label %s there.
+        After --force, tasks start elsewhere at once, empty or on a copy that another node has"""
+            .formatted(
+                node.displayName(),
+                listed(pinned),
+                NodePins.resetCommand(first),
+                Label.PIN.key() + first.key()));
+  }
+
+  private static String listed(List<LocalData> pinned) {
+    String shown =
+        pinned.stream().limit(MAX_LISTED).map(LocalData::shown).collect(Collectors.joining(", "));
+    return Printable.line(shown)
+        + (pinned.size() > MAX_LISTED ? " and " + (pinned.size() - MAX_LISTED) + " more" : "");
   }
 
   private static Cluster withBlockedNode(Cluster cluster, Node node, DecisionContext context) {

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
@@ -46,8 +47,17 @@ public record DataCopies(
     Map<NodeId, HostPath> compared = new HashMap<>();
     for (Node node : DataSearch.nodesOf(state)) {
       DataReport report = inventory.reports().get(node.id());
+      if (NodePins.isGivenUp(node, data.key())) {
+        continue;
+      }
       if (report == null) {
         silent.put(node.id(), inventory.whySilent(node));
+        continue;
+      }
+      if (!NodePins.has(node, data.key())
+          && !NodePins.note(node, data.key()).movedAway()
+          && Takeover.bringsOldCopy(state, report, data)) {
+        silent.put(node.id(), node.displayName() + " has just joined again");
         continue;
       }
       HostPath reported = lookUp(report, data);

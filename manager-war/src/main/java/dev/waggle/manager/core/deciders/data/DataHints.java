@@ -5,6 +5,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.LostData;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.manager.core.state.slot.TaskData;
@@ -75,7 +76,10 @@ public final class DataHints implements Decider {
         : earlier.task().dataHint().kept();
   }
 
-  /** Restarts the searches when a pin is removed: they skipped data that was pinned then. */
+  /**
+   * Restarts the searches when a pin is removed: they skipped data that was pinned then. A machine
+   * that joins must be asked, too, before a task starts on an old copy there.
+   */
   private static void searchAgain(Draft draft) {
     boolean pinLost =
         draft.changedNodes().stream()
@@ -91,7 +95,11 @@ public final class DataHints implements Decider {
                                     .get(before.id())
                                     .filter(after -> NodePins.has(after, key))
                                     .isEmpty()));
-    if (pinLost) {
+    boolean joined =
+        draft.changedNodes().stream()
+            .anyMatch(
+                id -> draft.state().nodes().contains(id) && !draft.base().nodes().contains(id));
+    if (pinLost || (joined && LostData.mayTurnUpAfter(draft.state()).isPresent())) {
       draft.putTasks(
           draft.state().unassignedTasks().stream()
               .map(

@@ -8,6 +8,7 @@ import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.LostData;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.TaskData;
@@ -17,13 +18,17 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -32,7 +37,7 @@ import java.util.stream.Collectors;
  * A search for local data on the nodes. An adapter queries them and submits the {@link
  * #resultCommand}. The search is derived from the state, so a new leader repeats it.
  *
- * @param tasks the tasks that wait for the result; empty in a search for unused pins
+ * @param tasks the tasks that wait for the result; empty in a search for pins
  */
 public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) {
   /** Prefix of a task's status text while the search runs. */
@@ -66,23 +71,53 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
                 nodesOf(state), queryFor(unlocated), waiting.stream().map(Task::id).toList()));
   }
 
+  /** Returns the search for what is not urgent: unused pins, old copies, removed nodes' data. */
   public static Optional<DataSearch> ofUnusedPins(ClusterState state) {
+    List<LocalData> data = new ArrayList<>();
+    LostData.all(state)
+        .forEach(left -> left.notes().forEach((key, note) -> data.add(NodePins.data(key, note))));
     List<Node> holders =
-        nodesOf(state).stream()
+        state.nodes().stream()
             .filter(node -> NodePins.knownKeys(node).findAny().isPresent())
             .toList();
-    if (holders.isEmpty()) {
-      return Optional.empty();
+    Set<NodeId> asked = new HashSet<>();
+    if (!holders.isEmpty()) {
+      UnusedPins unused = new UnusedPins(state);
+      for (Node node : holders) {
+        if (data.addAll(unused.of(node))) {
+          asked.add(node.id());
+        }
+      }
     }
-    UnusedPins unused = new UnusedPins(state);
-    List<Node> nodesToAsk = holders.stream().filter(node -> !unused.of(node).isEmpty()).toList();
-    return nodesToAsk.isEmpty()
+    Instant since = LostData.mayTurnUpAfter(state).orElse(Instant.MAX);
+    return of(state, node -> asked.contains(node.id()) || node.createdAt().isAfter(since), data);
+  }
+
+  /** Returns the search for the pinned data of lost nodes, on the nodes that joined after them. */
+  public static Optional<DataSearch> ofLostNodes(ClusterState state) {
+    List<Node> lost =
+        state.nodes().stream()
+            .filter(node -> Takeover.isLost(node) && !Labels.pins(node.spec()).isEmpty())
+            .toList();
+    Instant since =
+        lost.stream()
+            .map(node -> LostData.ranUntil(state, node))
+            .min(Instant::compareTo)
+            .orElse(Instant.MAX);
+    return of(
+        state,
+        node -> !Takeover.isLost(node) && node.createdAt().isAfter(since),
+        lost.stream()
+            .flatMap(node -> NodePins.knownKeys(node).map(key -> NodePins.data(node, key)))
+            .toList());
+  }
+
+  private static Optional<DataSearch> of(
+      ClusterState state, Predicate<Node> isAsked, List<LocalData> data) {
+    List<Node> nodes = nodesOf(state).stream().filter(isAsked).toList();
+    return nodes.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            new DataSearch(
-                nodesToAsk,
-                queryFor(nodesToAsk.stream().flatMap(node -> unused.of(node).stream()).toList()),
-                List.of()));
+        : Optional.of(new DataSearch(nodes, queryFor(data), List.of()));
   }
 
   /**
@@ -142,14 +177,17 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
   }
 
   private void storeResult(Draft draft, Instant now, Inventory inventory) {
-    ClusterState state = draft.state();
+    // A pin that changed after the query was sent may be newer than the answer.
+    if (tasks.isEmpty()
+        && nodes.stream()
+            .allMatch(node -> draft.state().nodes().get(node.id()).equals(Optional.of(node)))) {
+      new UnusedPins(draft.state()).release(draft, now, query, inventory);
+    }
+    Takeover.apply(draft, now, query, inventory);
     if (tasks.isEmpty()) {
-      // A pin that changed after the query was sent may be newer than the answer.
-      if (nodes.stream().allMatch(node -> state.nodes().get(node.id()).equals(Optional.of(node)))) {
-        new UnusedPins(state).release(draft, now, query, inventory);
-      }
       return;
     }
+    ClusterState state = draft.state();
     VolumePins pins = VolumePins.of(state);
     Function<DataGroup, Location> locator = Locator.caching(state, pins, inventory);
     for (Task task : tasks.stream().flatMap(id -> state.tasks().get(id).stream()).toList()) {

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.slot.LostData;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.object.Node;
@@ -14,8 +15,12 @@ public sealed interface Location {
   /** No node has any of the data. */
   record Nowhere() implements Location {}
 
-  /** The listed data is on this node. The rest of the group is new. */
-  record Found(Node node, List<LocalData> data) implements Location {}
+  /**
+   * The listed data is on this node. The rest of the group is new.
+   *
+   * @param filled those of the listed items that have content
+   */
+  record Found(Node node, List<LocalData> data, List<LocalData> filled) implements Location {}
 
   /**
    * The nodes' answers are inconclusive.
@@ -33,6 +38,7 @@ public sealed interface Location {
   default void store(Draft draft, Instant now, VolumePins pins) {
     if (this instanceof Found found) {
       pins.assign(found.data(), found.node());
+      found.filled().forEach(data -> LostData.accept(draft, data.key()));
       found
           .data()
           .forEach(

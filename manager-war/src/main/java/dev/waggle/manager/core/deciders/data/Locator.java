@@ -214,7 +214,9 @@ public final class Locator {
         ? new Location.Nowhere()
         : pins.refusal(dataOn(best), best)
             .<Location>map(full -> new Location.Undecided(full, false))
-            .orElse(new Location.Found(best, dataOn(best)));
+            .orElse(
+                new Location.Found(
+                    best, dataOn(best), existing.stream().map(DataCopies::data).toList()));
   }
 
   private List<LocalData> dataOn(Node node) {

@@ -172,7 +172,7 @@ public final class PolicyAdmission {
             .map(LocalData::volume)
             .toList();
     return VolumePins.of(draft.state())
-        .refusal(added, node)
+        .refusal(added, node.withSpec(spec))
         .map(
             why ->
                 Rejection.invalidArgument(

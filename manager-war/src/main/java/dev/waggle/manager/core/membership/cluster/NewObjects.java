@@ -62,6 +62,7 @@ final class NewObjects {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -96,6 +97,7 @@ final class NewObjects {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            OptionalLong.empty()));
+            OptionalLong.empty(),
+            Optional.empty()));
   }
 }

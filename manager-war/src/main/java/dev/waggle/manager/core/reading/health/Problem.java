@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.reading.health;
 
+import dev.waggle.manager.core.deciders.text.Texts;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * An object that is currently unhealthy or changing.
  *
- * @param kind service, node or network
+ * @param kind service, node, network or volume
  */
 public record Problem(
     String id, String kind, String name, Health health, String text, Optional<Instant> since) {
@@ -25,6 +26,8 @@ public record Problem(
   public static List<Deferred> all(HealthSurvey survey) {
     return Stream.of(
             nodes(survey, false),
+            DataLoss.all(survey.state()).stream()
+                .map(loss -> new Deferred(Health.BAD, () -> of(loss))),
             survey.services().stream()
                 .map(service -> new Deferred(service.health(), () -> of(service))),
             survey.networks().stream()
@@ -60,6 +63,16 @@ public record Problem(
         service.health(),
         service.why().orElse(""),
         service.troubledSince());
+  }
+
+  private static Problem of(DataLoss loss) {
+    return new Problem(
+        loss.data().key() + " " + loss.node(),
+        "volume",
+        loss.data().source(),
+        Health.BAD,
+        Texts.sentence(loss.text()),
+        Optional.empty());
   }
 
   private static Problem of(NetworkUse network) {

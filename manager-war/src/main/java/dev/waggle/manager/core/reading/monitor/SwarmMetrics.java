@@ -9,6 +9,7 @@ import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.reading.health.Attempt;
 import dev.waggle.manager.core.reading.health.Authors;
+import dev.waggle.manager.core.reading.health.DataLoss;
 import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NetworkUse;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
@@ -44,6 +45,7 @@ final class SwarmMetrics {
   static final int MAX_SERVICES = 200;
 
   static final int MAX_NETWORKS = 100;
+  private static final int MAX_LOSSES = 100;
 
   private SwarmMetrics() {}
 
@@ -81,6 +83,17 @@ final class SwarmMetrics {
         new ArrayList<>(
             services(survey.services().stream().filter(one -> !one.service().isOneOff()).toList()));
     metrics.addAll(networks(survey));
+    List<DataLoss> losses = DataLoss.all(state);
+    metrics.add(
+        gauge(
+            "waggle_data_started_empty",
+            "1 for data that started empty after docker node rm --force, until that is accepted.",
+            samples(losses, false)));
+    metrics.add(
+        gauge(
+            "waggle_data_turned_up",
+            "1 for data whose old copy has turned up after docker node rm --force.",
+            samples(losses, true)));
     metrics.add(
         gauge(
             "waggle_backup_last_timestamp_seconds",
@@ -100,6 +113,15 @@ final class SwarmMetrics {
                     (double) cluster.createdAt().getEpochSecond()))
         .ifPresent(metrics::add);
     return metrics;
+  }
+
+  private static List<Sample> samples(List<DataLoss> losses, boolean turnedUp) {
+    return losses.stream()
+        .filter(loss -> loss.hasTurnedUp() == turnedUp)
+        .map(loss -> Sample.of("data", loss.data().source(), 1))
+        .distinct()
+        .limit(MAX_LOSSES)
+        .toList();
   }
 
   private record ServiceStat(ServiceHealth service, long lastFailure) {

@@ -5,8 +5,10 @@ import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
 import dev.waggle.manager.core.deciders.policy.Dependencies;
 import dev.waggle.manager.core.deciders.policy.Mobility;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
+import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.deciders.write.PolicyAdmission;
+import dev.waggle.manager.core.reading.health.DataLoss;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.meta.Printable;
@@ -41,6 +43,7 @@ public final class PolicyWarnings {
     VolumePins pins = VolumePins.of(state);
     List<String> all =
         Stream.of(
+                DataLoss.all(state).stream().map(loss -> "WARNING: " + Texts.sentence(loss.text())),
                 (pins.isEmpty() ? Stream.<Service>empty() : state.services().stream())
                     .flatMap(
                         service ->

@@ -42,7 +42,11 @@ public final class NodePins {
 
   /** Returns the data that the pin refers to, even if no service mounts it. */
   public static LocalData data(Node node, String key) {
-    Optional<String> path = note(node, key).path();
+    return data(key, note(node, key));
+  }
+
+  public static LocalData data(String key, PinNote note) {
+    Optional<String> path = note.path();
     return new LocalData(key, LocalData.isKeyOfPath(key) ? path.orElse(key) : key, path, "", true);
   }
 
@@ -76,9 +80,23 @@ public final class NodePins {
    * Replaces the pin by the mark of an old copy. A new pin or {@link #without} removes the mark.
    */
   public static Node withOldCopy(Node node, LocalData data) {
-    return withNotes(
-        without(node, data.key()),
-        Map.of(data.key(), new PinNote(data.path(), false, false, true)));
+    return withMark(node, data.key(), new PinNote(data.path(), false, false, true));
+  }
+
+  public static Node withMark(Node node, String key, PinNote oldCopy) {
+    return withNotes(without(node, key), Map.of(key, oldCopy));
+  }
+
+  /** Whether the node has a copy that a person has given up. */
+  public static boolean isGivenUp(Node node, String key) {
+    return note(node, key).givenUp() && !has(node, key);
+  }
+
+  /** Returns a new map with the notes of the node's pins and old copies. */
+  public static Map<String, PinNote> all(Node node) {
+    Map<String, PinNote> all = new TreeMap<>();
+    knownKeys(node).forEach(key -> all.put(key, note(node, key)));
+    return all;
   }
 
   /** The keys of the node's pins and of its old copies. */
@@ -87,7 +105,7 @@ public final class NodePins {
         Labels.pins(node.spec()).stream(), oldCopies(node).stream().map(LocalData::key));
   }
 
-  /** The copies that moves have left on the node. */
+  /** The copies that moves and resets have left on the node. */
   public static List<LocalData> oldCopies(Node node) {
     return notes(node).keySet().stream()
         .filter(key -> note(node, key).movedAway())
@@ -131,15 +149,26 @@ public final class NodePins {
   /** Returns instructions for moving a service and its data off the node. */
   public static String howToMove(Node node, LocalData data) {
     return node.status().state() == NodeState.DOWN
-        ? "To run it elsewhere, scale it to 0, restore the data there, and move the pin: \"docker node update --label-rm %s %s\", then \"%s\""
-            .formatted(Label.PIN.key() + data.key(), node.id(), command(List.of(data)))
+        ? "If its machine joins again, the pin follows once the data is recognized there. To confirm that yourself, or after copying the data to another node, scale it to 0 and move the pin: \"%s\", then \"%s\". To start empty: \"%s\""
+            .formatted(removalCommand(data, node), command(List.of(data)), resetCommand(data))
         : "To run it elsewhere: \"" + moveCommand(data) + "\"";
   }
 
   public static String moveCommand(LocalData data) {
-    return "waggle volume move "
-        + (data.source().matches("[\\w./-]+") ? data.source() : data.key())
-        + " NODE";
+    return "waggle volume move " + argument(data) + " NODE";
+  }
+
+  public static String resetCommand(LocalData data) {
+    return "waggle volume reset " + argument(data);
+  }
+
+  /** Names the data in a command line, without a need for quotes. */
+  public static String argument(LocalData data) {
+    return data.source().matches("[\\w./-]+") ? data.source() : data.key();
+  }
+
+  public static String removalCommand(LocalData data, Node node) {
+    return "docker node update --label-rm " + Label.PIN.key() + data.key() + " " + node.id();
   }
 
   /** Returns the command with which an operator pins the data to a node. */

@@ -175,6 +175,13 @@ public final class VolumePins {
       if (holder != null && !holder.id().equals(node.id())) {
         return Optional.of(describe(holder, one));
       }
+      if (holder == null
+          && NodePins.isGivenUp(node, one.key())
+          && !NodeStanding.isLost(state, node.id())) {
+        return Optional.of(
+            "%s has an old copy of %s: delete it with \"waggle volume rm\""
+                .formatted(node.displayName(), one.shown()));
+      }
     }
     int added = withoutNode(data).size();
     return added > 0 && counts.getOrDefault(node.id(), 0) + added > MAX_ON_A_NODE

@@ -12,7 +12,8 @@
  *       it.
  *   <li>A task waits for its data's node, and there for its predecessor. It never goes elsewhere.
  *   <li>A task with unpinned, writable data only prefers the node of its predecessor.
- *   <li>A pin outlives its service. It ends with its data or node, by a move, or by hand.
+ *   <li>A pin outlives its service. It ends with its data or node, by a move or reset, or by hand.
+ *   <li>A pin follows its machine to a new node id, if that very data is found there.
  * </ol>
  */
 @org.jspecify.annotations.NullMarked

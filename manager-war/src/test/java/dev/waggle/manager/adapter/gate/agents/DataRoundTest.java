@@ -16,6 +16,7 @@ import dev.waggle.protocol.data.DataReport;
 import dev.waggle.protocol.data.DataReport.Content;
 import dev.waggle.protocol.data.DataReport.HostPath;
 import dev.waggle.protocol.data.DataReport.VolumeCopy;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -72,6 +73,13 @@ class DataRoundTest {
 
   private String silence(byte[] answer) {
     return String.join("", ask(List.of(node("n")), answer, PATIENT).silent().values());
+  }
+
+  @Test
+  void the_report_of_an_older_version_has_no_former_nodes() {
+    byte[] json = "{\"Storage\":\"s\"}".getBytes(StandardCharsets.UTF_8);
+    assertThat(DataReports.read(json, new DataQuery(List.of(), List.of(), List.of(), List.of())))
+        .hasValueSatisfying(report -> assertThat(report.formerNodes()).isEmpty());
   }
 
   @Test

@@ -13,6 +13,7 @@ import dev.waggle.protocol.data.DataReport.Content;
 import dev.waggle.protocol.data.DataReport.DataUser;
 import dev.waggle.protocol.data.DataReport.HostPath;
 import dev.waggle.protocol.data.DataReport.VolumeCopy;
+import dev.waggle.protocol.data.FormerNode;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +35,7 @@ public final class Disks implements NodeDisks {
   public final Map<String, List<String>> remote = new HashMap<>();
   public final Set<String> missingImages = new HashSet<>();
   public final Map<String, Boolean> imagesFromRegistry = new HashMap<>();
+  public final Map<String, List<FormerNode>> formerNodes = new HashMap<>();
   public boolean oneEngine;
   private final Map<String, Map<String, Content>> contents = new HashMap<>();
 
@@ -85,7 +87,8 @@ public final class Disks implements NodeDisks {
                 Collectors.toMap(
                     image -> image, image -> imageVolumes.getOrDefault(image, List.of()))),
         remote.getOrDefault(node, List.of()),
-        imagesFromRegistry);
+        imagesFromRegistry,
+        formerNodes.getOrDefault(node, List.of()));
   }
 
   /** Marks all nodes as running this version, so that the leader queries their data. */
@@ -107,7 +110,10 @@ public final class Disks implements NodeDisks {
   public void settle(PolicyWorld world) {
     for (int i = 0; i < 5; i++) {
       for (Optional<DataSearch> search :
-          List.of(DataSearch.ofWaiting(world.state()), DataSearch.ofUnusedPins(world.state()))) {
+          List.of(
+              DataSearch.ofWaiting(world.state()),
+              DataSearch.ofLostNodes(world.state()),
+              DataSearch.ofUnusedPins(world.state()))) {
         search
             .flatMap(one -> one.resultCommand(world.state(), ask(one.nodes(), one.query())))
             .ifPresent(world::submit);

@@ -142,7 +142,7 @@ class VolumePinnerTest {
     assertThatThrownBy(() -> world.submit(NodeCommands.remove("n1", false)))
         .hasMessageContainingAll(
             "n1 has the pinned volume data",
-            "waggle volume move data NODE",
+            "waggle volume reset data",
             "dev.waggle.volume.",
             "--force");
 

@@ -15,9 +15,14 @@ import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.deciders.network.IngressExtensions;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.slot.LostData;
+import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.PinNote;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
@@ -47,6 +52,20 @@ class SwarmMetricsTest {
 
     assertThat(lines(never)).contains("waggle_backup_last_timestamp_seconds 0");
     assertThat(lines(once)).contains("waggle_backup_last_timestamp_seconds 1800000000");
+  }
+
+  @Test
+  void data_that_started_empty_and_old_data_that_turned_up_are_named() {
+    Node holder = Clusters.node("new").label("dev.waggle.volume.db", "here").build();
+    Node back =
+        NodePins.withMark(Clusters.node("back").build(), "files", PinNote.NONE.asGivenUp(true));
+    Draft draft = new Draft(clusterWith(Clusters.cluster(), () -> Stream.of(holder, back)));
+    LostData.keep(draft, Clusters.node("lost").label("dev.waggle.volume.db", "here").build());
+
+    assertThat(lines(draft.state()))
+        .filteredOn(line -> line.startsWith("waggle_data_"))
+        .containsExactly(
+            "waggle_data_started_empty{data=\"db\"} 1", "waggle_data_turned_up{data=\"files\"} 1");
   }
 
   @Test

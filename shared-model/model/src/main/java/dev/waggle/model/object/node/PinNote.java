@@ -8,8 +8,26 @@ import java.util.Optional;
  * @param path the data's path on the node, if it is a directory or a file
  * @param unwritten whether the data may not exist yet, so that a task may create it
  * @param manual whether an operator set the pin for future data, so that it stays while unused
- * @param movedAway whether the label has left with a move, so that the node has only an old copy
+ * @param movedAway whether the label has left, so that the node has only an old copy
+ * @param givenUp whether a person has given that copy up, so that tasks start without it. A leader
+ *     of 0.4 drops this, and then they wait
+ * @param forced whether it was given up by removing its node by force
  */
-public record PinNote(Optional<String> path, boolean unwritten, boolean manual, boolean movedAway) {
+public record PinNote(
+    Optional<String> path,
+    boolean unwritten,
+    boolean manual,
+    boolean movedAway,
+    boolean givenUp,
+    boolean forced) {
   public static final PinNote NONE = new PinNote(Optional.empty(), false, false, false);
+
+  public PinNote(Optional<String> path, boolean unwritten, boolean manual, boolean movedAway) {
+    this(path, unwritten, manual, movedAway, false, false);
+  }
+
+  /** The mark of this copy once it is given up. */
+  public PinNote asGivenUp(boolean byForce) {
+    return new PinNote(path, false, false, true, true, forced || byForce);
+  }
 }

@@ -1,0 +1,80 @@
+package dev.waggle.manager.core.reading.health;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.LostData;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.LeftData;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tells that data has started empty after {@code docker node rm --force}, until a person accepts
+ * that. Or that the old data has turned up, until it is pinned or deleted.
+ */
+public record DataLoss(LocalData data, NodeId node, boolean hasTurnedUp, String text) {
+  public static List<DataLoss> all(ClusterState state) {
+    Map<String, String> removedWith = new HashMap<>();
+    for (LeftData left : LostData.all(state)) {
+      left.notes().entrySet().stream()
+          .filter(note -> !note.getValue().movedAway())
+          .forEach(note -> removedWith.putIfAbsent(note.getKey(), left.name()));
+    }
+    List<DataLoss> all = new ArrayList<>();
+    Map<String, Node> holders = new HashMap<>();
+    state.nodes().forEach(node -> Labels.pins(node.spec()).forEach(key -> holders.put(key, node)));
+    for (Node node : state.nodes()) {
+      for (LocalData old : NodePins.oldCopies(node)) {
+        if (NodePins.note(node, old.key()).forced()) {
+          all.add(turnedUp(old, node, Optional.ofNullable(holders.get(old.key()))));
+        }
+      }
+      for (String key : Labels.pins(node.spec())) {
+        if (removedWith.containsKey(key)) {
+          all.add(startedEmpty(NodePins.data(node, key), node, removedWith.get(key)));
+        }
+      }
+    }
+    return all;
+  }
+
+  private static DataLoss startedEmpty(LocalData data, Node holder, String removed) {
+    return new DataLoss(
+        data,
+        holder.id(),
+        false,
+        Printable.line(
+            "%s started empty on %s, because %s was removed by force. Restore it, or let that machine join again. To end this warning: \"docker node update --label-add %s=%s %s\""
+                .formatted(
+                    data.shown(),
+                    holder.displayName(),
+                    removed,
+                    Label.PIN.key() + data.key(),
+                    Labels.LOSS_ACCEPTED,
+                    holder.id())));
+  }
+
+  private static DataLoss turnedUp(LocalData data, Node node, Optional<Node> holder) {
+    String unpin =
+        holder.map(own -> "\"%s\", then ".formatted(NodePins.removalCommand(data, own))).orElse("");
+    return new DataLoss(
+        data,
+        node.id(),
+        true,
+        Printable.line(
+            "the old data of %s has turned up on %s, after its node was removed by force. To go back to it, without what was written since, scale its services to 0 and run %s\"%s\". Otherwise delete it with \"waggle volume rm\""
+                .formatted(
+                    data.shown(),
+                    node.displayName(),
+                    unpin,
+                    NodePins.command(List.of(data), node.id().value()))));
+  }
+}
