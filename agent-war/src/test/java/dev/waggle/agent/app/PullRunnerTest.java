@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 
 class PullRunnerTest {
   private static final PullOrder ORDER =
-      new PullOrder("a.1", new ServiceId("s".repeat(25)), 1, "app:2", List.of("password"));
+      new PullOrder(
+          "a.1", new ServiceId("s".repeat(25)), 1, "app:2", List.of("password"), List.of());
 
   private final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
   private final BlockingQueue<EngineFailure> failures = new LinkedBlockingQueue<>();

@@ -11,17 +11,13 @@ import dev.waggle.cli.command.SwarmCommand;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.api.VolumeMovePlan;
-import dev.waggle.model.meta.Words;
 import dev.waggle.protocol.Paths;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,22 +31,8 @@ public final class MoveCommand extends SwarmCommand {
   private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
 
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration POLL_PAUSE = Duration.ofMillis(500);
-
-  /** As for a deploy that times out. */
-  private static final int NOT_STARTED = 4;
 
   private record Line(Optional<VolumeMovePlan> aux) {}
-
-  private record Named(String name) {}
-
-  private record Counts(long runningTasks, long desiredTasks) {}
-
-  private record Listed(Named spec, Counts serviceStatus) {
-    boolean runs() {
-      return serviceStatus.runningTasks() >= Math.max(1, serviceStatus.desiredTasks());
-    }
-  }
 
   @Parameters(index = "0", paramLabel = "NAME")
   @Matches(
@@ -85,7 +67,7 @@ public final class MoveCommand extends SwarmCommand {
       }
       VolumeMovePlan moved = move(connection, terminal);
       MoveText.result(name, moved).forEach(terminal::print);
-      awaitStart(connection, moved.services(), terminal);
+      StartWatch.await(connection, moved.services(), timeout, terminal);
       return 0;
     }
   }
@@ -133,28 +115,5 @@ public final class MoveCommand extends SwarmCommand {
                   terminal::printProgress)
               .orElseThrow(() -> new EOFException("the answer was cut off"));
         });
-  }
-
-  private void awaitStart(Connection connection, List<String> services, Terminal terminal) {
-    List<String> waiting = new ArrayList<>(services);
-    long deadline = System.nanoTime() + Lifetime.parse(timeout).toNanos();
-    while (!waiting.isEmpty()) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new Failure(
-            NOT_STARTED,
-            "the data has moved, but %s did not start within %s: see \"waggle explain %s\""
-                .formatted(Words.names(waiting), timeout, waiting.get(0)));
-      }
-      LockSupport.parkNanos(POLL_PAUSE.toNanos());
-      for (Listed service :
-          connection
-              .tryGet("/services?status=true", POLL_TIMEOUT)
-              .map(json -> EngineJson.api().listFromJson(json, Listed.class))
-              .orElse(List.of())) {
-        if (service.runs() && waiting.remove(service.spec().name())) {
-          terminal.print("  " + service.spec().name() + " is running");
-        }
-      }
-    }
   }
 }

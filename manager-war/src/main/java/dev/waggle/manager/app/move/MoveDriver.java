@@ -14,19 +14,31 @@ import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.api.VolumeMovePlan;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.protocol.PullReport;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The steps of one move: plan, stop, copy, install, commit. Any failure takes the move back. */
+/**
+ * The steps of one move: plan, pull, stop, copy, install, commit. Any failure takes the move back.
+ */
 final class MoveDriver {
   private static final long RENEW_MILLIS = 5_000;
   private static final long REPORT_MILLIS = 1_000;
   private static final long LEADER_MILLIS = 60_000;
   private static final long STOP_MILLIS = 600_000;
+  private static final long PULL_POLL_MILLIS = 2_000;
+
+  /** How long an image that was pulled is trusted to be there. */
+  private static final long PULLED_MILLIS = 60_000;
 
   /** The swarm, as one manager sees it. */
   interface Swarm {
@@ -44,6 +56,7 @@ final class MoveDriver {
   private final NodeDisks disks;
   private final DataTransport transport;
   private final Progress progress;
+  private final Map<String, Long> pulledAt = new HashMap<>();
   private String name = "";
   private String id = "";
   private long totalBytes;
@@ -61,7 +74,7 @@ final class MoveDriver {
 
   VolumeMovePlan run(String item, String node, boolean planOnly) throws InterruptedException {
     name = item;
-    submit(new MoveChange.Check());
+    submit(new MoveChange.Check(Optional.empty()));
     MovePlan plan = MovePlan.of(swarm.state(), name, node).orThrow();
     String from = plan.from().displayName();
     if (plan.isDone()) {
@@ -71,6 +84,7 @@ final class MoveDriver {
     List<String> notes = new LeftBehind(plan).check(disks);
     DataTransport.Estimate estimate = measure(plan);
     if (!planOnly) {
+      pullImages(plan);
       begin(plan);
       try {
         awaitStop();
@@ -112,6 +126,49 @@ final class MoveDriver {
     }
     totalBytes = estimate.bytes();
     return estimate;
+  }
+
+  private void pullImages(MovePlan plan) throws InterruptedException {
+    for (Service service : plan.needingImages()) {
+      String image = service.spec().imageOrEmpty();
+      Long last = pulledAt.get(image);
+      if (last == null || swarm.nowMillis() - last > PULLED_MILLIS) {
+        pull(plan.to(), service);
+        pulledAt.put(image, swarm.nowMillis());
+      }
+    }
+  }
+
+  private void pull(Node to, Service service) throws InterruptedException {
+    MoveChange.Pull wanted = new MoveChange.Pull(name, to.id(), service.spec().imageOrEmpty());
+    String subject = "the image of " + service.name();
+    String progressed = "";
+    long start = swarm.nowMillis();
+    long progressedAt = start;
+    while (true) {
+      PullReport report = commit(new MoveChange.Check(Optional.of(wanted))).pull().orElse(null);
+      if (report == null || report.hasImage()) {
+        return;
+      }
+      long now = swarm.nowMillis();
+      String text = Printable.line(report.text());
+      if (report.state() == PullReport.State.PULLING && !text.equals(progressed)) {
+        progressed = text;
+        progressedAt = now;
+      }
+      if (report.hasEnded() || now - progressedAt > STOP_MILLIS) {
+        throw new RejectedException(
+            Rejection.conflict(
+                "%s cannot get %s (%s). Pull or load it there, or deploy an image and a login that work"
+                    .formatted(to.displayName(), subject, text.isEmpty() ? "no answer" : text)));
+      }
+      show("Pulling " + subject + (text.isEmpty() ? "" : ": " + text));
+      renewIfDue();
+      // Each request costs a log entry.
+      while (swarm.nowMillis() - now < Math.min(PULL_POLL_MILLIS, 100 + (now - start) / 4)) {
+        swarm.pause();
+      }
+    }
   }
 
   private void begin(MovePlan plan) throws InterruptedException {
@@ -165,6 +222,8 @@ final class MoveDriver {
     if (!items.isEmpty()) {
       try (DataTransport.StagedCopy staged =
           transport.copy(plan.from(), plan.to(), items, this::report)) {
+        // A long copy gives time for a prune or a deploy.
+        pullImages(MovePlan.of(swarm.state(), name, plan.to().key()).orThrow());
         // Proves that no task has started since. A later move discards this staged copy.
         submit(new MoveChange.Renew(id));
         setAside = staged.install(this::report);

@@ -66,7 +66,7 @@ public final class Deciders {
             dispatcher::takesTasks,
             isSettled));
     pausable.add(new HistoryTrimmer(limits.maxObjects()));
-    pausable.add(new ImageKeeper());
+    pausable.add(new ImageKeeper(dispatcher.pulls()::imagesOfMoves));
     all.add(new RestoreHold(pausable, dispatcher::takesTasks));
     all.add(new StackKeeper());
     all.add(new PayloadReaper());

@@ -41,6 +41,7 @@ public final class Draft {
   private final DirtyMarks marks;
   private final Set<ServiceId> writtenServices = new HashSet<>();
   private final Set<String> renewedMoves = new HashSet<>();
+  private final List<ImageWish> imageWishes = new ArrayList<>();
   private final Map<ServiceId, DataHint> dataHints = new HashMap<>();
 
   /** The events since the last round. All forks share this list. */
@@ -220,6 +221,14 @@ public final class Draft {
     return renewedMoves.contains(id);
   }
 
+  public void wish(ImageWish wish) {
+    imageWishes.add(wish);
+  }
+
+  public List<ImageWish> imageWishes() {
+    return Collections.unmodifiableList(imageWishes);
+  }
+
   /** Records where a deploy found the service's data, for this round's new tasks. */
   public void setDataHint(ServiceId service, DataHint hint) {
     dataHints.put(service, hint);
@@ -362,6 +371,7 @@ public final class Draft {
     copy.backlogged = backlogged;
     copy.writtenServices.addAll(writtenServices);
     copy.renewedMoves.addAll(renewedMoves);
+    copy.imageWishes.addAll(imageWishes);
     copy.dataHints.putAll(dataHints);
     return copy;
   }

@@ -8,12 +8,16 @@ import dev.waggle.manager.core.commands.move.MoveChange;
 import dev.waggle.manager.core.deciders.data.DataTransport;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
+import dev.waggle.manager.core.deciders.update.ImagePulls;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
+import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.api.VolumeMovePlan;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.Labels;
@@ -22,17 +26,21 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountBuilder;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.PullOrder;
+import dev.waggle.protocol.PullReport;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The real driver, commands and deciders, with disks that copy at once. Data begins on n1. */
-final class MoveWorld implements MoveDriver.Swarm, DataTransport {
+final class MoveWorld implements MoveDriver.Swarm, DataTransport, Proposals {
   final PolicyWorld world = new PolicyWorld();
   final Disks disks = new Disks();
   final List<String> steps = new ArrayList<>();
@@ -47,8 +55,27 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport {
   long stuckMinutes;
   private final Map<String, Runnable> hooks = new HashMap<>();
 
+  final Set<String> missingImages = new HashSet<>();
+  PullReport.State pullState = PullReport.State.PRESENT;
+  private final ImagePulls pulls = new ImagePulls(any -> true, any -> true);
+
   MoveWorld() {
     Disks.upgrade(world);
+  }
+
+  /** From now on images are pulled ahead. The nodes report at each {@link #pause}. */
+  void pullAhead() {
+    world.pullAhead(pulls);
+  }
+
+  Map<NodeId, List<PullOrder>> orders() {
+    return pulls.orders(state(), any -> List.of());
+  }
+
+  private PullReport report(PullOrder order) {
+    return missingImages.contains(order.image()) || order.binds().contains("/typo")
+        ? new PullReport(order.id(), PullReport.State.MISSING, "No such image")
+        : new PullReport(order.id(), pullState, "1 of 2 layers");
   }
 
   static ServiceFixture using(ServiceFixture service, String... sources) {
@@ -90,7 +117,9 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport {
   }
 
   VolumeMovePlan move(String name, String node) {
+    pullAhead();
     VolumeMovePlan result = drive(name, node, false);
+    pause();
     run();
     return result;
   }
@@ -141,11 +170,28 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport {
       throw new RejectedException(LeaderErrors.NO_LEADER);
     }
     byte[] sent = EngineJson.api().toJsonBytes(new MoveChange.RequestBody(change, ""));
-    MoveChange received = EngineJson.api().fromJson(sent, MoveChange.RequestBody.class).change();
-    List<String> ids = new ArrayList<>();
-    world.change(draft -> ids.add(received.decide(draft, world.now()).orThrow()));
+    MoveChange.Committed answer =
+        EngineJson.api().fromJson(sent, MoveChange.RequestBody.class).commit(this);
     reach(kind + " answered");
-    return new MoveChange.Committed(ids.get(0), state().appliedIndex());
+    return EngineJson.api()
+        .fromJson(EngineJson.api().toJsonBytes(answer), MoveChange.Committed.class);
+  }
+
+  @Override
+  public <R> R submit(Command<R> command) {
+    List<R> results = new ArrayList<>();
+    world.change(draft -> results.add(command.decide(draft, world.now()).orThrow()));
+    return results.get(0);
+  }
+
+  @Override
+  public ClusterState read() {
+    return state();
+  }
+
+  @Override
+  public ClusterState stale() {
+    return state();
   }
 
   @Override
@@ -161,6 +207,11 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport {
   @Override
   public void pause() {
     assertThat(nowMillis()).as("an endless wait").isLessThan(3_600_000);
+    orders()
+        .forEach(
+            (node, all) ->
+                pulls.onReports(
+                    node, all.stream().map(this::report).toList(), world.now().clusterMillis()));
     if (isStuck) {
       stuckMinutes++;
     } else {

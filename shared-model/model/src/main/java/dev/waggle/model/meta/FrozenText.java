@@ -45,6 +45,7 @@ public enum FrozenText {
   IMAGE_RETRY("; waiting for the image on <>, which tries again: <>"),
   DUE_TO_TASK(" due to failure or early termination of task <\\w+: (.+)>"),
   DUE_TO_DEPENDENCY(" due to a failed dependency: <.+>"),
+  NO_SUCCESSOR(", and the old task stays: <>"),
   JOB_FAILED("the run failed: <>"),
   OVERTAKEN(" before the rollout ended"),
   RUNS_AGAIN("; it runs again"),

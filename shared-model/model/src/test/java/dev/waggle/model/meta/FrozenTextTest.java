@@ -47,6 +47,7 @@ class FrozenTextTest {
       IMAGE_RETRY|; waiting for the image on {host1}, which tries again: {denied}|
       DUE_TO_TASK| due to failure or early termination of task {a1: out of memory}|
       DUE_TO_DEPENDENCY| due to a failed dependency: {waits for db: no service db}|
+      NO_SUCCESSOR|, and the old task stays: {no node can run the new task}|
       JOB_FAILED|the run failed: {task a1}|
       OVERTAKEN| before the rollout ended|
       RUNS_AGAIN|; it runs again|

@@ -175,7 +175,7 @@ public final class DockerEngine
 
   /** Returns a store for image clean-up. It queues a record of each pull, which callers drain. */
   public ImageStore imageStore() {
-    EngineImages store = new EngineImages(queries, clients.client(queryHttp), images);
+    EngineImages store = new EngineImages(queries, clients.client(queryHttp), images, disks);
     images.recordPullsIn(store);
     return store;
   }

@@ -14,6 +14,7 @@ import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.validation.ImageReference;
 import dev.waggle.protocol.PullOrder;
+import dev.waggle.protocol.data.DataReport;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ final class EngineImages implements ImageStore {
   private final EngineQueries queries;
   private final DockerClient client;
   private final ImagePuller puller;
+  private final EngineDisks disks;
   private final Queue<PullResult> pulls = new ConcurrentLinkedQueue<>();
 
   /** The state before each running pull, by image name. Tasks that share a pull share this. */
@@ -51,7 +53,8 @@ final class EngineImages implements ImageStore {
    */
   private record BeforePull(Optional<String> oldId, Set<String> ids) {}
 
-  EngineImages(EngineQueries queries, DockerClient client, ImagePuller puller) {
+  EngineImages(EngineQueries queries, DockerClient client, ImagePuller puller, EngineDisks disks) {
+    this.disks = disks;
     this.queries = queries;
     this.client = client;
     this.puller = puller;
@@ -59,6 +62,11 @@ final class EngineImages implements ImageStore {
 
   @Override
   public void pullAhead(PullOrder order, Consumer<Progress> progress) {
+    for (String path : order.binds()) {
+      if (disks.paths().probe(path) == DataReport.Content.MISSING) {
+        throw EngineFailure.fatal("the new task binds " + path + ", which the node lacks");
+      }
+    }
     puller.pullAhead(order, progress);
   }
 

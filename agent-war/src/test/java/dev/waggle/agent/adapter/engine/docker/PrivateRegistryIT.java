@@ -249,7 +249,8 @@ class PrivateRegistryIT {
             engine
                 .imageStore()
                 .pullAhead(
-                    new PullOrder("a.1", new ServiceId("s".repeat(25)), 1, IMAGE, logins),
+                    new PullOrder(
+                        "a.1", new ServiceId("s".repeat(25)), 1, IMAGE, logins, List.of()),
                     progress -> {});
     assertThatThrownBy(() -> pull.accept(List.of()))
         .isInstanceOf(EngineFailure.Fatal.class)

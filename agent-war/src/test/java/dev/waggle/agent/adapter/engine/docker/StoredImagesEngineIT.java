@@ -100,9 +100,24 @@ class StoredImagesEngineIT {
     managers.answer(Fault.NONE, Fault.CUT);
     store.pullAhead(
         new PullOrder(
-            "1", task(image).task().serviceId().orElseThrow(), 1, image.toString(), List.of()),
+            "1",
+            task(image).task().serviceId().orElseThrow(),
+            1,
+            image.toString(),
+            List.of(),
+            List.of("/etc")),
         progress -> {});
     assertThat(managers.layerRequests).containsExactly("1 whole", "0 rest");
+    PullOrder withTypo =
+        new PullOrder(
+            "2",
+            task(image).task().serviceId().orElseThrow(),
+            1,
+            image.toString(),
+            List.of(),
+            List.of("/etc/typo"));
+    assertThatThrownBy(() -> store.pullAhead(withTypo, progress -> {}))
+        .hasMessageContaining("binds /etc/typo");
 
     managers.answer(Fault.UNKNOWN, Fault.UNKNOWN);
     dockerd.sh("docker image prune -f");

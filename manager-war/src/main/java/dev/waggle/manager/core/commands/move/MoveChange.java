@@ -1,9 +1,11 @@
 package dev.waggle.manager.core.commands.move;
 
 import dev.waggle.manager.core.deciders.data.MovingData;
+import dev.waggle.manager.core.deciders.update.UpdateRetry;
 import dev.waggle.manager.core.membership.backup.RestoreHold;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.ImageWish;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -17,9 +19,12 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.DataMove;
 import dev.waggle.model.object.node.PinNote;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.protocol.PullReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /** What the manager that drives a move asks of the leader. Each change may be sent twice. */
 public sealed interface MoveChange {
@@ -30,21 +35,49 @@ public sealed interface MoveChange {
 
   record RequestBody(MoveChange change, String actor) {
     public Committed commit(Proposals leader) {
-      Command<String> command = change::decide;
-      return new Committed(leader.submit(command.by(actor)), leader.read().appliedIndex());
+      AtomicReference<PullReport> pull = new AtomicReference<>();
+      Command<String> command = (draft, context) -> change.decide(draft, context, pull::set);
+      String id = leader.submit(command.by(actor));
+      return new Committed(id, leader.read().appliedIndex(), Optional.ofNullable(pull.get()));
     }
   }
 
   /**
    * @param index a log index at which the state has the change
+   * @param pull the state of the pull that a {@link Check} asks for; never from a leader of 0.4
    */
-  record Committed(String id, long index) {}
+  record Committed(String id, long index, Optional<PullReport> pull) {}
+
+  /** An image that the target of a move needs. */
+  record Pull(String item, NodeId to, String image) {}
+
+  default Verdict<String> decide(Draft draft, DecisionContext context, Consumer<PullReport> pull) {
+    return decide(draft, context);
+  }
 
   /** Returns the move's id, or "" if there is none. */
   Verdict<String> decide(Draft draft, DecisionContext context);
 
-  /** Changes nothing, and refuses while the swarm can move no data. */
-  record Check() implements MoveChange {
+  /** Refuses while the swarm can move no data. With an image, it lets the target pull that. */
+  record Check(Optional<Pull> pull) implements MoveChange {
+    @Override
+    public Verdict<String> decide(
+        Draft draft, DecisionContext context, Consumer<PullReport> answer) {
+      Pull wanted = pull.orElse(null);
+      if (wanted == null) {
+        return decide(draft, context);
+      }
+      return MovePlan.of(draft.state(), wanted.item(), wanted.to().value())
+          .then(
+              plan -> {
+                plan.needingImages().stream()
+                    .filter(service -> service.spec().imageOrEmpty().equals(wanted.image()))
+                    .findFirst()
+                    .ifPresent(service -> draft.wish(new ImageWish(service, wanted.to(), answer)));
+                return Verdict.accepted("");
+              });
+    }
+
     @Override
     public Verdict<String> decide(Draft draft, DecisionContext context) {
       return RestoreHold.isActive(draft.state())
@@ -123,6 +156,7 @@ public sealed interface MoveChange {
                 }
                 draft.put(source.withUpdatedAt(context.wallClock()));
                 draft.put(target.withUpdatedAt(context.wallClock()));
+                plan.awaitingMove().forEach(paused -> UpdateRetry.begin(draft, paused, context));
                 return Verdict.accepted(id);
               });
     }

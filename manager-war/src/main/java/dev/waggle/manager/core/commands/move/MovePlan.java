@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.commands.move;
 
 import dev.waggle.manager.core.deciders.data.MovingData;
+import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
-import dev.waggle.manager.core.deciders.schedule.NodeChecks;
+import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
@@ -12,6 +12,8 @@ import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.constraint.ConstraintMatcher;
+import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
@@ -20,11 +22,10 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.DataMove;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
-import dev.waggle.model.task.TaskState;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -193,13 +194,10 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
                     + ", which is pinned and overlaps the data: choose another node");
   }
 
-  /** Puts the tasks on the target one by one, so that their reservations and ports add up. */
   private Optional<String> cannotRun() {
-    Draft trial = new Draft(state);
     List<Task> tasks = tasks().stream().filter(group::isFollowedBy).toList();
-    tasks.forEach(trial::remove);
+    Successors successors = new Successors(state, tasks);
     for (Service service : group.services()) {
-      RetainedSpec spec = TaskFactory.retainedSpec(TaskFactory.effective(service));
       // Jobs can take turns, and a slot in an update needs room only once.
       Map<Long, Task> bySlot = new TreeMap<>();
       tasks.stream()
@@ -208,22 +206,59 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
                   task.serviceId().equals(Optional.of(service.id()))
                       && task.jobIteration().isEmpty())
           .forEach(task -> bySlot.put(task.slot(), task));
-      Iterator<Task> replicas = bySlot.values().iterator();
-      do {
-        Optional<NodeChecks.Refused> refused =
-            new NodeChecks(trial.state(), any -> true).of(spec).apply(to);
-        if (refused.isPresent()) {
-          return Optional.of(
-              "%s cannot run on %s (%s): change that, or choose another node"
-                  .formatted(service.name(), to.displayName(), refused.get().detail().get()));
-        }
-        if (replicas.hasNext()) {
-          Task task = replicas.next();
-          trial.put(
-              task.withNodeId(to.id()).withStatus(task.status().withState(TaskState.ASSIGNED)));
-        }
-      } while (replicas.hasNext());
+      Optional<String> refusal =
+          bySlot.isEmpty()
+              ? successors.refusal(TaskFactory.effective(service), to)
+              : bySlot.values().stream()
+                  .flatMap(task -> successors.place(release(service, task), task, to).stream())
+                  .findFirst();
+      if (refusal.isPresent()) {
+        return Optional.of(
+            "%s cannot run on %s (%s): change that, or choose another node"
+                .formatted(service.name(), to.displayName(), refusal.get()));
+      }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns the service with the spec of the task's successor. A stalled update keeps the old spec,
+   * unless its constraints exclude the target.
+   */
+  private Service release(Service service, Task task) {
+    Service kept = new ServingRelease(state, service).after(task);
+    return allowsTarget(kept.spec().taskTemplateOrEmpty()) ? kept : TaskFactory.effective(service);
+  }
+
+  /** The services whose images the target needs: for the stopped tasks, and for cron jobs. */
+  public List<Service> needingImages() {
+    return Stream.concat(
+            tasks().stream()
+                .filter(group::isFollowedBy)
+                .flatMap(task -> serviceOf(task).map(own -> release(own, task)).stream()),
+            group.services().stream()
+                .filter(service -> service.cron().isPresent())
+                .map(TaskFactory::effective))
+        .distinct()
+        .toList();
+  }
+
+  /** The services whose update has paused because its new constraints need this move. */
+  List<Service> awaitingMove() {
+    return tasks().stream()
+        .filter(task -> group.isFollowedBy(task) && !allowsTarget(state.templateOf(task)))
+        .flatMap(task -> serviceOf(task).stream())
+        .filter(Service::isUpdatePaused)
+        .distinct()
+        .toList();
+  }
+
+  private boolean allowsTarget(TaskSpec spec) {
+    return ConstraintParser.parseAll(spec.placementOrDefault().constraintsOrEmpty()).stream()
+        .allMatch(constraints -> ConstraintMatcher.matches(to, constraints));
+  }
+
+  private Optional<Service> serviceOf(Task task) {
+    return task.serviceId().flatMap(state.services()::get);
   }
 }

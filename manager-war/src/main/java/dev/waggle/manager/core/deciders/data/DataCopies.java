@@ -45,6 +45,7 @@ public record DataCopies(
     Set<NodeId> empty = new TreeSet<>();
     Map<NodeId, String> silent = new TreeMap<>();
     Map<NodeId, HostPath> compared = new HashMap<>();
+    Map<NodeId, HostPath> all = new HashMap<>();
     for (Node node : DataSearch.nodesOf(state)) {
       DataReport report = inventory.reports().get(node.id());
       if (NodePins.isGivenUp(node, data.key())) {
@@ -67,11 +68,17 @@ public record DataCopies(
         case UNKNOWN -> silent.put(node.id(), node.displayName() + " cannot read it");
         case MISSING, SPECIAL -> {}
       }
-      if (mustShare.test(node)
-          && (reported.content() != Content.MISSING || !NodeStanding.losesTasks(state, node.id()))
+      if ((reported.content() != Content.MISSING || !NodeStanding.losesTasks(state, node.id()))
           && reported.content() != Content.UNKNOWN) {
-        compared.put(node.id(), reported);
+        all.put(node.id(), reported);
+        if (mustShare.test(node)) {
+          compared.put(node.id(), reported);
+        }
       }
+    }
+    // What all nodes share is shared, even if constraints leave one node or none to compare.
+    if (compared.size() < 2 && isShared(all.values())) {
+      compared.putAll(all);
     }
     boolean shared = isShared(compared.values());
     filled.replaceAll((node, copy) -> shared && compared.containsKey(node) ? NETWORK : copy);

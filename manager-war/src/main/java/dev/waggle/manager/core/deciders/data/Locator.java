@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.deciders.data;
 
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.schedule.NodeChecks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.NodePins;
@@ -204,12 +206,35 @@ public final class Locator {
       if (nodes.stream().map(this::dataOn).distinct().count() <= 1) {
         return new Location.Nowhere();
       }
+      int most = nodes.stream().mapToInt(node -> dataOn(node).size()).max().orElseThrow();
+      nodes.removeIf(node -> dataOn(node).size() < most);
     }
-    Node best =
-        Collections.max(
-            nodes,
-            Comparator.<Node, Boolean>comparing(node -> !NodeStanding.losesTasks(state, node.id()))
-                .thenComparing(node -> dataOn(node).size()));
+    Node best = nodes.get(0);
+    if (nodes.size() > 1) {
+      // These nodes see the same data, so only the tasks' needs decide.
+      NodeChecks checks = new NodeChecks(state, any -> true);
+      List<Function<Node, Optional<NodeChecks.Refused>>> needs =
+          group.services().stream().map(one -> checks.of(TaskFactory.retainedSpec(one))).toList();
+      Function<Node, List<NodeChecks.Refused>> refusals =
+          node -> needs.stream().flatMap(need -> need.apply(node).stream()).toList();
+      best =
+          Collections.min(
+              nodes,
+              Comparator.<Node>comparingInt(node -> refusals.apply(node).size())
+                  .thenComparing(node -> !allowed.contains(node.id()))
+                  .thenComparingInt(node -> -dataOn(node).size()));
+      List<NodeChecks.Refused> refused = refusals.apply(best);
+      if (!refused.isEmpty() && (refused.size() == needs.size() || !allowed.contains(best.id()))) {
+        return new Location.Undecided(
+            ReportLimits.text(
+                "no suitable node has %s (%s: %s)"
+                    .formatted(
+                        dataOn(best).get(0).shown(),
+                        best.displayName(),
+                        refused.get(0).detail().get())),
+            true);
+      }
+    }
     return dataOn(best).isEmpty()
         ? new Location.Nowhere()
         : pins.refusal(dataOn(best), best)

@@ -36,7 +36,7 @@ public final class ImageAccess {
         .findFirst();
   }
 
-  /** Lets the node read the image, if it is a stored one, until no update to it runs. */
+  /** Lets the node read the image, if it is a stored one, until no update or move pulls it. */
   public static void allowPullAhead(Draft draft, NodeId node, String name) {
     draft
         .state()

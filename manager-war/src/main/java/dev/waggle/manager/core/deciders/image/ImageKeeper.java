@@ -2,7 +2,6 @@ package dev.waggle.manager.core.deciders.image;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Table;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.object.Node;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -27,9 +27,14 @@ public final class ImageKeeper implements Decider {
   private static final long SHORTAGE_MILLIS = Duration.ofMinutes(10).toMillis();
 
   /** The tables that the last decision left. Most rounds change only tasks, and are skipped. */
-  private List<Table<?, ?>> checked = List.of();
+  private List<?> checked = List.of();
 
   private long dueMillis = Long.MAX_VALUE;
+  private final Supplier<List<String>> imagesOfMoves;
+
+  public ImageKeeper(Supplier<List<String>> imagesOfMoves) {
+    this.imagesOfMoves = imagesOfMoves;
+  }
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
@@ -49,16 +54,17 @@ public final class ImageKeeper implements Decider {
     }
   }
 
-  private static List<Table<?, ?>> inputs(ClusterState state) {
+  private List<?> inputs(ClusterState state) {
     return List.of(
         state.images(),
         state.nodes(),
         state.services(),
         state.retainedSpecs(),
-        state.stackRevisions());
+        state.stackRevisions(),
+        imagesOfMoves.get());
   }
 
-  private static void reconcile(Draft draft, long now) {
+  private void reconcile(Draft draft, long now) {
     ClusterState state = draft.state();
     Set<String> named = ImageUsers.named(state);
     Set<String> updating =
@@ -84,7 +90,9 @@ public final class ImageKeeper implements Decider {
                 .withExpiresMillis(expires)
                 .withHolders(ImageCopies.holders(state, image).stream().map(Node::id).toList())
                 .withPullingAhead(
-                    updating.contains(image.key()) ? image.pullingAhead() : List.of()));
+                    updating.contains(image.key()) || imagesOfMoves.get().contains(image.key())
+                        ? image.pullingAhead()
+                        : List.of()));
       }
     }
   }

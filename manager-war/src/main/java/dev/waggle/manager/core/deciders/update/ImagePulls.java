@@ -1,7 +1,9 @@
 package dev.waggle.manager.core.deciders.update;
 
+import dev.waggle.manager.core.deciders.image.ImageAccess;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.ImageWish;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
@@ -9,17 +11,28 @@ import dev.waggle.model.object.Service;
 import dev.waggle.protocol.PullOrder;
 import dev.waggle.protocol.PullReport;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The images that nodes pull ahead for updates. This is soft state, so it costs no log entries: a
- * new leader asks the nodes again. Confined to the control thread.
+ * The images that nodes pull ahead for updates and moves. This is soft state, so it costs no log
+ * entries: a new leader asks the nodes again. Confined to the control thread.
  */
 public final class ImagePulls {
+  /** How long a move's pull goes on after the last request for it. */
+  private static final long WISH_MILLIS = 10_000;
+
+  private record Wanted(NodeId node, String image, Optional<String> login) {}
+
+  private record MovePull(UpdatePulls pulls, long expiresMillis) {}
+
+  private final Map<Wanted, MovePull> moves = new LinkedHashMap<>();
   private final Predicate<NodeId> takesTasks;
   private final Predicate<ClusterState> isSettled;
   private final Map<ServiceId, UpdatePulls> updates = new TreeMap<>();
@@ -42,7 +55,7 @@ public final class ImagePulls {
         (id, known) ->
             known != null && known.isCurrent(state)
                 ? known
-                : new UpdatePulls(context.freshId(), state, service, takesTasks));
+                : new UpdatePulls(context.freshId(), service, takesTasks).queueOutdated(state));
   }
 
   boolean isSettled(ClusterState state) {
@@ -60,12 +73,55 @@ public final class ImagePulls {
         });
   }
 
+  /** Orders the pulls that moves ask for. A result is told once, so the next request pulls anew. */
+  void answerMoves(Draft draft, DecisionContext context) {
+    ClusterState state = draft.state();
+    long now = context.clusterMillis();
+    if (moves.values().removeIf(move -> move.expiresMillis() <= now)) {
+      revision++;
+    }
+    for (ImageWish wish : draft.imageWishes()) {
+      revision++;
+      Service service = wish.service();
+      NodeId node = wish.node();
+      Wanted key =
+          new Wanted(node, service.spec().imageOrEmpty(), service.bookkeeping().registryAuth());
+      MovePull known = moves.remove(key);
+      UpdatePulls pulls =
+          known == null ? new UpdatePulls(context.freshId(), service, takesTasks) : known.pulls();
+      PullReport report = new PullReport("", PullReport.State.PRESENT, "");
+      if (pulls.needsPull(state, node)) {
+        report =
+            pulls
+                .await(state, node, now)
+                .or(() -> pulls.lastReport(node))
+                .orElse(new PullReport("", PullReport.State.PULLING, ""));
+      }
+      if (!report.hasEnded()) {
+        moves.put(key, new MovePull(pulls, now + WISH_MILLIS));
+        ImageAccess.allowPullAhead(draft, node, key.image());
+      }
+      wish.answer().accept(report);
+    }
+  }
+
+  public List<String> imagesOfMoves() {
+    return moves.keySet().stream().map(Wanted::image).toList();
+  }
+
+  private Stream<UpdatePulls> withMoves(Stream<UpdatePulls> ofUpdates) {
+    return Stream.concat(ofUpdates, moves.values().stream().map(MovePull::pulls));
+  }
+
   long nextMillis() {
-    return updates.values().stream().mapToLong(UpdatePulls::dueMillis).min().orElse(Long.MAX_VALUE);
+    return Stream.concat(
+            updates.values().stream().map(UpdatePulls::dueMillis),
+            moves.values().stream().map(MovePull::expiresMillis))
+        .reduce(Long.MAX_VALUE, Math::min);
   }
 
   public void onReports(NodeId node, List<PullReport> reports, long nowMillis) {
-    for (UpdatePulls update : updates.values()) {
+    for (UpdatePulls update : withMoves(updates.values().stream()).toList()) {
       if (update.onReports(node, reports, nowMillis)) {
         revision++;
       }
@@ -80,6 +136,7 @@ public final class ImagePulls {
 
   public void clear() {
     updates.clear();
+    moves.clear();
   }
 
   /** Returns a counter that changes whenever the orders for the same state may have. */
@@ -95,8 +152,7 @@ public final class ImagePulls {
   public Map<NodeId, List<PullOrder>> orders(
       ClusterState state, Function<Service, List<String>> logins) {
     Map<NodeId, List<PullOrder>> orders = new TreeMap<>();
-    updates.values().stream()
-        .filter(update -> update.isCurrent(state))
+    withMoves(updates.values().stream().filter(update -> update.isCurrent(state)))
         .forEach(
             update ->
                 update

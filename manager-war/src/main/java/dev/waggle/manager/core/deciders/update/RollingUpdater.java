@@ -13,6 +13,8 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.FrozenText;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
@@ -30,7 +32,8 @@ import java.util.stream.LongStream;
  * Replaces the tasks of changed services a few slots at a time, monitors the new tasks, and pauses
  * or rolls back when too many fail. An update run starts when the spec changes and ends completed
  * or paused; all its progress is in the state. It waits indefinitely for a task that cannot be
- * scheduled or whose node is lost; the task's status gives the reason.
+ * scheduled or whose node is lost; the task's status gives the reason. But it pauses rather than
+ * stop a task with data for such a one.
  */
 public final class RollingUpdater implements Decider {
   private final ReplicatedOrchestrator replicated = new ReplicatedOrchestrator();
@@ -54,6 +57,7 @@ public final class RollingUpdater implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
     pulls.ifPresent(all -> all.markDue(draft, context.clusterMillis()));
+    pulls.ifPresent(all -> all.answerMoves(draft, context));
     Set<ServiceId> dirty = draft.dirtyServices();
     for (ServiceId id : AffectedServices.of(draft)) {
       draft
@@ -191,6 +195,14 @@ public final class RollingUpdater implements Decider {
             .orElseGet(() -> due.stream().limit(room).toList());
     if (gate.filter(ImageGate::hasRejected).isPresent()) {
       return; // the next round counts the failure
+    }
+    Optional<String> obstacle = Successors.obstacle(draft.state(), next, trials.rules());
+    if (obstacle.isPresent()) {
+      // No failure action: the spec must stay, because a move of the data may be what it needs.
+      String what = service.isRollingBack() ? "rollback paused" : "update paused";
+      String cause = FrozenText.NO_SUCCESSOR.text(Printable.line(obstacle.get()));
+      end(draft, context, UpdateStatuses.paused(service, what + cause));
+      return;
     }
     next.forEach(slot -> slot.replace(draft, context, run, trials.rules()));
     boolean isIdle = next.isEmpty() && inFlight == 0;

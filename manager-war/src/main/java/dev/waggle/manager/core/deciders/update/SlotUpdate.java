@@ -144,6 +144,10 @@ record SlotUpdate(
         : Optional.empty();
   }
 
+  boolean stopsFirst(UpdateRules rules) {
+    return healthyTask().isPresent() && overlapping(rules).isEmpty();
+  }
+
   /** Returns the outdated task that is running or starting, if any. */
   Optional<Task> serving() {
     return wanted().stream()

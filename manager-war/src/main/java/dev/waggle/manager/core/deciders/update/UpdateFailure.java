@@ -88,6 +88,11 @@ public final class UpdateFailure {
         .map(TaskErrors::withoutTemplates);
   }
 
+  /** Why the update has paused before it stopped a task with data, if it has. */
+  public static Optional<String> obstacleOf(Service service) {
+    return service.updateStatus().flatMap(one -> FrozenText.NO_SUCCESSOR.find(one.message(), 1));
+  }
+
   /** Whether a failed update was rolled back. Only a manual rollback keeps a previous spec. */
   public static boolean wasRolledBack(Service service) {
     return service.previousSpec().isEmpty()

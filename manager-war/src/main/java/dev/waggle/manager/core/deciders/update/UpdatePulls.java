@@ -6,13 +6,17 @@ import dev.waggle.manager.core.deciders.schedule.StoredImageFilter;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.policy.MountKind;
 import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.volume.BindOptions;
+import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.validation.ImageReference;
 import dev.waggle.protocol.PullOrder;
@@ -25,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The nodes that pull the image of one update run, and what they have reported. */
+/** The nodes that pull the image of one update run or move, and what they have reported. */
 final class UpdatePulls {
   /** The most nodes that pull ahead at a time. Stalled pulls do not count. */
   static final int MAX_NODES = 20;
@@ -68,14 +72,17 @@ final class UpdatePulls {
     }
   }
 
-  /**
-   * Queues the nodes that have a task to replace and suit the new spec, in the order of the slots.
-   */
-  UpdatePulls(String id, ClusterState state, Service service, Predicate<NodeId> takesTasks) {
+  UpdatePulls(String id, Service service, Predicate<NodeId> takesTasks) {
     this.id = id;
     this.service = service;
     this.run = runOf(service);
     this.takesTasks = takesTasks;
+  }
+
+  /**
+   * Queues the nodes that have a task to replace and suit the new spec, in the order of the slots.
+   */
+  UpdatePulls queueOutdated(ClusterState state) {
     state.tasksOf(service.id()).stream()
         .filter(
             task ->
@@ -85,8 +92,10 @@ final class UpdatePulls {
         .sorted(Comparator.comparing(task -> Place.of(service, task)))
         .flatMap(task -> task.nodeId().stream())
         .distinct()
-        .filter(node -> needsPull(state, node))
+        // A dependency may yet create a path, so those are checked in the slot's turn.
+        .filter(node -> needsPull(state, node) && newBinds(state, node).isEmpty())
         .forEach(node -> nodes.put(node, new NodePull()));
+    return this;
   }
 
   boolean isCurrent(ClusterState state) {
@@ -114,11 +123,30 @@ final class UpdatePulls {
     return service.spec().imageOrEmpty();
   }
 
-  /** False if the node cannot or must not pull ahead, or if the service runs the image there. */
+  /** False if the node cannot or must not pull ahead, or if there is nothing to find out. */
   boolean needsPull(ClusterState state, NodeId node) {
     return canPull(state, node)
         && !isForbidden(state, node)
-        && state.tasksOn(node).stream().noneMatch(task -> runsImage(state, task));
+        && (state.tasksOn(node).stream().noneMatch(task -> runsImage(state, task))
+            || !newBinds(state, node).isEmpty());
+  }
+
+  /** The paths that the successor of a task with data would mount anew, and would not create. */
+  private List<String> newBinds(ClusterState state, NodeId node) {
+    List<Mount> mounts = service.spec().taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty();
+    return (mounts.isEmpty() ? List.<Task>of() : state.tasksOn(node))
+        .stream()
+            .filter(task -> task.serviceId().equals(Optional.of(service.id())))
+            .filter(task -> DesiredState.isWanted(task) && new TaskData(state, task).followsData())
+            .map(task -> state.templateOf(task).containerOrEmpty().mountsOrEmpty())
+            .flatMap(old -> mounts.stream().filter(mount -> !old.contains(mount)))
+            .filter(mount -> MountKind.of(mount).isBind())
+            .filter(
+                mount -> !mount.bindOptions().flatMap(BindOptions::createMountpoint).orElse(false))
+            .flatMap(mount -> mount.source().stream())
+            .filter(path -> !path.contains("{{"))
+            .distinct()
+            .toList();
   }
 
   /** Neither image nor login reaches a node that the service's constraints exclude. */
@@ -259,7 +287,13 @@ final class UpdatePulls {
         room -= counts ? 1 : 0;
         orders.put(
             entry.getKey(),
-            new PullOrder(orderId(pull), service.id(), run, imageOf(service), logins));
+            new PullOrder(
+                orderId(pull),
+                service.id(),
+                run,
+                imageOf(service),
+                logins,
+                newBinds(state, entry.getKey())));
       }
     }
     return orders;

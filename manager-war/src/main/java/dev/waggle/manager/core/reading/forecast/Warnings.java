@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.reading.forecast;
 
 import dev.waggle.manager.core.deciders.data.DataAdvice;
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.reading.forecast.Moves.Move;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
@@ -111,6 +112,12 @@ final class Warnings {
               + (service.hold().isPresent() && service.updateStatus().isPresent()
                   ? " would not begin: it " + service.updateStatus().get().message() + "."
                   : " would not finish while its new tasks are pending."));
+    }
+    if (effects.withRequest().isInRequest(service.id())) {
+      last.services()
+          .get(service.id())
+          .flatMap(UpdateFailure::obstacleOf)
+          .ifPresent(why -> all.add("The update of " + name + " would fail: " + why));
     }
     if (stops) {
       new DataAdvice(last, pins, service)

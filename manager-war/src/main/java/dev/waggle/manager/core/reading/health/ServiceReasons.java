@@ -109,6 +109,10 @@ final class ServiceReasons {
   }
 
   private String becauseOfTask(String what) {
+    Optional<String> obstacle = UpdateFailure.obstacleOf(service.service());
+    if (obstacle.isPresent()) {
+      return Texts.sentence(what + ": " + obstacle.get());
+    }
     String reason =
         UpdateFailure.reasonOf(service.service())
             .map(text -> ": " + ExitMessages.plain(text))

@@ -149,6 +149,12 @@ public record TaskData(ClusterState state, Task task) {
     return hasRun() && !(mounted().isEmpty() && task.anonymousVolumes().isEmpty());
   }
 
+  /** Whether the task has pinned data, or is the only one that writes its own. */
+  public boolean followsData() {
+    return hasPinnedData()
+        || (dataPolicy().followsPins() && mounted().stream().anyMatch(LocalData::writable));
+  }
+
   public boolean hasPinnedData() {
     return guard().filter(guard -> !guard.pinned().isEmpty()).isPresent();
   }

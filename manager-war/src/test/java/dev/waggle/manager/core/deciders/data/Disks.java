@@ -27,7 +27,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The disks of a {@link PolicyWorld}'s nodes. Paths below {@code /nfs} are on a file server. */
+/**
+ * The disks of a {@link PolicyWorld}'s nodes. Paths below {@code /nfs} are on a file server, and
+ * those below {@code /common} on the one machine of all nodes.
+ */
 public final class Disks implements NodeDisks {
   public final Map<String, List<DataUser>> containers = new HashMap<>();
   public final Map<String, List<String>> imageVolumes = new HashMap<>();
@@ -77,7 +80,7 @@ public final class Disks implements NodeDisks {
                         path,
                         of(node).getOrDefault(path, Content.MISSING),
                         "/",
-                        storage,
+                        path.startsWith("/common") ? "one machine" : storage,
                         path.startsWith("/nfs")))
             .toList(),
         containers.getOrDefault(node, List.of()),

@@ -138,7 +138,10 @@ public final class PolicyWorld {
                 this::answers,
                 any -> true)
                 .stream(),
-            Stream.of(new StackKeeper(), new PayloadReaper(), new ImageKeeper()))
+            Stream.of(
+                new StackKeeper(),
+                new PayloadReaper(),
+                new ImageKeeper(() -> pulls.map(ImagePulls::imagesOfMoves).orElse(List.of()))))
         .<Decider>flatMap(some -> some)
         .toList();
   }

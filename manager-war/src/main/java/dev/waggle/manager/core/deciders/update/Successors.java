@@ -1,0 +1,138 @@
+package dev.waggle.manager.core.deciders.update;
+
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.schedule.NodeChecks;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.task.TaskState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds a node for the successors of tasks with data, before an update or a move stops them. It
+ * works on a copy of the state, so that the reservations and ports of several successors add up.
+ */
+public final class Successors {
+  private final ClusterState state;
+  private final Draft trial;
+
+  /**
+   * @param replaced the tasks that count as gone
+   */
+  public Successors(ClusterState state, List<Task> replaced) {
+    this.state = state;
+    trial = new Draft(state);
+    replaced.forEach(trial::remove);
+  }
+
+  /** Why an update must not replace these slots, with the way out. */
+  static Optional<String> obstacle(ClusterState state, List<SlotUpdate> slots, UpdateRules rules) {
+    List<Task> stopping =
+        slots.stream()
+            .filter(slot -> slot.stopsFirst(rules) && slot.healthyOn().isPresent())
+            .flatMap(slot -> slot.healthyTask().stream())
+            .filter(task -> new TaskData(state, task).followsData())
+            .toList();
+    if (stopping.isEmpty()) {
+      return Optional.empty();
+    }
+    Successors successors = new Successors(state, stopping);
+    VolumePins pins = VolumePins.of(state);
+    return stopping.stream()
+        .flatMap(old -> successors.obstacle(pins, slots.get(0).service(), old).stream())
+        .findFirst();
+  }
+
+  private Optional<String> obstacle(VolumePins pins, Service service, Task old) {
+    List<LocalData> tied = pins.tiedData(service, old.slot());
+    List<LocalData> unlocated = pins.withoutNode(tied);
+    for (Node node : unlocated.isEmpty() ? List.<Node>of() : DataSearch.nodesOf(state)) {
+      if (NodeStanding.isLost(state, node.id())) {
+        return Optional.of(
+            "%s may be on %s, which is Down. Start that node, or name the node for the data: %s"
+                .formatted(
+                    unlocated.get(0).shown(), node.displayName(), NodePins.command(unlocated)));
+      }
+    }
+    for (LocalData data : tied) {
+      Node holder = pins.holder(data).orElse(null);
+      if (holder != null) {
+        return pins.refusal(tied, holder)
+            .or(() -> place(service, old, holder))
+            .map(
+                why ->
+                    "%s, and cannot run the new task (%s). Change that, or move the data: %s"
+                        .formatted(
+                            VolumePins.describe(holder, data), why, NodePins.moveCommand(data)));
+      }
+    }
+    Node own = old.nodeId().flatMap(state.nodes()::get).orElseThrow();
+    Optional<String> why = place(service, old, own);
+    return why.isEmpty() || state.nodes().stream().anyMatch(n -> place(service, old, n).isEmpty())
+        ? Optional.empty()
+        : Optional.of(
+            "no node can run the new task (%s: %s)".formatted(own.displayName(), why.get()));
+  }
+
+  /** Puts a successor with the service's spec on the node, or says why that cannot run it. */
+  public Optional<String> place(Service service, Task old, Node node) {
+    Optional<String> refused = refusal(service, node);
+    if (refused.isEmpty()) {
+      trial.put(TaskFactory.retainedSpec(service));
+      trial.put(
+          old.withNodeId(node.id())
+              .withStatus(old.status().withState(TaskState.ASSIGNED))
+              .withBookkeeping(Task.Bookkeeping.of(service.bookkeeping().specVersion(), 0)));
+    }
+    return refused;
+  }
+
+  /** Why the node cannot run one more task. One that only reconnects counts as Ready. */
+  public Optional<String> refusal(Service service, Node node) {
+    trial.state().tasksOn(node.id()).stream()
+        .filter(task -> !task.state().isTerminal() && givesWay(task, service))
+        .forEach(trial::remove);
+    return new NodeChecks(trial.state(), any -> true)
+        .of(TaskFactory.retainedSpec(service))
+        .apply(
+            NodeStanding.isLost(state, node.id())
+                ? node
+                : node.withStatus(node.status().withState(NodeState.READY)))
+        .map(refused -> refused.detail().get());
+  }
+
+  /** A deploy may pass a port or memory from one service to another. */
+  private boolean givesWay(Task task, Service to) {
+    Service other = task.serviceId().flatMap(state.services()::get).orElse(null);
+    if (other == null || !DesiredState.isWanted(task)) {
+      return true;
+    }
+    return !other.id().equals(to.id())
+        && other.bookkeeping().updateRun().isPresent()
+        && other.hold().isEmpty()
+        && !trial
+            .state()
+            .specOf(task)
+            .map(Successors::room)
+            .equals(Optional.of(room(TaskFactory.retainedSpec(other))));
+  }
+
+  private static List<?> room(RetainedSpec spec) {
+    return List.of(
+        spec.taskTemplate().reservations(),
+        spec.taskTemplate().placementOrDefault(),
+        spec.endpoint());
+  }
+}
