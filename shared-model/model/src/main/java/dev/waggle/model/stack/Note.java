@@ -1,6 +1,7 @@
 package dev.waggle.model.stack;
 
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * An error, warning or hint about a stack's files. It never quotes a value.
@@ -8,8 +9,15 @@ import java.util.Locale;
  * @param file empty if the note is not about a file
  * @param line counted from 1; 0 if the note is not about a line
  * @param key the path, such as {@code services.web.build}; may be empty
+ * @param advice true for a warning that {@code --strict} lets pass. Older clients know no other
+ *     level
  */
-public record Note(Level level, String file, int line, String key, String text) {
+public record Note(
+    Level level, String file, int line, String key, String text, Optional<Boolean> advice) {
+  public Note(Level level, String file, int line, String key, String text) {
+    this(level, file, line, key, text, Optional.empty());
+  }
+
   /** An error refuses the deploy. */
   public enum Level {
     ERROR,
@@ -34,13 +42,18 @@ public record Note(Level level, String file, int line, String key, String text) 
     return new Note(other, file, line, key, message);
   }
 
+  /** For a warning about a result that may well be right. */
+  public Note asAdvice() {
+    return new Note(level, file, line, key, text, Optional.of(true));
+  }
+
   public boolean isError() {
     return level == Level.ERROR;
   }
 
-  /** With {@code --strict} a warning is an error. */
+  /** With {@code --strict} a warning is an error, unless it is advice. */
   public Note strict() {
-    return level == Level.WARNING ? new Note(Level.ERROR, file, line, key, text) : this;
+    return level == Level.WARNING && !advice.orElse(false) ? withMessage(Level.ERROR, text) : this;
   }
 
   /** Formats the note as {@code compose.yaml:7: services.web.build: TEXT}. */
