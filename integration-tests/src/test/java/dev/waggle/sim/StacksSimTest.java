@@ -3,6 +3,8 @@ package dev.waggle.sim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.manager.adapter.host.LocalHost;
+import dev.waggle.manager.adapter.images.BlobStore;
+import dev.waggle.manager.adapter.images.LayerFiles;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.deciders.data.Inventory;
@@ -111,7 +113,9 @@ class StacksSimTest {
                 .withPrune(true)
                 .withResolveImage(Optional.of(DeployRequest.ResolveImage.NEVER)))
         .command(
-            new LocalHost(Optional.empty(), "sim", Path.of("")), (nodes, query) -> Inventory.NONE);
+            new LocalHost(Optional.empty(), "sim", Path.of("")),
+            (nodes, query) -> Inventory.NONE,
+            new LayerFiles(new BlobStore(Path.of("no images"))));
   }
 
   private record Whole(Simulation world) implements PolicyCheck {

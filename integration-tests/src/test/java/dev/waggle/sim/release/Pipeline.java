@@ -2,6 +2,8 @@ package dev.waggle.sim.release;
 
 import static dev.waggle.sim.check.ReleaseFacts.image;
 
+import dev.waggle.manager.adapter.images.BlobStore;
+import dev.waggle.manager.adapter.images.LayerFiles;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -20,6 +22,7 @@ import dev.waggle.sim.check.ReleaseFacts.Seen;
 import dev.waggle.sim.check.Step;
 import dev.waggle.sim.world.Operator;
 import dev.waggle.sim.world.Simulation;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +64,10 @@ final class Pipeline implements PolicyCheck {
           message,
           state ->
               StackFiles.load(new Stack(state, Shop.NAME), request)
-                  .command(world.registry(), (nodes, query) -> Inventory.NONE));
+                  .command(
+                      world.registry(),
+                      (nodes, query) -> Inventory.NONE,
+                      new LayerFiles(new BlobStore(Path.of("no images")))));
     } catch (RejectedException refused) {
       String why = refused.getMessage();
       world.trace().line("operator", why);

@@ -33,6 +33,7 @@ import dev.waggle.manager.app.move.VolumeMover;
 import dev.waggle.manager.core.commands.session.ConsoleLogins;
 import dev.waggle.manager.core.commands.session.Requester;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.membership.backup.BackupService;
 import dev.waggle.manager.core.membership.cluster.Admission;
 import dev.waggle.manager.core.membership.cluster.ClientIssuer;
@@ -245,6 +246,10 @@ final class ManagerNode implements AutoCloseable {
 
   List<Metric> requestMetrics() {
     return gate.requestMetrics();
+  }
+
+  ImageFiles imageFiles() {
+    return images.files();
   }
 
   NodeDisks disks() {

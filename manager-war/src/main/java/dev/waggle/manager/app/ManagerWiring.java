@@ -12,6 +12,7 @@ import dev.waggle.manager.core.agents.dispatch.AgentDispatch;
 import dev.waggle.manager.core.commands.session.ConsoleLogins;
 import dev.waggle.manager.core.commands.session.Requester;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.membership.backup.BackupService;
 import dev.waggle.manager.core.membership.cluster.Admission;
 import dev.waggle.manager.core.membership.cluster.ClientIssuer;
@@ -128,6 +129,12 @@ public class ManagerWiring {
   @Singleton
   ViewSource views() {
     return node().views();
+  }
+
+  @Produces
+  @Singleton
+  ImageFiles imageFiles() {
+    return node().imageFiles();
   }
 
   @Produces

@@ -2,6 +2,7 @@ package dev.waggle.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.DirectoryUse;
 import dev.waggle.model.stack.Note;
 import java.util.Objects;
@@ -55,6 +56,22 @@ class DirectoryUsesTest {
   void code_is_what_the_image_is_built_from(
       String mount, String build, DirectoryUse.Code expected) {
     assertThat(use(mount, "build: " + build).code()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    ".:/x,build: .,true",
+    ".:/app,'',true",
+    ".:/app:rw,build: .,false",
+    ".:/data,'',false",
+    "./dist:/www:ro,'',true",
+    "./conf:/conf,'',true",
+    "./acme.json:/etc/traefik/acme.json,'',false",
+    "./pgdata:/x,build: .,false",
+    "./site:/html:ro,volumes: [./site:/out],false"
+  })
+  void code_settings_and_pages_must_match(String mount, String other, boolean expected) {
+    assertThat(use(mount, other).mustMatch(ClientDirectory.UNREAD)).isEqualTo(expected);
   }
 
   @Test

@@ -233,6 +233,10 @@ final class DirectoryReader {
     return Files.readAttributes(file, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
   }
 
+  static boolean isNoContent(Path file) {
+    return matches(IGNORED, file) || matches(PLACEHOLDER, file);
+  }
+
   private static boolean matches(Pattern name, Path file) {
     return name.matcher(file.getFileName().toString()).matches();
   }

@@ -61,8 +61,10 @@ final class PlanOptions extends ComposeOptions {
         DeployRequest.of(project.usedSources())
             .withDialect(Optional.of(chosen))
             .withDirectories(
-                Optional.of(DirectoryReader.readAll(project, loaded.binds()))
-                    .filter(found -> !found.isEmpty() && stackRules >= StackMemory.DATA_STAYS))
+                stackRules >= StackMemory.DATA_STAYS
+                        && loaded.binds().stream().anyMatch(bind -> bind.use().isPresent())
+                    ? Optional.of(new DigestReader(project, loaded).readAll())
+                    : Optional.empty())
             .withRules(rules.map(Integer::valueOf))
             .withPrune(prune)
             .withRegistryAuth(logins.map(all -> all.of(registries)))

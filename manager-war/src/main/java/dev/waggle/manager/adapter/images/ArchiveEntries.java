@@ -18,7 +18,7 @@ final class ArchiveEntries {
   private static final int MAX_ENTRIES = 1_000;
 
   /** The library keeps long names and extended headers in memory. */
-  private static final int MAX_HEADER_BYTES = 32 << 10;
+  static final int MAX_HEADER_BYTES = 32 << 10;
 
   private static final String TOO_LARGE = "it has more than 10 GB unpacked: push it to a registry";
   private static final String GZIP = "1f8b08";
@@ -79,10 +79,10 @@ final class ArchiveEntries {
   }
 
   /** Fails with a message once too many bytes were read. */
-  private static final class Limited extends BlockInput {
+  static final class Limited extends BlockInput {
     private final InputStream in;
     private final String message;
-    private long remaining;
+    long remaining;
 
     Limited(InputStream in, long limit, String message) {
       this.in = in;

@@ -131,7 +131,7 @@ public final class ImageArchives {
     return spool.read(blob);
   }
 
-  private static @Nullable Object field(@Nullable Object json, String name) {
+  static @Nullable Object field(@Nullable Object json, String name) {
     return json instanceof Map<?, ?> fields ? fields.get(name) : null;
   }
 

@@ -4,6 +4,7 @@ import dev.waggle.manager.adapter.gate.handler.Progress;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.images.Images;
 import dev.waggle.manager.adapter.images.BlobStore;
+import dev.waggle.manager.adapter.images.LayerFiles;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.rest.RejectionMapper;
 import dev.waggle.manager.app.manager.CurrentManager;
@@ -12,6 +13,7 @@ import dev.waggle.manager.core.commands.image.ImageChange;
 import dev.waggle.manager.core.commands.image.ImageCommands;
 import dev.waggle.manager.core.deciders.image.ImageAccess;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
+import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
@@ -62,6 +64,10 @@ public final class ImageStore implements Images, AutoCloseable {
     this.engine = engine.map(socket -> new EngineSource(socket, store));
     this.peers = new ImagePeers(manager, http);
     this.keeper = new CopyKeeper(store, kept, manager, peers, home::identity);
+  }
+
+  public ImageFiles files() {
+    return new LayerFiles(store);
   }
 
   public void start() {

@@ -99,7 +99,7 @@ public final class SavedImage {
     return packed.toByteArray();
   }
 
-  private static void put(TarArchiveOutputStream tar, TarArchiveEntry entry, byte[] bytes)
+  static void put(TarArchiveOutputStream tar, TarArchiveEntry entry, byte[] bytes)
       throws IOException {
     entry.setSize(bytes.length);
     entry.setModTime(0);

@@ -43,7 +43,7 @@ final class Binds {
     return ProjectPaths.resolve("", mount.text("source"));
   }
 
-  private static boolean isData(Value mount) {
+  static boolean isData(Value mount) {
     return DirectoryUses.saysRw(mount)
         || DATA_FILE.matcher(mount.text("source")).find()
         || DATA_FILE.matcher(mount.text("target")).find();

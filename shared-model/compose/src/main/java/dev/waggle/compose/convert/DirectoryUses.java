@@ -83,14 +83,9 @@ final class DirectoryUses {
       return;
     }
     String target = ProjectPaths.resolve("/", mount.text("target"));
-    boolean mayBeCode =
-        !isNamed(DATA, source, target)
-            && !target.startsWith("/var/lib/")
-            && !isEtcOrInit(target)
-            && !saysRw(mount);
-    String context = contextOf(service).orElse(contextsByImage.get(service.text("image")));
+    String context = builtFrom(service).orElse(null);
     Code code = Code.NONE;
-    if (context != null && mayBeCode) {
+    if (context != null && mayBeCode(source, target, mount)) {
       if (ProjectPaths.contains(source, context)) {
         code = Code.CONTEXT;
       } else if (ProjectPaths.contains(context, source)) {
@@ -105,11 +100,39 @@ final class DirectoryUses {
         .filter(use -> uses.size() <= MAX_BINDS && use.mount().equals(mount))
         .findFirst()
         .map(
-            use ->
-                byPath
-                    .computeIfAbsent(path, any -> judge(path, use.source()))
-                    .withReadsSettings(readsSettings(use))
-                    .withCode(isOutput(use) ? Code.NONE : use.code()));
+            use -> {
+              DirectoryUse judged = byPath.computeIfAbsent(path, any -> judge(path, use.source()));
+              return judged
+                  .withIsRelease(isRelease(use, judged.role()))
+                  .withCode(isOutput(use) ? Code.NONE : use.code())
+                  .withContext(builtFrom(use.service()).orElse(""));
+            });
+  }
+
+  /** An image that is not built may run the project's code too, as with {@code .:/app}. */
+  private boolean isRelease(Use use, Role role) {
+    return !(use.writes() && Binds.isData(use.mount()))
+        && (role != Role.DATA
+            || use.code() == Code.CONTEXT
+            || readsSettings(use)
+            || uses.stream()
+                .filter(other -> other.source().equals(use.source()))
+                .allMatch(
+                    other ->
+                        mayBeCode(other.source(), other.target(), other.mount())
+                            && isNamed(CODE, project, other.target())));
+  }
+
+  private boolean mayBeCode(String source, String target, Value mount) {
+    return !isNamed(DATA, source, target)
+        && !target.startsWith("/var/lib/")
+        && !isEtcOrInit(target)
+        && !saysRw(mount);
+  }
+
+  private Optional<String> builtFrom(Value service) {
+    return contextOf(service)
+        .or(() -> Optional.ofNullable(contextsByImage.get(service.text("image"))));
   }
 
   /** A backup job reads such names too, but outside {@code /etc}, and it writes no part of them. */
@@ -162,7 +185,7 @@ final class DirectoryUses {
       }
     }
     return new DirectoryUse(
-        role, writers, saysRw, Code.NONE, covered, payloads.configName(path + ".dir"), false);
+        role, writers, saysRw, Code.NONE, covered, payloads.configName(path + ".dir"), false, "");
   }
 
   private boolean isCovered(Use use, String below) {

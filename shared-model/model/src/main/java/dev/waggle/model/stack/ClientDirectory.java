@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param codeFile a file in it, if it holds the code of a build. A node with that file has the code
  * @param file whether the source is no directory, but a file that has not become a config
  * @param privateFiles the entries of the archive that fewer users can read than the project
+ * @param digests present if {@link DirectoryUse#mustMatch}, unless the client is older
  */
 @RecordBuilder
 public record ClientDirectory(
@@ -25,11 +26,13 @@ public record ClientDirectory(
     String identity,
     Optional<String> codeFile,
     boolean file,
-    List<String> privateFiles)
+    List<String> privateFiles,
+    Optional<FileDigests> digests)
     implements ClientDirectoryBuilder.With {
   /** A directory with files, of which nothing else is known. */
   public static final ClientDirectory UNREAD =
-      new ClientDirectory(Optional.empty(), "", false, "", Optional.empty(), false, List.of());
+      new ClientDirectory(
+          Optional.empty(), "", false, "", Optional.empty(), false, List.of(), Optional.empty());
 
   public static ClientDirectory ofFile(long size) {
     return UNREAD

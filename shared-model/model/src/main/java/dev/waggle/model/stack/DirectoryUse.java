@@ -11,7 +11,8 @@ import java.util.List;
  * @param saysRw whether one of these has an explicit {@code :rw}: the directory may start empty
  * @param covered the paths in the directory that other mounts hide. They are never read
  * @param config the name of the config that would hold it
- * @param readsSettings whether this mount only reads settings, so edits are meant to arrive
+ * @param isRelease whether edits are meant to arrive through this mount, whatever files it has
+ * @param context the absolute build context of the service's image; may be empty
  */
 @RecordBuilder
 public record DirectoryUse(
@@ -21,8 +22,14 @@ public record DirectoryUse(
     Code code,
     List<String> covered,
     String config,
-    boolean readsSettings)
+    boolean isRelease,
+    String context)
     implements DirectoryUseBuilder.With {
+  /** Whether these are code, settings or pages, for which no node's other files may stand in. */
+  public boolean mustMatch(ClientDirectory found) {
+    return !found.empty() && (isRelease || (code != Code.NONE && found.codeFile().isPresent()));
+  }
+
   /** From the surest to the least sure that no task writes the directory. */
   public enum Role {
     /** Is sent. */

@@ -1,6 +1,7 @@
 package dev.waggle.protocol.data;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * Asks a node what data it has. A {@link DataReport} answers.
@@ -9,9 +10,23 @@ import java.util.List;
  * @param paths absolute paths on the engine's host
  * @param images the images whose {@code VOLUME}s to report; none is pulled
  * @param projects the Compose projects or stacks whose containers to report, whatever they mount
+ * @param files the files to digest, by the absolute path that they are in
  */
 public record DataQuery(
-    List<String> volumes, List<String> paths, List<String> images, List<String> projects) {
+    List<String> volumes,
+    List<String> paths,
+    List<String> images,
+    List<String> projects,
+    Map<String, List<String>> files) {
+  public DataQuery(
+      List<String> volumes, List<String> paths, List<String> images, List<String> projects) {
+    this(volumes, paths, images, projects, Map.of());
+  }
+
+  public static DataQuery ofFiles(Map<String, List<String>> files) {
+    return new DataQuery(List.of(), List.of(), List.of(), List.of(), files);
+  }
+
   public DataQuery {
     volumes = List.copyOf(volumes);
     paths = List.copyOf(paths);

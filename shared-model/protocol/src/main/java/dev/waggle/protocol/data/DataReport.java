@@ -16,6 +16,7 @@ import java.util.Map;
  * @param imagesFromRegistry whether each image was pulled from or pushed to its repository; no
  *     entry if the engine cannot tell
  * @param formerNodes the nodes that the machine was before; none from older versions
+ * @param digests of the queried files; no entry for one that the node cannot read in time
  */
 public record DataReport(
     String storage,
@@ -25,33 +26,24 @@ public record DataReport(
     Map<String, List<String>> imageVolumes,
     List<String> remoteVolumes,
     Map<String, Boolean> imagesFromRegistry,
-    List<FormerNode> formerNodes) {
-  public DataReport(
-      String storage,
-      List<VolumeCopy> volumes,
-      List<HostPath> paths,
-      List<DataUser> containers,
-      Map<String, List<String>> imageVolumes,
-      List<String> remoteVolumes,
-      Map<String, Boolean> imagesFromRegistry) {
-    this(
-        storage,
-        volumes,
-        paths,
-        containers,
-        imageVolumes,
-        remoteVolumes,
-        imagesFromRegistry,
-        List.of());
-  }
-
+    List<FormerNode> formerNodes,
+    Map<String, Map<String, String>> digests) {
   public DataReport(
       String storage,
       List<VolumeCopy> volumes,
       List<HostPath> paths,
       List<DataUser> containers,
       Map<String, List<String>> imageVolumes) {
-    this(storage, volumes, paths, containers, imageVolumes, List.of(), Map.of());
+    this(
+        storage,
+        volumes,
+        paths,
+        containers,
+        imageVolumes,
+        List.of(),
+        Map.of(),
+        List.of(),
+        Map.of());
   }
 
   public DataReport withFormerNodes(List<FormerNode> former) {
@@ -63,7 +55,8 @@ public record DataReport(
         imageVolumes,
         remoteVolumes,
         imagesFromRegistry,
-        former);
+        former,
+        digests);
   }
 
   /**

@@ -172,7 +172,9 @@ final class EngineDisks implements VolumeEngine {
             users,
             images,
             remoteVolumes(query, volumes),
-            fromRegistry);
+            fromRegistry,
+            List.of(),
+            paths.digests(query.files()));
     Optional<Path> root =
         paths.areOfThisProcess()
             ? cachedInfo.get().flatMap(EngineAnswers::dataRoot)

@@ -63,6 +63,11 @@ final class EnginePaths {
     }
   }
 
+  /** Digests no file of an engine whose paths the node cannot see. */
+  Map<String, Map<String, String>> digests(Map<String, List<String>> names) {
+    return files.map(host -> reads.digests(host, names)).orElse(Map.of());
+  }
+
   private HostPath find(String path) {
     HostPath local =
         files

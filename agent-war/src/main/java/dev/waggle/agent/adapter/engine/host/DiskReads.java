@@ -4,6 +4,7 @@ import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.node.Threads;
 import dev.waggle.protocol.data.DataReport.HostPath;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +17,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Reads paths with a timeout. Nothing interrupts a stat on a lost NFS server, so a path that hangs
@@ -24,9 +26,9 @@ import java.util.function.Function;
 public final class DiskReads {
   static final int MAX_THREADS = 64;
 
-  private record Read(Future<HostPath> result, long endNanos) {}
+  private record Read(Future<?> result, long endNanos) {}
 
-  private final Map<String, Read> inFlight = new ConcurrentHashMap<>();
+  private final Map<Object, Read> inFlight = new ConcurrentHashMap<>();
   private final ExecutorService threads =
       new ThreadPoolExecutor(
           0,
@@ -52,19 +54,32 @@ public final class DiskReads {
 
   /** Runs the reader, or joins a running read of the path. A timeout is a retryable failure. */
   public HostPath read(String path, Function<String, HostPath> reader) {
-    Callable<HostPath> work =
+    return run(path, path, () -> reader.apply(path));
+  }
+
+  /** Digests files by their directories. Stops before the timeout, to return what it has. */
+  public Map<String, Map<String, String>> digests(HostPaths host, Map<String, List<String>> files) {
+    long end = System.nanoTime() + timeout.toNanos() * 3 / 4;
+    return files.isEmpty()
+        ? Map.of()
+        : run(files, String.join(" or ", files.keySet()), () -> host.digests(files, end));
+  }
+
+  @SuppressWarnings("unchecked") // reads with equal keys have the same type
+  private <T> T run(Object key, String path, Supplier<T> reader) {
+    Callable<T> work =
         () -> {
           try {
-            return reader.apply(path);
+            return reader.get();
           } finally {
-            inFlight.remove(path);
+            inFlight.remove(key);
           }
         };
     try {
       Read read =
           inFlight.computeIfAbsent(
-              path, none -> new Read(threads.submit(work), System.nanoTime() + timeout.toNanos()));
-      return read.result().get(read.endNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+              key, none -> new Read(threads.submit(work), System.nanoTime() + timeout.toNanos()));
+      return (T) read.result().get(read.endNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException | RejectedExecutionException e) {
       throw EngineFailure.unclear("the file system of " + path + " does not answer", e);
     } catch (ExecutionException e) {

@@ -2,10 +2,12 @@ package dev.waggle.agent.adapter.engine.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.model.stack.FileDigests;
 import dev.waggle.node.host.BootId;
 import dev.waggle.protocol.data.DataReport.Content;
 import dev.waggle.protocol.data.DataReport.HostPath;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.Files;
@@ -15,6 +17,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -107,6 +110,47 @@ public final class HostPaths {
     }
   }
 
+  /** Digests files by their directories, until the deadline of {@link System#nanoTime}. */
+  Map<String, Map<String, String>> digests(Map<String, List<String>> files, long end) {
+    Map<String, Map<String, String>> all = new HashMap<>();
+    files.forEach(
+        (directory, names) -> {
+          Map<String, String> digests = all.computeIfAbsent(directory, any -> new HashMap<>());
+          try {
+            // If this fails, a sandbox may be hiding what the engine sees: no file is "missing".
+            Path real = resolveAll(TOP, directory, new AtomicInteger());
+            for (int i = 0; i < names.size() && System.nanoTime() - end < 0; i++) {
+              String name = names.get(i);
+              digest(real, name).ifPresent(digest -> digests.put(name, digest));
+            }
+          } catch (IOException | InvalidPathException unknown) {
+            all.remove(directory);
+          }
+        });
+    return all;
+  }
+
+  /** Empty if the file is unreadable, or a link leads out of the directory. */
+  private Optional<String> digest(Path directory, String name) {
+    try {
+      Path real = resolveAll(directory, name, new AtomicInteger());
+      if (!real.startsWith(directory)) {
+        return Optional.empty();
+      }
+      BasicFileAttributes file = stat(real);
+      if (!file.isRegularFile() || file.size() > FileDigests.MAX_BYTES) {
+        return Optional.of(FileDigests.NO_FILE);
+      }
+      try (InputStream in = Files.newInputStream(underRoot(real), LinkOption.NOFOLLOW_LINKS)) {
+        return Optional.of(FileDigests.of(in));
+      }
+    } catch (NoSuchFileException e) {
+      return Optional.of(FileDigests.NO_FILE);
+    } catch (IOException | InvalidPathException e) {
+      return Optional.empty();
+    }
+  }
+
   /** Resolves symlinks itself: the kernel would start absolute ones at this process's root. */
   private Path resolve(Path directory, Path name, AtomicInteger links) throws IOException {
     Path next = directory.resolve(name).normalize();
@@ -117,8 +161,12 @@ public final class HostPaths {
       throw new FileSystemLoopException(next.toString());
     }
     Path target = Files.readSymbolicLink(underRoot(next));
-    Path real = target.isAbsolute() ? TOP : directory;
-    for (Path part : Path.of(target.toString())) {
+    return resolveAll(target.isAbsolute() ? TOP : directory, target.toString(), links);
+  }
+
+  private Path resolveAll(Path directory, String path, AtomicInteger links) throws IOException {
+    Path real = directory;
+    for (Path part : Path.of(path)) {
       real = resolve(real, part, links);
     }
     return real;

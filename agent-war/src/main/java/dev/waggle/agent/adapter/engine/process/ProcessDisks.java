@@ -19,6 +19,10 @@ public final class ProcessDisks {
         List.of(),
         query.paths().stream().map(path -> reads.read(path, files::inspect)).toList(),
         List.of(),
-        Map.of());
+        Map.of(),
+        List.of(),
+        Map.of(),
+        List.of(),
+        reads.digests(files, query.files()));
   }
 }

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +49,28 @@ class HostPathsTest {
     assertThat(files.inspect("/link").identity())
         .isEqualTo(files.inspect("/my nas").identity())
         .isNotEqualTo(files.inspect("/").identity());
+  }
+
+  @Test
+  void only_files_within_a_visible_directory_are_digested(@TempDir Path root) throws IOException {
+    Files.createDirectories(root.resolve("shop/sub"));
+    Files.writeString(root.resolve("shop/a"), "text");
+    Files.writeString(root.resolve("key"), "secret");
+    Files.createSymbolicLink(root.resolve("shop/in"), Path.of("/shop/a"));
+    Files.createSymbolicLink(root.resolve("shop/out"), Path.of("/key"));
+    HostPaths files = new HostPaths(root, () -> MOUNTS);
+    Map<String, List<String>> names =
+        Map.of(
+            "/shop", List.of("a", "in", "gone", "sub", "out", "../key", "\0"),
+            "/shop/in", List.of(""),
+            "/hidden", List.of("a"));
+    String digest = "982d9e3eb996f559e633f4d194def376";
+    assertThat(new DiskReads(Duration.ofMinutes(1)).digests(files, names))
+        .isEqualTo(
+            Map.of(
+                "/shop", Map.of("a", digest, "in", digest, "gone", "-", "sub", "-"),
+                "/shop/in", Map.of("", digest)));
+    assertThat(files.digests(names, System.nanoTime()).values()).allMatch(Map::isEmpty);
   }
 
   @Test

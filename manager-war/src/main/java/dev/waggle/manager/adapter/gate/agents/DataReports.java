@@ -48,7 +48,8 @@ final class DataReports {
         images,
         mapAll(raw.remoteVolumes(), DataReports::text),
         Map.copyOf(raw.imagesFromRegistry()),
-        raw.formerNodes().stream().limit(FormerNode.MAX).map(DataReports::sanitized).toList());
+        raw.formerNodes().stream().limit(FormerNode.MAX).map(DataReports::sanitized).toList(),
+        Map.copyOf(raw.digests()));
   }
 
   /** Its texts are only compared, never shown. */

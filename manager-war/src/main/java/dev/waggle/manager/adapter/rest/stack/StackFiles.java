@@ -11,6 +11,7 @@ import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
 import dev.waggle.manager.core.commands.stack.DataSurvey;
 import dev.waggle.manager.core.commands.stack.DesiredStack;
 import dev.waggle.manager.core.commands.stack.FailedLookups;
+import dev.waggle.manager.core.commands.stack.HidingVolumes;
 import dev.waggle.manager.core.commands.stack.ImagePins;
 import dev.waggle.manager.core.commands.stack.KeptInputs;
 import dev.waggle.manager.core.commands.stack.LoopbackPorts;
@@ -18,6 +19,7 @@ import dev.waggle.manager.core.commands.stack.SentLogins;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.commands.stack.StackData;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.manager.core.membership.cluster.Rehearsals;
@@ -100,7 +102,7 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
   }
 
   /** Builds the deploy command. Queries the registries and nodes, which may take seconds. */
-  public StackCommand command(HostEngine engine, NodeDisks disks) {
+  public StackCommand command(HostEngine engine, NodeDisks disks, ImageFiles images) {
     Dialect dialect = request.dialect().orElseThrow();
     int rules = request.rules().orElseThrow();
     if (rules != StackMemory.AS_WRITTEN && rules != StackMemory.DATA_STAYS) {
@@ -172,10 +174,13 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
             DataSurvey.NONE,
             loaded.inactive(),
             pins.checkedLogins(found));
+    DesiredStack adapted =
+        new StackData(
+                stack, loaded.binds(), bindSources(), request.directories().isPresent(), disks)
+            .applyTo(LoopbackPorts.fit(stack, wanted));
     return StackCommand.deploy(
         stack.name(),
-        new StackData(stack, loaded.binds(), bindSources(), disks)
-            .applyTo(LoopbackPorts.fit(stack, wanted)),
+        new HidingVolumes(stack, images, disks).applyTo(adapted),
         new StackCommand.Options(request.check(), request.message(), request.strict()),
         new LogCodec());
   }

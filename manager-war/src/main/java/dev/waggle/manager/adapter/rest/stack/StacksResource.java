@@ -7,6 +7,7 @@ import dev.waggle.manager.core.commands.stack.RestoredImages;
 import dev.waggle.manager.core.commands.stack.SentLogins;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
@@ -54,6 +55,7 @@ public class StacksResource {
   private final Forecaster forecaster;
   private final HostEngine engine;
   private final NodeDisks disks;
+  private final ImageFiles images;
 
   /** One load at a time, because the largest Compose file takes tens of megabytes to load. */
   private final WorkLimiter loads = new WorkLimiter(1, 8, Duration.ofSeconds(30));
@@ -63,11 +65,16 @@ public class StacksResource {
 
   @Inject
   public StacksResource(
-      Proposals proposals, Forecaster forecaster, HostEngine engine, NodeDisks disks) {
+      Proposals proposals,
+      Forecaster forecaster,
+      HostEngine engine,
+      NodeDisks disks,
+      ImageFiles images) {
     this.proposals = proposals;
     this.forecaster = forecaster;
     this.engine = engine;
     this.disks = disks;
+    this.images = images;
   }
 
   @POST
@@ -158,7 +165,7 @@ public class StacksResource {
           return files
               .refusal()
               .map(refusal -> Response.status(400).entity(refusal))
-              .orElseGet(() -> Response.ok(action.apply(files.command(engine, disks))))
+              .orElseGet(() -> Response.ok(action.apply(files.command(engine, disks, images))))
               .build();
         },
         StacksResource::busy);

@@ -80,7 +80,7 @@ record DirectoryChoice(
                 ? source + "/" + found.get().codeFile().orElseThrow()
                 : source);
     if (copies.copies() > 0) {
-      return onNode(copies, hasArchive, isCode && !wasBound);
+      return onNode(copies, hasArchive);
     }
     boolean maySend = hasArchive && !hasOtherWriter() && !(wasBound && use.role() == Role.SETTINGS);
     if (!copies.silent().isEmpty() && (maySend || isCode)) {
@@ -159,37 +159,32 @@ record DirectoryChoice(
                     outcome.text(), source, Locator.names(stack.state(), hidden.keySet()), remedy));
   }
 
-  private Outcome onNode(DataCopies copies, boolean hasArchive, boolean isNewCode) {
+  /** It may hold uploads, so it stays. {@link StaleFiles} compares it with the client's. */
+  private Outcome onNode(DataCopies copies, boolean hasArchive) {
     String stays =
         "is not sent: it stays a bind of %s on %s"
             .formatted(source, Locator.names(stack.state(), copies.filled().keySet()));
-    if (!hasArchive || hasOtherWriter()) {
-      if (isNewCode && !isClientsOwnCopy()) {
-        return bind(
-            Note.Level.WARNING,
-            stays
-                + ". Tasks run the code there, not yours. Write :rw to confirm that, or remove this mount");
-      }
-      if (use.readsSettings()
-          && use.role() == Role.DATA
-          && !use.writers().isEmpty()
-          && !isClientsOwnCopy()) {
-        return bind(
-            Note.Level.WARNING,
-            "%s, because the writable mount%s overlaps it. Your edits do not reach the tasks. Keep that data apart from this directory, or write the absolute path to confirm the bind"
-                .formatted(stays, writer()));
-      }
-      return bind(Note.Level.INFO, use.role() == Role.DATA && isClientsOwnCopy() ? "" : stays);
+    if (hasArchive && !hasOtherWriter() && isClientsOwnCopy()) {
+      stays += ", and a changed file restarts nothing. To send it, write :ro" + writer();
     }
-    return isClientsOwnCopy()
-        ? bind(
-            Note.Level.INFO,
-            stays + ", and a changed file restarts nothing. To send it, write :ro" + writer())
-        : bind(
-            Note.Level.WARNING,
-            stays
-                + ", which may be data. To keep that, write the absolute path. To send yours, empty that directory"
-                + (use.role() == Role.SETTINGS ? " and write :ro" + writer() : ""));
+    return bind(Note.Level.INFO, use.role() == Role.DATA && isClientsOwnCopy() ? "" : stays);
+  }
+
+  /** What another project writes is data, as certificates are. */
+  boolean mustMatch() {
+    return use.mustMatch(found.orElse(ClientDirectory.UNREAD))
+        && (use.code() != Code.NONE || !hasOtherWriter());
+  }
+
+  /** How the client's files can take the place of a node's, as a sentence. */
+  String howToDeliver() {
+    if (found.flatMap(ClientDirectory::archive).isPresent()) {
+      return "To send yours, rename that directory"
+          + (use.role() == Role.SETTINGS ? " and write :ro" + writer() : "");
+    }
+    return use.code() != Code.NONE
+        ? "To run the image's code, remove this mount, and mount only what tasks write"
+        : "Yours is not sent: it " + obstacle();
   }
 
   /** Why the directory cannot be sent, and the remedy. */
@@ -238,10 +233,12 @@ record DirectoryChoice(
     return copies.copies() == 1
         && survey.inventory().reports().values().stream()
             .map(report -> DataCopies.lookUp(report, copies.data()))
-            .anyMatch(
-                copy ->
-                    copy.content() == DataReport.Content.FILLED
-                        && copy.identity().equals(found.orElseThrow().identity()));
+            .anyMatch(this::isClientsOwn);
+  }
+
+  boolean isClientsOwn(DataReport.HostPath copy) {
+    return copy.content() == DataReport.Content.FILLED
+        && found.map(ClientDirectory::identity).equals(Optional.of(copy.identity()));
   }
 
   /**

@@ -21,6 +21,7 @@ import dev.waggle.model.stack.WrittenBind;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -51,7 +52,7 @@ record MissingFiles(
         nodes.stream()
             .filter(node -> !holders.contains(node) && !copies.silent().containsKey(node))
             .filter(node -> !NodeStanding.losesTasks(state, node))
-            .filter(besideItsData(spec))
+            .filter(besideItsData(state, survey, spec))
             .toList();
     if (!pinned && !lacking.isEmpty()) {
       throw refusal(data, Locator.names(state, lacking) + ", where tasks may run", copies);
@@ -59,23 +60,20 @@ record MissingFiles(
   }
 
   /** The nodes on which the pinned data of some slot lets its task run. */
-  private Predicate<NodeId> besideItsData(ServiceSpec spec) {
+  static Predicate<NodeId> besideItsData(ClusterState state, DataSurvey survey, ServiceSpec spec) {
     VolumePins pins = VolumePins.of(state);
-    List<List<LocalData>> slots =
+    Function<LocalData, Set<NodeId>> known =
+        data ->
+            pins.holder(data)
+                .map(holder -> Set.of(holder.id()))
+                .orElseGet(() -> survey.of(state, data).filled().keySet());
+    List<List<Set<NodeId>>> slots =
         DataClaims.slots(spec)
             .map(slot -> DataClaims.of(spec, Labels.policies(spec), slot))
+            .map(claims -> claims.stream().map(known).filter(nodes -> !nodes.isEmpty()).toList())
             .toList();
     return node ->
-        slots.stream()
-            .anyMatch(claims -> claims.stream().allMatch(data -> mayBeOn(pins, data, node)));
-  }
-
-  private boolean mayBeOn(VolumePins pins, LocalData data, NodeId node) {
-    Set<NodeId> known =
-        pins.holder(data)
-            .map(holder -> Set.of(holder.id()))
-            .orElseGet(() -> survey.of(state, data).filled().keySet());
-    return known.isEmpty() || known.contains(node);
+        slots.stream().anyMatch(claims -> claims.stream().allMatch(nodes -> nodes.contains(node)));
   }
 
   private RejectedException refusal(LocalData data, String where, DataCopies copies) {

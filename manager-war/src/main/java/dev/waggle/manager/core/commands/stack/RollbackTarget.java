@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
 import dev.waggle.manager.core.state.lookup.UsedPayloads;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.PayloadSpec;
@@ -72,6 +73,17 @@ final class RollbackTarget {
                               "revision %s cannot be restored: %s. Deploy its files again, or choose another revision"
                                   .formatted(target.number(), missing.reason())));
                     }));
+    Optional<String> project = Optional.ofNullable(Stack.memoryOf(target).directories().get("."));
+    if (project.isPresent()
+        && services.stream()
+            .flatMap(spec -> Specs.mounts(spec).stream())
+            .anyMatch(mount -> mount.source().equals(project))) {
+      notes.add(
+          Note.warning(
+                  "tasks mount %s, whose files do not roll back: if it holds code, restore that there"
+                      .formatted(Printable.line(project.get())))
+              .asAdvice());
+    }
     List<PayloadSpec> payloads =
         content.payloads().stream()
             .flatMap(owned -> StackPayloads.of(stack.state(), owned).stream())

@@ -81,15 +81,7 @@ final class SentDirectories {
     if (found.getOrDefault(path, ClientDirectory.UNREAD).file()) {
       return false;
     }
-    DirectoryChoice.Outcome outcome =
-        new DirectoryChoice(
-                stack,
-                survey,
-                path,
-                sources.sourceOf(path),
-                use,
-                Optional.ofNullable(found.get(path)))
-            .decide();
+    DirectoryChoice.Outcome outcome = choice(bind, use, survey).decide();
     if (outcome.replacement().isPresent() || outcome.level() == Note.Level.WARNING) {
       notes.remove(bind.notCopied());
     }
@@ -116,6 +108,12 @@ final class SentDirectories {
                           : spec);
             });
     return outcome.replacement().isPresent();
+  }
+
+  DirectoryChoice choice(WrittenBind bind, DirectoryUse use, DataSurvey survey) {
+    String path = bind.relative().orElseThrow();
+    return new DirectoryChoice(
+        stack, survey, path, sources.sourceOf(path), use, Optional.ofNullable(found.get(path)));
   }
 
   Collection<ConfigSpec> configs() {
@@ -222,7 +220,7 @@ final class SentDirectories {
             task.containerOrEmpty().withMounts(mounts).withConfigs(Optional.of(references))));
   }
 
-  private static Note note(WrittenBind bind, Note.Level level, String text) {
+  static Note note(WrittenBind bind, Note.Level level, String text) {
     String path = bind.relative().orElseThrow();
     String shown =
         path.equals(".")

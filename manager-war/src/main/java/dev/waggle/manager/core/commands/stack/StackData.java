@@ -21,9 +21,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Adapts the loaded specs so that services find their data. Runs on the request thread. */
+/**
+ * Adapts the loaded specs so that services find their data. Runs on the request thread.
+ *
+ * @param hasLooked whether the client has no directory but those that it has found
+ */
 public record StackData(
-    Stack stack, List<WrittenBind> written, Map<String, ClientDirectory> found, NodeDisks disks) {
+    Stack stack,
+    List<WrittenBind> written,
+    Map<String, ClientDirectory> found,
+    boolean hasLooked,
+    NodeDisks disks) {
   /**
    * Returns the adapted stack. Queries the nodes for their data, which may take seconds.
    *
@@ -81,6 +89,10 @@ public record StackData(
             specs.replaceAll(
                 spec ->
                     spec.nameOrEmpty().equals(bind.service()) ? checks.check(spec, bind) : spec));
+    if (pinsData) {
+      notes.addAll(
+          new StaleFiles(stack.state(), survey, sent, hasLooked).check(specs, binds, disks));
+    }
     StackMemory memory =
         BindSources.merge(
                 stack.memory(),

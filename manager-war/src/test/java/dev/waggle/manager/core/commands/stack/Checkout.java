@@ -70,12 +70,27 @@ final class Checkout {
                             .withRaftId(Optional.of("n1")))));
   }
 
-  /** Writes the lines to {@code target}, and compares them with those that 0.4 has written. */
+  /**
+   * Writes the lines to {@code target}, and compares them with those that 0.4 has written. A scene
+   * in {@code corrected-NAME} takes the place of the one with the same heading.
+   */
   static void assertAsReleased(String name, List<String> lines) throws IOException {
     Path present = Files.write(Path.of("target", name), lines);
-    assertThat(present)
-        .usingCharset(UTF_8)
-        .hasSameTextualContentAs(RELEASED.resolve("2d70465-" + name), UTF_8);
+    String expected = Files.readString(RELEASED.resolve("2d70465-" + name));
+    Path corrected = RELEASED.resolve("corrected-" + name);
+    for (String scene : Files.exists(corrected) ? scenes(corrected) : List.<String>of()) {
+      int start = expected.indexOf(scene.substring(0, scene.indexOf('\n') + 1));
+      assertThat(start).as(scene).isNotNegative();
+      expected =
+          expected.substring(0, start)
+              + scene
+              + expected.substring(expected.indexOf("\n\n", start));
+    }
+    assertThat(present).usingCharset(UTF_8).hasContent(expected);
+  }
+
+  private static List<String> scenes(Path file) throws IOException {
+    return List.of(Files.readString(file).strip().split("\n\n", -1));
   }
 
   /** Deploys, and returns the plan or the refusal, where the tasks run, and the pins. */

@@ -3,14 +3,20 @@ package dev.waggle.manager.core.commands.stack;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
+import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.protocol.data.DataReport;
+import dev.waggle.testing.TestImages;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Base for tests that deploy a Compose project on nodes that may already hold its data. */
 abstract class MovedProject {
@@ -21,6 +27,7 @@ abstract class MovedProject {
   String directory = "/srv/shop";
   final Map<String, ClientDirectory> directories = new HashMap<>();
   boolean strict;
+  Optional<Map<String, String>> images = Optional.empty();
 
   MovedProject() {
     Disks.upgrade(world);
@@ -36,11 +43,31 @@ abstract class MovedProject {
                 shop.request(file)
                     .withDirectory(Optional.of(directory))
                     .withDirectories(Optional.of(directories))
+                    .withImages(images)
                     .withStrict(strict))
             .plan()
             .orElseThrow();
     disks.settle(world);
     return plan;
+  }
+
+  /** Stores an image, which the next deploys bring for the service {@code web}. */
+  void build(int number) {
+    Node holder = world.node("n1");
+    world.change(
+        draft ->
+            draft.put(holder.withBookkeeping(holder.bookkeeping().withRaftId(Optional.of("n1")))));
+    StoredImage image =
+        new StoredImage(
+            TestImages.name(number),
+            Version.NONE,
+            Instant.EPOCH,
+            TestImages.content(number),
+            List.of(holder.id()),
+            List.of(),
+            OptionalLong.empty());
+    world.change(draft -> draft.put(image));
+    images = Optional.of(Map.of("shop_web", TestImages.image(number)));
   }
 
   void remove() {

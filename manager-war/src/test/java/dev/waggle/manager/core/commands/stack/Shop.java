@@ -9,6 +9,7 @@ import dev.waggle.manager.adapter.rest.stack.LogCodec;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.deciders.data.Disks;
+import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackReport;
@@ -16,6 +17,8 @@ import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.manager.core.membership.cluster.SecretDrivers;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.api.RegistryError;
+import dev.waggle.model.image.Blob;
+import dev.waggle.model.image.ImageContent;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeNetwork;
@@ -33,6 +36,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,9 +75,29 @@ public final class Shop {
   final PolicyWorld world = new PolicyWorld();
   final Registry registry = new Registry();
   final Disks disks = new Disks();
+  final Layers layers = new Layers();
   Optional<Integer> rules = Optional.empty();
   final Map<String, String> files =
       new TreeMap<>(Map.of("key.txt", "first-key", ".env", "TOKEN=first-token"));
+
+  /** The files that a test has put into layers, each with its content for a digest. */
+  static final class Layers implements ImageFiles {
+    final Map<Blob, Map<String, String>> files = new HashMap<>();
+    final List<String> volumes = new ArrayList<>();
+
+    @Override
+    public List<String> volumes(ImageContent image) {
+      return volumes;
+    }
+
+    @Override
+    public Map<String, String> digests(List<Blob> layers, List<String> directories) {
+      Map<String, String> all = new TreeMap<>();
+      layers.forEach(layer -> all.putAll(files.getOrDefault(layer, Map.of())));
+      all.keySet().removeIf(file -> directories.stream().noneMatch(file::startsWith));
+      return all;
+    }
+  }
 
   /** Knows the digests that a test has pushed. */
   static final class Registry implements HostEngine {
@@ -153,7 +177,7 @@ public final class Shop {
   StackCommand command(String name, DeployRequest request) {
     StackFiles loaded = StackFiles.load(new Stack(world.state(), name), request);
     assertThat(loaded.refusal()).isEmpty();
-    return loaded.command(registry, disks);
+    return loaded.command(registry, disks, layers);
   }
 
   StackPlan plan(String yaml) {

@@ -208,7 +208,7 @@ class StackDirectoriesTest extends MovedProject {
     disks.fill("/srv/shop/app.py", "n2");
     unread(".", "");
     assertThat(deploy(BUILT).notes())
-        .anyMatch(note -> note.level() == Note.Level.WARNING && note.text().contains("not yours"));
+        .anyMatch(note -> note.level() == Note.Level.WARNING && note.text().contains("may differ"));
     assertThat(mounts("web")).hasSize(1);
     assertThat(nodesOf("web")).containsExactly("n2");
   }
@@ -299,6 +299,6 @@ class StackDirectoriesTest extends MovedProject {
     assertThat(deploy(web, "backup: {image: b, volumes: ['./conf:/backup/conf:ro']}").notes())
         .filteredOn(note -> note.level() == Note.Level.WARNING)
         .hasSize(count)
-        .allMatch(note -> note.text().matches(".*writable mount at \\S+:2 .*"));
+        .allMatch(note -> note.key().equals("services.web.volumes[0]"));
   }
 }

@@ -6,6 +6,7 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.stack.FileDigests;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
@@ -40,6 +41,11 @@ public final class Disks implements NodeDisks {
   public final Map<String, Boolean> imagesFromRegistry = new HashMap<>();
   public final Map<String, List<FormerNode>> formerNodes = new HashMap<>();
   public boolean oneEngine;
+
+  /** The nodes that digest no files, as those of 0.4. */
+  public final Set<String> older = new HashSet<>();
+
+  private final Map<List<String>, String> texts = new HashMap<>();
   private final Map<String, Map<String, Content>> contents = new HashMap<>();
 
   /** Returns the node's contents by volume name or host path. */
@@ -91,7 +97,31 @@ public final class Disks implements NodeDisks {
                     image -> image, image -> imageVolumes.getOrDefault(image, List.of()))),
         remote.getOrDefault(node, List.of()),
         imagesFromRegistry,
-        formerNodes.getOrDefault(node, List.of()));
+        formerNodes.getOrDefault(node, List.of()),
+        older.contains(node) ? Map.of() : digests(node, query));
+  }
+
+  /** Puts a file into a directory. Its text serves as its digest. */
+  public void write(String node, String directory, String name, String text) {
+    fill(directory, node);
+    fill(directory + "/" + name, node);
+    texts.put(List.of(node, directory, name), text);
+  }
+
+  private Map<String, Map<String, String>> digests(String node, DataQuery query) {
+    Map<String, Map<String, String>> all = new TreeMap<>();
+    query
+        .files()
+        .forEach(
+            (directory, names) ->
+                names.forEach(
+                    name ->
+                        all.computeIfAbsent(directory, any -> new TreeMap<>())
+                            .put(
+                                name,
+                                texts.getOrDefault(
+                                    List.of(node, directory, name), FileDigests.NO_FILE))));
+    return all;
   }
 
   /** Marks all nodes as running this version, so that the leader queries their data. */
