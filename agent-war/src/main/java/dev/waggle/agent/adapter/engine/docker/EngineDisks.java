@@ -10,6 +10,7 @@ import dev.waggle.agent.adapter.engine.docker.pull.ImageNames;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.adapter.engine.host.DiskReads;
 import dev.waggle.agent.adapter.engine.host.OwnUser;
+import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
@@ -33,6 +34,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The volumes and paths of an engine, and the containers that use them. Thread-safe. */
 final class EngineDisks implements VolumeEngine {
@@ -119,8 +121,27 @@ final class EngineDisks implements VolumeEngine {
   }
 
   @Override
-  public List<DataUser> runningContainers() {
-    return queries.runningContainers().stream().map(EngineDisks::user).toList();
+  public List<DataUser> runningContainers(Predicate<DataUser> matters) {
+    return confirmed(queries.runningContainers(), matters).filter(DataUser::running).toList();
+  }
+
+  /** Inspects only the containers that matter: each costs a request, and one may hang. */
+  private Stream<DataUser> confirmed(List<JsonNode> listed, Predicate<DataUser> matters) {
+    return listed.stream()
+        .filter(summary -> matters.test(user(summary)))
+        .map(summary -> user(summary, inspectRunning(summary).isPresent()));
+  }
+
+  /**
+   * Inspects a listed container; empty unless it runs. The engine updates its list only after a
+   * write to its disk, so a full disk leaves exited containers listed as running.
+   */
+  Optional<JsonNode> inspectRunning(JsonNode summary) {
+    return EngineAnswers.isRunning(summary)
+        ? queries
+            .container(EngineAnswers.id(summary))
+            .filter(found -> EngineAnswers.view(found).phase() == Phase.RUNNING)
+        : Optional.empty();
   }
 
   DataReport report(DataQuery query) {
@@ -146,9 +167,8 @@ final class EngineDisks implements VolumeEngine {
     }
     volumes.sort(Comparator.comparing(VolumeCopy::name));
     List<DataUser> users =
-        queries.allContainers().stream()
-            .map(EngineDisks::user)
-            .filter(
+        confirmed(
+                queries.allContainers(),
                 user ->
                     query.projects().contains(user.project())
                         || user.mounts().stream()
@@ -248,6 +268,10 @@ final class EngineDisks implements VolumeEngine {
 
   /** Translates an entry of the engine's container list. */
   static DataUser user(JsonNode summary) {
+    return user(summary, EngineAnswers.isRunning(summary));
+  }
+
+  private static DataUser user(JsonNode summary, boolean running) {
     JsonNode labels = summary.path("Labels");
     boolean task = ContainerName.isTaskContainer(summary);
     String project = labels.path(task ? Labels.STACK : "com.docker.compose.project").asText("");
@@ -263,7 +287,7 @@ final class EngineDisks implements VolumeEngine {
             .orElse(EngineAnswers.id(summary));
     return new DataUser(
         name,
-        EngineAnswers.isRunning(summary),
+        running,
         task ? labels.path(ContainerName.TASK_LABEL).asText("") : "",
         project,
         task

@@ -72,8 +72,8 @@ final class GuardedData {
             .filter(data -> data.writable() && guard.pinned().contains(data.key()))
             .toList();
     if (!writablePins.isEmpty()) {
-      disks.runningContainers().stream()
-          .filter(this::isReplacedCompose)
+      disks
+          .runningContainers(this::isReplacedCompose)
           .forEach(user -> writablePins.forEach(data -> refuseWriter(user, data)));
     }
   }

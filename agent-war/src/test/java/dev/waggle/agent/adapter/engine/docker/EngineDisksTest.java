@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport.Content;
+import dev.waggle.protocol.data.DataReport.DataUser;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -56,5 +57,22 @@ class EngineDisksTest {
     assertThat(disks.report(QUERY).storage()).isEqualTo(first);
     engine.answers("GET /info", 200, "{\"NCPU\":1,\"ID\":\"x\",\"DockerRootDir\":\"/two\"}");
     assertThat(disks.report(QUERY).storage()).isNotEqualTo(first);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200,running,1", "200,paused,1", "200,exited,0", "404,,0"})
+  void a_container_that_is_listed_as_running_counts_only_if_it_runs(
+      int status, String state, int count) {
+    engine
+        .answers(
+            "GET /containers/json",
+            200,
+            """
+            [{"Id":"c1","State":"running","Mounts":[{"Type":"bind","Source":"/srv/db"}]},
+             {"Id":"hangs","State":"running"}]""")
+        .answers("GET /containers/c1/json", status, "{\"State\":{\"Status\":\"" + state + "\"}}")
+        .answers("GET /containers/hangs/json", 500, "{}");
+    assertThat(disks.report(QUERY).containers()).filteredOn(DataUser::running).hasSize(count);
+    assertThat(disks.runningContainers(user -> !user.mounts().isEmpty())).hasSize(count);
   }
 }

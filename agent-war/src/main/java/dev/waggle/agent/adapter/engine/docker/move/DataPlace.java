@@ -17,11 +17,13 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Where this node has, or would have, a volume or a bound path. Used for one step of a move. */
@@ -117,11 +119,14 @@ final class DataPlace {
 
   /** Refuses while a container runs that has such a mount of the data. */
   void requireUnused(BiPredicate<DataUser, UsedMount> matters) {
-    for (DataUser user : engine.runningContainers()) {
-      refuseIf(
-          user.mounts().stream()
-              .anyMatch(mount -> matters.test(user, mount) && reaches(user, mount)),
-          "the container " + user.name() + " uses it: stop that container");
+    Predicate<DataUser> uses =
+        user ->
+            user.mounts().stream()
+                .anyMatch(mount -> matters.test(user, mount) && reaches(user, mount));
+    List<DataUser> users = engine.runningContainers(uses);
+    if (!users.isEmpty()) {
+      throw EngineFailure.fatal(
+          "the container " + users.get(0).name() + " uses it: stop that container");
     }
   }
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** What a move needs from the engine. Calls throw {@code EngineFailure}. */
 public interface VolumeEngine {
@@ -30,5 +31,6 @@ public interface VolumeEngine {
 
   void createVolume(String name, Map<String, String> labels, Map<String, String> options);
 
-  List<DataReport.DataUser> runningContainers();
+  /** Returns the containers that matter, and that the engine confirms to be running. */
+  List<DataReport.DataUser> runningContainers(Predicate<DataReport.DataUser> matters);
 }

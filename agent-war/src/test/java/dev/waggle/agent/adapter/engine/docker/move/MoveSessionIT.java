@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -325,7 +326,7 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
   }
 
   @Override
-  public List<DataUser> runningContainers() {
-    return containers;
+  public List<DataUser> runningContainers(Predicate<DataUser> matters) {
+    return containers.stream().filter(matters).toList();
   }
 }
