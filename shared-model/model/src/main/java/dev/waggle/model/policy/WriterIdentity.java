@@ -1,0 +1,79 @@
+package dev.waggle.model.policy;
+
+import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.stack.StackName;
+import dev.waggle.model.validation.ImageReference;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Tells whether two writers of the same data are <em>twins</em>: one service in two stacks, under
+ * two names, or in two swarms. A twin would be a second server on the same files. Services of one
+ * Compose file are never twins, which only the caller can know.
+ *
+ * @param stack empty text outside a stack
+ * @param service without the stack's prefix
+ * @param image empty text if it is unknown
+ * @param target where the data is mounted
+ */
+public record WriterIdentity(
+    String stack, String service, String image, List<String> command, String target) {
+  /** A one-off run counts as the service from which it was derived. */
+  public static WriterIdentity of(
+      String name, Map<String, String> serviceLabels, TaskSpec task, LocalData data) {
+    ContainerSpec container = task.containerOrEmpty();
+    String stack =
+        serviceLabels.getOrDefault(
+            Labels.STACK, container.labels().orElse(Map.of()).getOrDefault(Labels.STACK, ""));
+    return new WriterIdentity(
+        stack,
+        StackName.shortName(stack, serviceLabels.getOrDefault(OneOff.SERVICE, name)),
+        container.imageOrEmpty(),
+        Stream.of(container.command(), container.args())
+            .flatMap(words -> words.orElse(List.of()).stream())
+            .toList(),
+        data.target());
+  }
+
+  /**
+   * Under two names, twins run the same program. Under one name, which may be as common as {@code
+   * app}, only two registry images that are mounted differently count as two services.
+   */
+  public boolean isTwinOf(WriterIdentity other) {
+    return service.equals(other.service)
+        ? stack.equals(other.stack)
+            || target.equals(other.target)
+            || isEitherBuilt(other)
+            || hasImageOf(other)
+        : command.equals(other.command) && hasImageOf(other);
+  }
+
+  /**
+   * Whether the other may be this service under its former name, given that one of them is left
+   * over from an earlier file. A built image is named after its service, so it proves nothing.
+   */
+  public boolean mayBeRenamed(WriterIdentity other) {
+    return !stack.isEmpty()
+        && stack.equals(other.stack)
+        && target.equals(other.target)
+        && isEitherBuilt(other);
+  }
+
+  /** Whether both run versions of one repository, or the same build under any name. */
+  public boolean hasImageOf(WriterIdentity other) {
+    Optional<String> repository = ImageReference.repository(image);
+    Optional<String> build = StoredImageName.parse(image).map(StoredImageName::hash);
+    return image.equals(other.image)
+        || (repository.isPresent() && repository.equals(ImageReference.repository(other.image)))
+        || (build.isPresent()
+            && build.equals(StoredImageName.parse(other.image).map(StoredImageName::hash)));
+  }
+
+  private boolean isEitherBuilt(WriterIdentity other) {
+    return StoredImageName.isReserved(image) || StoredImageName.isReserved(other.image);
+  }
+}
