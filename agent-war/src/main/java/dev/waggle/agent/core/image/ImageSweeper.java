@@ -152,7 +152,7 @@ public final class ImageSweeper {
         || nowMillis < pruneAtMillis) {
       return false;
     }
-    pruneAtMillis = nowMillis + PRESSURE_IDLE_MILLIS;
+    pruneAtMillis = nowMillis + QUERY_MILLIS;
     return true;
   }
 

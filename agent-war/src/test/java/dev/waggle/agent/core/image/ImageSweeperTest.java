@@ -203,7 +203,7 @@ class ImageSweeperTest {
     release();
     assertThat(next(Result.REMOVED)).contains("a");
     assertThat(sweeper.prunesBuildCache(true, now)).isTrue();
-    assertThat(sweeper.prunesBuildCache(true, now + 60_000)).isFalse();
+    assertThat(sweeper.prunesBuildCache(true, now + 59_000)).isFalse();
   }
 
   @Test

@@ -113,7 +113,11 @@ final class GuardedData {
       }
       if (guard.pinned().contains(data.key())
           || AnonymousVolumes.serviceOf(data.key()).isPresent()) {
-        disks.oldCopies().flatMap(all -> all.markOf(data)).ifPresent(mark -> refuseOld(data, mark));
+        disks
+            .oldCopies()
+            .map(OldCopies::prepare)
+            .flatMap(all -> all.markOf(data))
+            .ifPresent(mark -> refuseOld(data, mark));
       }
     }
   }

@@ -14,6 +14,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.OneOff;
@@ -215,7 +216,8 @@ final class PinnedPlacement {
         : switch (holder.node().spec().availabilityOrDefault()) {
           case DRAIN -> " and is drained";
           case PAUSE -> " and is paused";
-          case ACTIVE -> " and is not ready";
+          case ACTIVE ->
+              Impairment.lacksRoom(holder.node()) ? " and lacks disk space" : " and is not ready";
         };
   }
 }

@@ -13,6 +13,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.Impairment;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -92,6 +93,10 @@ public record ServiceReport(
 
   private static NodeAnswer answer(Node node, NodeRefusals refusals) {
     Optional<String> refusal = refusals.refusalOf(node).map(one -> one.text().get());
-    return new NodeAnswer(Ref.of(node), refusal.isEmpty(), refusal.orElse("has room for a task"));
+    String room =
+        Impairment.lacksRoom(node)
+            ? "is short of disk space, so it gets tasks last"
+            : "has room for a task";
+    return new NodeAnswer(Ref.of(node), refusal.isEmpty(), refusal.orElse(room));
   }
 }

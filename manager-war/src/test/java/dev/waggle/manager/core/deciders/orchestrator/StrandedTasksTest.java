@@ -206,6 +206,30 @@ class StrandedTasksTest {
         .isEqualTo(stays);
   }
 
+  @Test
+  void a_pinned_task_says_that_it_waits_for_room_and_then_goes_on() {
+    swarm.create(DATABASE.withLabels(Map.of("dev.waggle.volumes", "pinned")));
+    swarm.done(
+        (draft, context) -> {
+          DataSearch.simulated(node -> true).decide(draft, context);
+          return Verdict.accepted("");
+        });
+    Task first = newest();
+    lacksRoom(first);
+    assertThat(newest().id()).isEqualTo(first.id());
+    swarm.work();
+
+    swarm.agent(nodeOf(first)).notReady = Optional.of("cannot save the state of tasks");
+    swarm.beat();
+    swarm.observes(first, TaskState.FAILED);
+    swarm.pass(10);
+    assertThat(newest().status().err().orElseThrow()).endsWith("and lacks disk space");
+
+    swarm.agent(nodeOf(first)).notReady = Optional.empty();
+    swarm.pass(10);
+    assertThat(newest().nodeId()).isEqualTo(first.nodeId());
+  }
+
   private void lacksRoom(Task task) {
     swarm.agent(nodeOf(task)).faults = NodeFaults.NONE.withDisk(Optional.of(DiskShortage.FULL));
     swarm.beat();

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.node.DiskSpace;
 import dev.waggle.node.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,9 +26,23 @@ public record OldCopies(Path dataRoot) {
     return Optional.of(directory().resolve(data.key())).filter(Files::exists);
   }
 
+  /** Creates the directory, if it can, before the disk is full and data must leave it. */
+  public OldCopies prepare() {
+    directory().toFile().mkdir();
+    return this;
+  }
+
   public void mark(LocalData data) throws IOException {
-    WholeFile.replaceDurably(
-        Files.createDirectories(directory()), Map.of(data.key(), data.location().getBytes(UTF_8)));
+    // An empty file needs no block. The content only lets a move of a parent path end the mark.
+    Files.write(Files.createDirectories(directory()).resolve(data.key()), new byte[0]);
+    try {
+      WholeFile.replaceDurably(directory(), Map.of(data.key(), data.location().getBytes(UTF_8)));
+    } catch (IOException e) {
+      if (!DiskSpace.isFull(e)) {
+        throw e;
+      }
+      WholeFile.syncDirectory(directory());
+    }
     WholeFile.syncDirectory(dataRoot);
   }
 

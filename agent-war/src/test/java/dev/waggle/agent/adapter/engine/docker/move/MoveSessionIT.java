@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.waggle.agent.adapter.engine.host.OwnUser;
 import dev.waggle.agent.os.Programs;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.protocol.data.DataReport.DataUser;
 import dev.waggle.protocol.data.DataReport.UsedMount;
 import dev.waggle.protocol.data.MoveStep;
 import dev.waggle.protocol.data.MoveStep.Kind;
 import dev.waggle.protocol.data.MoveStep.Result;
+import dev.waggle.testing.SmallDisk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -223,6 +225,20 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
       assertRefused(Kind.RECEIVE, "/to/disk/data", "No space left");
     } finally {
       sh("umount to/disk");
+    }
+  }
+
+  @Test
+  void a_full_disk_takes_the_mark_of_an_old_copy() throws IOException {
+    try (SmallDisk disk = SmallDisk.mount(top.resolve("full"), 64)) {
+      disk.fill();
+      OldCopies marks = new OldCopies(disk.path());
+      LocalData data = LocalData.volume("db");
+
+      marks.mark(data);
+      assertThat(marks.markOf(data)).isPresent();
+      marks.unmark(data);
+      assertThat(marks.markOf(data)).isEmpty();
     }
   }
 
