@@ -16,8 +16,9 @@ const EVERY_MS = 10_000;
 const MAX_SILENT = 10;
 
 /** @param {Copy} copy @returns {import("../parts/mark.js").Tone} */
-function tone({ State, Advice, Services, Containers }) {
+function tone({ State, Old, Pinned, Advice, Services, Containers }) {
   if (State === "gone") return "bad";
+  if (Old && !Pinned && !Services.Total) return "idle";
   if (Advice || State === "unknown") return "warn";
   return State !== "unwritten" && Services.Total + Containers.Total ? "ok" : "idle";
 }
@@ -56,7 +57,8 @@ const COLUMNS = [
   {
     title: "State",
     size: "s",
-    cell: ({ State, Copies }) => capital(State) + (Copies > 1 ? `, ${number(Copies)} copies` : ""),
+    cell: ({ State, Old, Copies }) =>
+      Old ? "Old copy" : capital(State) + (Copies > 1 ? `, ${number(Copies)} copies` : ""),
   },
   { title: "Used by", cell: users },
 ];

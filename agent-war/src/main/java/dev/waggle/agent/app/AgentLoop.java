@@ -303,6 +303,7 @@ final class AgentLoop
     images.sweeper().onSwarmLeft();
     pulls.core().onSwarmLeft();
     volumes.core().onSwarmLeft();
+    runner.runBlocking(ports.releaseVolumes());
     link = Optional.empty();
     enqueue(tasks.onSwarmLeft(now()));
     flush();

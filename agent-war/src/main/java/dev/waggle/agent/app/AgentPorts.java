@@ -18,6 +18,7 @@ import java.util.concurrent.Executor;
  * The loop's external dependencies.
  *
  * @param dialer creates the manager client, again after each change of the certificate
+ * @param releaseVolumes ends the containers that keep volumes from a prune. It blocks
  */
 record AgentPorts(
     Engine engine,
@@ -29,6 +30,7 @@ record AgentPorts(
     AgentCondition condition,
     NetworkCoordinator networks,
     ImageStore images,
+    Runnable releaseVolumes,
     UsageMeter meter,
     Optional<CsiStorage> storage) {
 

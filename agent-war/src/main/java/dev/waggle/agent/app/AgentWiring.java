@@ -224,6 +224,7 @@ public class AgentWiring {
                 condition,
                 coordinator,
                 dockerEngine.map(DockerEngine::imageStore).orElse(ImageStore.NONE),
+                () -> dockerEngine.ifPresent(DockerEngine::releaseVolumes),
                 meter,
                 dockerEngine
                     .map(any -> Path.of(config.engine().getPath()))

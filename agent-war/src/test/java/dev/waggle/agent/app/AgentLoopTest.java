@@ -133,6 +133,7 @@ class AgentLoopTest {
                 condition,
                 networks,
                 ImageStore.NONE,
+                () -> {},
                 meter,
                 Optional.empty()));
     started.start();

@@ -28,6 +28,9 @@ import dev.waggle.cli.stack.RunCommand;
 import dev.waggle.cli.top.TopCommand;
 import dev.waggle.cli.up.UpCommand;
 import dev.waggle.cli.volume.MoveCommand;
+import dev.waggle.cli.volume.RemoveCommand;
+import dev.waggle.cli.volume.ResetCommand;
+import dev.waggle.cli.volume.ReuseCommand;
 import dev.waggle.cli.volume.VolumeCommand;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.backup.BadBackup;
@@ -64,6 +67,9 @@ public final class Waggle {
           TopCommand.class,
           VolumeCommand.class,
           MoveCommand.class,
+          RemoveCommand.class,
+          ResetCommand.class,
+          ReuseCommand.class,
           ImageCommands.Add.class,
           ImageCommands.Ls.class,
           ImageCommands.Rm.class,
@@ -86,7 +92,7 @@ public final class Waggle {
   private static final String DOCKER_COMMANDS =
       "(service|secret|config|network|swarm|context|system|container|plugin)( [a-z-]+)?"
           + "|image (build|history|import|inspect|load|prune|pull|push|save|tag)"
-          + "|inspect|info|events|stats|login|volume (create|inspect|rm|prune|update)"
+          + "|inspect|info|events|stats|login|volume (create|inspect|prune|update)"
           + "|node (ls|list|ps|inspect|update|promote|demote|rm|remove)";
 
   /** What to type instead of Compose's commands, keyed by a regular expression. */
@@ -94,7 +100,8 @@ public final class Waggle {
       Map.of(
           "stack (up|create|pull)", "use \"waggle stack deploy\"",
           "stack (build|push)", "use \"waggle stack deploy --build\"",
-          "(stack )?down", "use \"waggle stack rm NAME\", which keeps the volumes",
+          "(stack )?down",
+              "use \"waggle stack rm NAME\", which keeps the volumes; \"waggle volume rm\" deletes one",
           "stack restart", "use \"docker service update --force STACK_SERVICE\"",
           "stack (start|stop|scale)", "use \"docker service scale STACK_SERVICE=N\"; 0 stops it",
           "stack (top|stats)", "use \"waggle top --stack NAME\"");
@@ -117,7 +124,7 @@ public final class Waggle {
             ? oneWord
             : (oneWord + " " + rest.get(1))
                 .replaceFirst("^(stack|volume|image) list$", "$1 ls")
-                .replace("stack remove", "stack rm");
+                .replaceFirst("^(stack|volume) remove$", "$1 rm");
     String name = commands.containsKey(twoWords) ? twoWords : oneWord;
     boolean known = commands.containsKey(name) || !commandsIn(name).isEmpty();
     Failure failure;

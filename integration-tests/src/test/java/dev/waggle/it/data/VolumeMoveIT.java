@@ -60,7 +60,8 @@ class VolumeMoveIT {
     List<String> items = List.of("shop_data", kept, UPLOADS);
     int other = swarm.leader() == 1 ? HOME : 1;
     Terminal follower = new Terminal(hosts, other, swarm.nodes().socket(other));
-    items.forEach(item -> follower.run(move(item, AWAY)));
+    List<String> firstRemovals =
+        items.stream().map(item -> printedRemoval(follower.run(move(item, AWAY)), HOME)).toList();
     hosts.blackout();
     swarm.machines().forEach(swarm.nodes()::launch);
     swarm.machines().forEach(swarm.nodes()::awaitAnswer);
@@ -76,13 +77,12 @@ class VolumeMoveIT {
     for (String item : items) {
       String said = manager.run(move(item, HOME));
       assertThat(said).contains(item + ".before-move-");
-      // The hosts have no sshd.
-      away.run(
-          "ssh() { [ $1 = root@%s ] && sh -c \"$2\"; };".formatted(hosts.address(AWAY))
-              + said.lines().filter(line -> line.startsWith("  ssh ")).findFirst().orElseThrow());
+      manager.run(printedRemoval(said, AWAY));
     }
     assertThat(away.run("ls $(docker info -f '{{.DockerRootDir}}')/waggle-old-copies"))
         .doesNotContain("shop_data", kept, "uploads");
+    firstRemovals.forEach(
+        stale -> assertThat(manager.run(1, stale + " --yes")).contains("no old copy"));
     rows.moveTo(home);
     rows.checkAndWrite("the move back");
     assertThat(home.run("cat " + UPLOADS + ".before-move-*/rows").lines()).isEqualTo(before);
@@ -179,6 +179,11 @@ class VolumeMoveIT {
     swarm.nodes().end(host, "KILL");
     swarm.nodes().launch(host);
     swarm.nodes().awaitAnswer(host);
+  }
+
+  private String printedRemoval(String said, int host) {
+    String start = "  waggle volume rm --old --node " + hosts.name(host);
+    return said.lines().filter(line -> line.startsWith(start)).findFirst().orElseThrow();
   }
 
   private String move(String item, int host) {

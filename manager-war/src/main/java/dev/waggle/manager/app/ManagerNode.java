@@ -32,6 +32,7 @@ import dev.waggle.manager.app.membership.Steps;
 import dev.waggle.manager.app.move.VolumeMover;
 import dev.waggle.manager.core.commands.session.ConsoleLogins;
 import dev.waggle.manager.core.commands.session.Requester;
+import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.membership.backup.BackupService;
@@ -250,6 +251,10 @@ final class ManagerNode implements AutoCloseable {
 
   ImageFiles imageFiles() {
     return images.files();
+  }
+
+  DataCleaner cleaner() {
+    return gate.cleaner();
   }
 
   NodeDisks disks() {

@@ -11,6 +11,7 @@ import dev.waggle.manager.app.manager.RequestProposals;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch;
 import dev.waggle.manager.core.commands.session.ConsoleLogins;
 import dev.waggle.manager.core.commands.session.Requester;
+import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.membership.backup.BackupService;
@@ -135,6 +136,12 @@ public class ManagerWiring {
   @Singleton
   ImageFiles imageFiles() {
     return node().imageFiles();
+  }
+
+  @Produces
+  @Singleton
+  DataCleaner dataCleaner() {
+    return node().cleaner();
   }
 
   @Produces

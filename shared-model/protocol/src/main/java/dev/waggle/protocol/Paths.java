@@ -77,6 +77,10 @@ public final class Paths {
   public static final String COMPOSE_OF_SERVICE = V1 + "/services/{id}/compose";
   public static final String REBALANCE = V1 + "/rebalance";
   public static final String LOCAL_VOLUMES = V1 + "/local-volumes";
+  public static final String LOCAL_DATA = V1 + "/local-data";
+  public static final String VOLUME_REMOVAL = LOCAL_DATA + "/removal";
+  public static final String VOLUME_RESET = LOCAL_DATA + "/reset";
+  public static final String VOLUME_REUSE = LOCAL_DATA + "/reuse";
   public static final String VOLUME_MOVE = V1 + "/volume-move";
   public static final String VOLUME_MOVE_CHANGES = VOLUME_MOVE + "/changes";
   public static final String USAGE = V1 + "/usage";

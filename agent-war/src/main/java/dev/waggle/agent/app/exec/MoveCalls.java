@@ -45,7 +45,7 @@ public final class MoveCalls implements IdleConnections.Callee {
     if (engine.isEmpty()) {
       refuse(
           manager,
-          "the node runs tasks as plain processes: copy the data, and move the pin by its label");
+          "the node runs tasks as plain processes: copy or delete the data by hand, and move a pin by its label");
       return;
     }
     try (MoveSession session =

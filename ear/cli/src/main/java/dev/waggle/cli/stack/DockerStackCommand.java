@@ -8,6 +8,7 @@ import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.Paths;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -113,6 +114,12 @@ public abstract class DockerStackCommand extends StackCommand {
 
     @Option(names = {"-d", "--detach"})
     boolean detach;
+
+    @Override
+    public Map<String, String> alternatives() {
+      return Map.of(
+          "-v|--volumes", "remove the stack, and then each of its volumes with waggle volume rm");
+    }
 
     @Override
     List<String> stacks(Invocation call) {

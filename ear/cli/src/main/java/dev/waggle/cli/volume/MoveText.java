@@ -1,9 +1,8 @@
 package dev.waggle.cli.volume;
 
 import dev.waggle.model.api.VolumeMovePlan;
-import dev.waggle.model.meta.ShellWord;
 import dev.waggle.model.meta.Words;
-import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.DataCommands;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -51,42 +50,20 @@ final class MoveText {
         .forEach(
             item ->
                 lines.add("Not copied, because " + moved.from() + " does not have it: " + item));
-    moved.setAside().forEach(aside -> lines.add("Set aside on " + moved.to() + ": " + aside));
+    for (String aside : moved.setAside()) {
+      lines.add("Set aside on %s: %s. If you do not need it:".formatted(moved.to(), aside));
+      lines.add("  " + DataCommands.removeOld(aside, moved.to()));
+    }
     if (!copied.isEmpty()) {
       lines.add("The old copy stays on " + moved.from() + ". Once all works, remove it:");
-      copied.forEach(
-          item -> lines.add("  " + onSource(moved, removal(item) + " && " + markRemoval(item))));
+      // A directory takes along what lies within it.
+      copied.stream()
+          .filter(item -> copied.stream().noneMatch(outer -> item.startsWith(outer + "/")))
+          .forEach(item -> lines.add("  " + DataCommands.removeOld(item, moved.from())));
     }
     if (!moved.services().isEmpty()) {
       lines.add("Starting " + String.join(", ", moved.services()));
     }
     return lines;
-  }
-
-  /** A bare command would act on the laptop, or on the node that DOCKER_HOST names. */
-  private static String onSource(VolumeMovePlan moved, String command) {
-    boolean isUsable = !moved.fromAddr().matches("127\\..*|[0.:]*1?");
-    return "ssh "
-        + ShellWord.quoted("root@" + (isUsable ? moved.fromAddr() : moved.from()))
-        + " "
-        + ShellWord.quoted(command);
-  }
-
-  /**
-   * The containers of ended tasks keep their volumes in use. A path may have gone with its parent.
-   */
-  private static String removal(String item) {
-    return item.startsWith("/")
-        ? "rm -rf " + ShellWord.quoted(item)
-        : "docker ps -aqf volume=%1$s | xargs -r docker rm; docker volume rm %1$s".formatted(item);
-  }
-
-  /**
-   * A mark holds its data's location. So a volume that binds a directory keeps its mark, as it
-   * keeps its files.
-   */
-  private static String markRemoval(String item) {
-    return "grep -rlsxFZ %s \"$(docker info -f {{.DockerRootDir}})\"/%s | xargs -0r rm"
-        .formatted(ShellWord.quoted(item), LocalData.OLD_COPY_MARKS);
   }
 }

@@ -52,8 +52,8 @@ final class VolumeText {
         row.name().replaceFirst("^([0-9a-f]{12})[0-9a-f]{52}$", "$1..."),
         names(row.nodes()),
         row.pinned() ? "yes" : "no",
-        row.state().apiName(),
-        row.copies() > 1 ? "" + row.copies() : "-",
+        row.old() ? "old copy" : row.state().apiName(),
+        row.copies() > 1 && !row.old() ? "" + row.copies() : "-",
         names(row.services()),
         names(row.containers()));
   }

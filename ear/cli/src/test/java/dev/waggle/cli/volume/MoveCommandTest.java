@@ -30,24 +30,23 @@ class MoveCommandTest {
             "Move 2 KB from a to b",
             "data (b has another copy",
             "during the move: db",
-            "ssh root@192.0.2.1 'docker ps",
-            "docker volume rm data && grep -rlsxFZ data ",
-            "/waggle-old-copies",
-            "ssh root@192.0.2.1 'rm -rf '\\''/it'\\''\\'\\'''\\''s'\\'' && grep",
+            "  waggle volume rm --old --node b data\n",
+            "  waggle volume rm --old --node a data\n",
+            "  waggle volume rm --old --node a '/it'\\''s'\n",
             "db is running");
   }
 
   @Test
-  void a_loopback_address_does_not_name_the_source() {
-    assertThat(type("", 0, PLAN, PLAN.replace("192.0.2.1", "127.0.0.1"), services(1)))
-        .contains("ssh root@a '");
+  void a_directory_within_another_needs_no_command() {
+    assertThat(type("", 0, PLAN, PLAN.replace("\"data\",", "\"/it's/inner\","), services(1)))
+        .containsOnlyOnce("--node a");
   }
 
   @Test
   void missing_data_is_not_called_copied() {
     assertThat(type("", 0, "{\"aux\":{\"Items\":[\"data\"],\"Missing\":[\"data\"]}}\n"))
         .contains("Not copied")
-        .doesNotContain("Copied", "ssh");
+        .doesNotContain("Copied", "volume rm");
   }
 
   @Test

@@ -17,7 +17,9 @@ class VolumeCommandTest {
         {"Name":"data","Nodes":{"Total":1,"Names":["a"]},"Pinned":true,"State":"gone",
          "Services":{"Total":5,"Names":["db"]},"Containers":{},"Advice":"Do\\u001bit","Command":"ls"},
         {"Name":"logs","Nodes":{"Total":1,"Names":["b"]},"State":"present","Copies":2,
-         "Services":{},"Containers":{"Total":1,"Names":["old"]}}]}
+         "Services":{},"Containers":{"Total":1,"Names":["old"]}},
+        {"Name":"logs","Nodes":{"Total":1,"Names":["d"]},"State":"present","Old":true,"Copies":2,
+         "Services":{},"Containers":{}}]}
       """;
 
   @TempDir Path home;
@@ -27,9 +29,10 @@ class VolumeCommandTest {
     assertThat(type("ls", 0))
         .isEqualTo(
             """
-            NAME  NODE  PINNED  STATE    COPIES  SERVICES       CONTAINERS
-            data  a     yes     gone     -       db and 4 more  -
-            logs  b     no      present  2       -              old
+            NAME  NODE  PINNED  STATE     COPIES  SERVICES       CONTAINERS
+            data  a     yes     gone      -       db and 4 more  -
+            logs  b     no      present   2       -              old
+            logs  d     no      old copy  -       -              -
             and 4 more: "docker volume ls" on a node lists all of its own
             Not listed: 1 unused anonymous volume.
             c is Down: only its pins are listed.
@@ -47,7 +50,7 @@ class VolumeCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "rm data, docker volume",
+    "prune, docker volume",
     "ls --format yaml, needs json",
     "ls -q, unknown option: -q",
     "ls --data-dir, needs a value"

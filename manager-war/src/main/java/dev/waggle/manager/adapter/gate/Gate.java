@@ -21,6 +21,7 @@ import dev.waggle.manager.adapter.gate.upstream.ConnectionPool;
 import dev.waggle.manager.adapter.gate.upstream.Dialer;
 import dev.waggle.manager.adapter.gate.upstream.EnginePing;
 import dev.waggle.manager.adapter.gate.upstream.LeaderChanges;
+import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.DataTransport;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.reading.console.ViewSource;
@@ -216,6 +217,10 @@ public final class Gate implements AutoCloseable {
   /** Returns a client that asks nodes which volumes and host paths they have. */
   public NodeDisks disks() {
     return calls.disks();
+  }
+
+  public DataCleaner cleaner() {
+    return calls.cleaner();
   }
 
   public DataTransport transport() {

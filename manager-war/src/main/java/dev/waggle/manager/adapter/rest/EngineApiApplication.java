@@ -27,6 +27,7 @@ import dev.waggle.manager.adapter.rest.peer.ShownResource;
 import dev.waggle.manager.adapter.rest.stack.RunsResource;
 import dev.waggle.manager.adapter.rest.stack.ServiceComposeResource;
 import dev.waggle.manager.adapter.rest.stack.StacksResource;
+import dev.waggle.manager.adapter.rest.write.LocalDataResource;
 import dev.waggle.node.Hosting;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.ApplicationPath;
@@ -91,6 +92,7 @@ public class EngineApiApplication extends Application {
         SettingsResource.class,
         RebalanceResource.class,
         LocalVolumesResource.class,
+        LocalDataResource.class,
         UsageResource.class,
         ClientsResource.class,
         BackupResource.class,

@@ -1,5 +1,6 @@
 package dev.waggle.manager.app.manager;
 
+import dev.waggle.manager.core.deciders.data.AdoptedVolumes;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
@@ -75,6 +76,8 @@ public final class DataSearcher implements AutoCloseable {
     manager.onStateChanged(taskSearcher::wake);
     return List.of(
         taskSearcher,
+        new DataSearcher(
+            leaderState, manager::submit, disks, AdoptedVolumes::search, Duration.ofSeconds(15)),
         new DataSearcher(
             leaderState, manager::submit, disks, DataSearch::ofLostNodes, Duration.ofSeconds(5)),
         new DataSearcher(

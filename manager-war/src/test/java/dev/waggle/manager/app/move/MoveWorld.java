@@ -254,6 +254,7 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport, Proposals {
         installing.report(Phase.INSTALL, 1);
         for (LocalData data : items) {
           disks.fill(data.source(), to.hostname());
+          disks.marksOf(to.hostname()).remove(data.key());
           copied.add(data.source());
         }
         return List.of();
@@ -270,6 +271,7 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport, Proposals {
   public void markOld(Node from, Node to, List<LocalData> items) {
     assertThat(pinsOf(from.hostname()))
         .noneMatch(key -> items.stream().anyMatch(data -> data.key().equals(key)));
+    items.forEach(data -> disks.marksOf(from.hostname()).add(data.key()));
     items.forEach(data -> marked.add(data.source() + " on " + from.hostname()));
   }
 }

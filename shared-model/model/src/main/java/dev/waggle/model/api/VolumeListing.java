@@ -38,7 +38,8 @@ public record VolumeListing(
    * One copy of a volume or path.
    *
    * @param nodes the node that it is pinned to, or else all nodes that share this storage
-   * @param copies how many copies with this name were found
+   * @param old whether a move or a reset has left this copy behind
+   * @param copies how many copies with this name were found, without the old ones
    * @param containers the containers that use it and are not tasks of this swarm
    * @param advice present only if the operator should act
    * @param command the command that carries out the advice
@@ -48,6 +49,7 @@ public record VolumeListing(
       FirstNames nodes,
       boolean pinned,
       Presence state,
+      boolean old,
       int copies,
       FirstNames services,
       FirstNames containers,

@@ -19,13 +19,12 @@ import java.util.regex.Pattern;
  */
 public record LocalData(
     String key, String source, Optional<String> path, String target, boolean writable) {
-  /** The directory in an engine's data root whose files mark the copies that moves have left. */
-  public static final String OLD_COPY_MARKS = "waggle-old-copies";
-
   private static final String PATH = "path.";
   private static final Pattern PATH_KEY = Pattern.compile("path\\.[\\w-]*-\\p{XDigit}{12}");
   private static final Pattern SLOT = Pattern.compile("\\{\\{-?\\s*\\.Task\\.Slot\\s*-?}}");
   private static final Pattern SERVICE = Pattern.compile("\\{\\{-?\\s*\\.Service\\.Name\\s*-?}}");
+  private static final Pattern SET_ASIDE_NAME =
+      Pattern.compile(".*[^/]\\.before-move-\\d{8}-\\d{6}");
   private static final int MAX_STEM = 40;
 
   /** System paths are never pinned: a task wants those of whichever node it runs on. */
@@ -125,6 +124,11 @@ public record LocalData(
   /** The host path, or else the volume's name. */
   public String location() {
     return path.orElse(source);
+  }
+
+  /** Whether it has the name that a move gives to what it finds on its target. */
+  public boolean isSetAside() {
+    return SET_ASIDE_NAME.matcher(source).matches();
   }
 
   public boolean isBind() {

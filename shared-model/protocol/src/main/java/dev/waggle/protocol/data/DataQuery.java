@@ -2,6 +2,7 @@ package dev.waggle.protocol.data;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Asks a node what data it has. A {@link DataReport} answers.
@@ -11,20 +12,27 @@ import java.util.Map;
  * @param images the images whose {@code VOLUME}s to report; none is pulled
  * @param projects the Compose projects or stacks whose containers to report, whatever they mount
  * @param files the files to digest, by the absolute path that they are in
+ * @param adopted if present, all the volumes that the node must keep from a prune from now on
  */
 public record DataQuery(
     List<String> volumes,
     List<String> paths,
     List<String> images,
     List<String> projects,
-    Map<String, List<String>> files) {
+    Map<String, List<String>> files,
+    Optional<List<String>> adopted) {
   public DataQuery(
       List<String> volumes, List<String> paths, List<String> images, List<String> projects) {
-    this(volumes, paths, images, projects, Map.of());
+    this(volumes, paths, images, projects, Map.of(), Optional.empty());
   }
 
   public static DataQuery ofFiles(Map<String, List<String>> files) {
-    return new DataQuery(List.of(), List.of(), List.of(), List.of(), files);
+    return new DataQuery(List.of(), List.of(), List.of(), List.of(), files, Optional.empty());
+  }
+
+  public static DataQuery ofAdopted(List<String> volumes) {
+    return new DataQuery(
+        List.of(), List.of(), List.of(), List.of(), Map.of(), Optional.of(volumes));
   }
 
   public DataQuery {

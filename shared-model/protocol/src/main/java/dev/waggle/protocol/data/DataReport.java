@@ -2,6 +2,7 @@ package dev.waggle.protocol.data;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A node's complete answer to a {@link DataQuery}.
@@ -17,6 +18,8 @@ import java.util.Map;
  *     entry if the engine cannot tell
  * @param formerNodes the nodes that the machine was before; none from older versions
  * @param digests of the queried files; no entry for one that the node cannot read in time
+ * @param oldCopies the keys of the data that the node has marked as left by a move; empty from a
+ *     version that neither tells nor removes them
  */
 public record DataReport(
     String storage,
@@ -27,7 +30,8 @@ public record DataReport(
     List<String> remoteVolumes,
     Map<String, Boolean> imagesFromRegistry,
     List<FormerNode> formerNodes,
-    Map<String, Map<String, String>> digests) {
+    Map<String, Map<String, String>> digests,
+    Optional<List<String>> oldCopies) {
   public DataReport(
       String storage,
       List<VolumeCopy> volumes,
@@ -43,7 +47,8 @@ public record DataReport(
         List.of(),
         Map.of(),
         List.of(),
-        Map.of());
+        Map.of(),
+        Optional.of(List.of()));
   }
 
   public DataReport withFormerNodes(List<FormerNode> former) {
@@ -56,7 +61,8 @@ public record DataReport(
         remoteVolumes,
         imagesFromRegistry,
         former,
-        digests);
+        digests,
+        oldCopies);
   }
 
   /**

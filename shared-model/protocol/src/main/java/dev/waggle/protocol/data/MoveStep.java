@@ -35,7 +35,13 @@ public record MoveStep(Kind kind, String name, Optional<String> path, Optional<S
     /** Target: renames the copy into place. */
     INSTALL,
     /** Source: marks its data as an old copy, after the pin has moved. */
-    MARK
+    MARK,
+    /** Any node: makes its old copy count as current. */
+    UNMARK,
+    /** Any node: refuses data that it cannot remove. */
+    CHECK_REMOVAL,
+    /** Any node: deletes the data, unless a move has installed any since this call's check. */
+    REMOVE
   }
 
   /**

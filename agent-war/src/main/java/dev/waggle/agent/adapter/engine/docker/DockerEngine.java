@@ -14,6 +14,7 @@ import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskContainers;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.keep.VolumeKeepers;
 import dev.waggle.agent.adapter.engine.docker.move.NodeNotes;
 import dev.waggle.agent.adapter.engine.docker.move.VolumeEngine;
 import dev.waggle.agent.adapter.engine.docker.pull.SharedPulls;
@@ -82,6 +83,7 @@ public final class DockerEngine
   private final ContainerOwners owners;
   private final ContainerOutputs outputs;
   private final EngineShutdown shutdown;
+  private final VolumeKeepers keepers;
   private final EngineDisks disks;
   private volatile Optional<JsonNode> cachedInfo = Optional.empty();
   private volatile Optional<SocketMounts> sockets = Optional.empty();
@@ -120,15 +122,16 @@ public final class DockerEngine
     this.queryHttp = clients.connection(Optional.of(QUERY_TIMEOUT));
     this.queries = new EngineQueries(queryHttp);
     this.statsHttp = clients.connection(Optional.of(QUERY_TIMEOUT));
-    this.disks =
-        new EngineDisks(
-            queries, new NetworkRequests(queryHttp, clients.mapper()), () -> cachedInfo);
     this.owners = new ContainerOwners(queries);
     this.shutdown = new EngineShutdown(clients, QUERY_TIMEOUT);
     this.outputs = new ContainerOutputs(queries, clients.address());
     DockerHttpClient changeHttp = clients.connection(Optional.empty());
     this.docker = clients.client(changeHttp);
     this.changeRequests = new NetworkRequests(changeHttp, clients.mapper());
+    this.keepers = new VolumeKeepers(changeHttp);
+    this.disks =
+        new EngineDisks(
+            queries, new NetworkRequests(queryHttp, clients.mapper()), keepers, () -> cachedInfo);
     this.images =
         new ImagePuller(
             new SharedPulls(changeHttp, SharedPulls.TICK),
@@ -197,6 +200,11 @@ public final class DockerEngine
   /** From now on the engine's data root shows that it has served this node. */
   public void keepNotes(NodeNotes notes) {
     disks.keepNotes(notes);
+  }
+
+  /** For a node that leaves its swarm: no service needs its volumes any more. */
+  public void releaseVolumes() {
+    keepers.releaseAll(queries::allContainers);
   }
 
   public VolumeEngine volumes() {

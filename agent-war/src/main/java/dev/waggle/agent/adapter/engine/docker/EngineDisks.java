@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.keep.VolumeKeepers;
 import dev.waggle.agent.adapter.engine.docker.move.NodeNotes;
 import dev.waggle.agent.adapter.engine.docker.move.OldCopies;
 import dev.waggle.agent.adapter.engine.docker.move.VolumeEngine;
@@ -46,6 +47,7 @@ final class EngineDisks implements VolumeEngine {
 
   private final EngineQueries queries;
   private final NetworkRequests requests;
+  private final VolumeKeepers keepers;
   private final Supplier<Optional<JsonNode>> cachedInfo;
   private final DiskReads reads = new DiskReads();
   private volatile Optional<NodeNotes> notes = Optional.empty();
@@ -54,9 +56,13 @@ final class EngineDisks implements VolumeEngine {
    * @param cachedInfo the cached {@code /info} response, because that request is slow
    */
   EngineDisks(
-      EngineQueries queries, NetworkRequests requests, Supplier<Optional<JsonNode>> cachedInfo) {
+      EngineQueries queries,
+      NetworkRequests requests,
+      VolumeKeepers keepers,
+      Supplier<Optional<JsonNode>> cachedInfo) {
     this.queries = queries;
     this.requests = requests;
+    this.keepers = keepers;
     this.cachedInfo = cachedInfo;
   }
 
@@ -64,7 +70,8 @@ final class EngineDisks implements VolumeEngine {
     return new EnginePaths(requests, reads, cachedInfo.get().orElseGet(queries::info));
   }
 
-  Optional<OldCopies> oldCopies() {
+  @Override
+  public Optional<OldCopies> oldCopies() {
     return EngineAnswers.dataRoot(cachedInfo.get().orElseGet(queries::info)).map(OldCopies::new);
   }
 
@@ -128,7 +135,8 @@ final class EngineDisks implements VolumeEngine {
   /** Inspects only the containers that matter: each costs a request, and one may hang. */
   private Stream<DataUser> confirmed(List<JsonNode> listed, Predicate<DataUser> matters) {
     return listed.stream()
-        .filter(summary -> matters.test(user(summary)))
+        // A keeper only sleeps, and must hold nothing up.
+        .filter(summary -> !VolumeKeepers.isKeeper(summary) && matters.test(user(summary)))
         .map(summary -> user(summary, inspectRunning(summary).isPresent()));
   }
 
@@ -144,7 +152,21 @@ final class EngineDisks implements VolumeEngine {
         : Optional.empty();
   }
 
+  @Override
+  public List<DataUser> containersWith(String volume) {
+    return confirmed(
+            queries.allContainers(),
+            user -> user.mounts().stream().anyMatch(mount -> mount.source().equals(volume)))
+        .toList();
+  }
+
+  @Override
+  public void removeVolume(String name, List<String> containers) {
+    keepers.removeVolume(name, containers);
+  }
+
   DataReport report(DataQuery query) {
+    query.adopted().ifPresent(adopted -> keepers.keepOnly(adopted, queries.allContainers()));
     EnginePaths paths = paths();
     List<VolumeCopy> volumes = new ArrayList<>();
     Set<String> volumeNames = new HashSet<>();
@@ -194,7 +216,8 @@ final class EngineDisks implements VolumeEngine {
             remoteVolumes(query, volumes),
             fromRegistry,
             List.of(),
-            paths.digests(query.files()));
+            paths.digests(query.files()),
+            Optional.of(oldCopies().map(OldCopies::keys).orElse(List.of())));
     Optional<Path> root =
         paths.areOfThisProcess()
             ? cachedInfo.get().flatMap(EngineAnswers::dataRoot)

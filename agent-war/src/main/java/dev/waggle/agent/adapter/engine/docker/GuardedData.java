@@ -129,8 +129,7 @@ final class GuardedData {
             .map(path -> disks.paths().inspect(path).content() == Content.MISSING)
             .orElseGet(() -> queries.volume(data.source()).isEmpty());
     if (!isGone || !mark.toFile().delete()) {
-      throw EngineFailure.unclear(
-          FrozenText.PINNED.text(data.shown()) + OldCopies.explain(data, mark));
+      throw EngineFailure.unclear(FrozenText.PINNED.text(data.shown()) + OldCopies.explain(data));
     }
   }
 

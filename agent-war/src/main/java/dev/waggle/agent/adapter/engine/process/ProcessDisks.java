@@ -7,6 +7,7 @@ import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reports the local data of a node without an engine, which has host paths but no volumes. */
 public final class ProcessDisks {
@@ -23,6 +24,7 @@ public final class ProcessDisks {
         List.of(),
         Map.of(),
         List.of(),
-        reads.digests(files, query.files()));
+        reads.digests(files, query.files()),
+        Optional.of(List.of()));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.keep.VolumeKeepers;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport.Content;
 import dev.waggle.protocol.data.DataReport.DataUser;
@@ -27,6 +28,7 @@ class EngineDisksTest {
       new EngineDisks(
           new EngineQueries(engine),
           new NetworkRequests(engine, new ObjectMapper()),
+          new VolumeKeepers(engine),
           Optional::empty);
 
   @ParameterizedTest

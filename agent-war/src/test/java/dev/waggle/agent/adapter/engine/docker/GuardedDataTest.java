@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.keep.VolumeKeepers;
 import dev.waggle.agent.adapter.engine.docker.move.OldCopies;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.model.meta.Extra;
@@ -50,7 +51,10 @@ class GuardedDataTest {
             new DataGuard(List.of("data"), List.of(expected), false),
             queries,
             new EngineDisks(
-                queries, new NetworkRequests(engine, new ObjectMapper()), Optional::empty))
+                queries,
+                new NetworkRequests(engine, new ObjectMapper()),
+                new VolumeKeepers(engine),
+                Optional::empty))
         .beforeCreate();
   }
 
@@ -60,7 +64,7 @@ class GuardedDataTest {
     Path mark = copies.markOf(DATA).orElseThrow();
     assertThatThrownBy(() -> create("data"))
         .isInstanceOf(EngineFailure.Unclear.class)
-        .hasMessageContainingAll("pinned volume data is an old copy", "rm " + mark);
+        .hasMessageContainingAll("pinned volume data is an old copy", "waggle volume reuse data");
     assertThatThrownBy(this::create, "while the label moves").hasMessageContaining("old copy");
     Files.delete(mark);
     assertThat(create("data")).isPresent();

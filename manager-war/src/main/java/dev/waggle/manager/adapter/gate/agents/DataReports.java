@@ -49,7 +49,8 @@ final class DataReports {
         mapAll(raw.remoteVolumes(), DataReports::text),
         Map.copyOf(raw.imagesFromRegistry()),
         raw.formerNodes().stream().limit(FormerNode.MAX).map(DataReports::sanitized).toList(),
-        Map.copyOf(raw.digests()));
+        Map.copyOf(raw.digests()),
+        raw.oldCopies().map(List::copyOf));
   }
 
   /** Its texts are only compared, never shown. */

@@ -4,6 +4,7 @@ import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.SharedPool;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.core.agents.logs.Calls;
+import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.DataTransport;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.state.ClusterState;
@@ -53,6 +54,14 @@ public final class NodeCalls {
   }
 
   public DataTransport transport() {
+    return relayed();
+  }
+
+  public DataCleaner cleaner() {
+    return relayed();
+  }
+
+  private RelayedTransport relayed() {
     return new RelayedTransport(
         (node, loop, listener) ->
             takeForBulk(node, THIS_MANAGER)

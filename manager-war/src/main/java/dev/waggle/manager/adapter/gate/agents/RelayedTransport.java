@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.gate.agents;
 
+import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.DataTransport;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
@@ -24,6 +25,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Relays archives from one agent to another, on the caller's thread. It reads from the source only
@@ -31,7 +33,8 @@ import java.util.function.BooleanSupplier;
  *
  * @param tick the time between keep-alives, and between reports of progress
  */
-record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTransport {
+record RelayedTransport(MoveCall.Dialer dialer, Duration tick)
+    implements DataTransport, DataCleaner {
   private static final int MAX_STALLED_TICKS = 600;
   private static final int MAX_MEASURE_TICKS = 3_600;
   private static final int SLOW_DISK_BYTES_PER_TICK = 1 << 20;
@@ -70,9 +73,37 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTr
     try (Relay relay = new Relay(from, to, limit)) {
       relay.dial();
       for (LocalData item : items) {
-        relay.source.begin(Kind.MARK, item, Optional.empty());
-        relay.resultOf(relay.source);
+        relay.run(Kind.MARK, item);
       }
+    }
+  }
+
+  @Override
+  public void check(Node node, LocalData data) {
+    onNode(node, relay -> relay.run(Kind.CHECK_REMOVAL, data));
+  }
+
+  @Override
+  public void remove(Node node, LocalData data, Runnable lastCheck) {
+    onNode(
+        node,
+        relay -> {
+          relay.run(Kind.CHECK_REMOVAL, data);
+          lastCheck.run();
+          relay.run(Kind.REMOVE, data);
+        });
+  }
+
+  @Override
+  public void unmark(Node node, LocalData data) {
+    onNode(node, relay -> relay.run(Kind.UNMARK, data));
+  }
+
+  /** The node is both ends of the relay, which then watches its silence and its progress. */
+  private void onNode(Node node, Consumer<Relay> steps) {
+    try (Relay relay = new Relay(node, node, (phase, bytes) -> {})) {
+      relay.dial();
+      steps.accept(relay);
     }
   }
 
@@ -186,6 +217,11 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick) implements DataTr
             boolean hasSource = source.dial(dialer, events::add);
             return target.dial(dialer, events::add) && hasSource;
           });
+    }
+
+    private void run(Kind kind, LocalData item) {
+      source.begin(kind, item, Optional.empty());
+      resultOf(source);
     }
 
     private Result resultOf(MoveCall call) {

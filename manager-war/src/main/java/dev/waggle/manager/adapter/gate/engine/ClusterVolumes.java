@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate.engine;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
@@ -9,6 +10,8 @@ import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.model.api.GoBoolean;
+import dev.waggle.model.api.VolumeListing;
+import dev.waggle.model.meta.Words;
 import dev.waggle.protocol.Paths;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.QueryStringEncoder;
@@ -78,7 +81,7 @@ public final class ClusterVolumes {
   }
 
   public static CompletableFuture<NextHop> inspect(ApiRequest request) {
-    return findOnHostOrSwarm(request, NextHop.Answered::new);
+    return findOnHostOrSwarm(request, found -> completedFuture(new NextHop.Answered(found)));
   }
 
   public static CompletableFuture<NextHop> remove(ApiRequest request) {
@@ -86,17 +89,42 @@ public final class ClusterVolumes {
         request,
         found -> {
           if (found.status() == 200) {
-            return new NextHop.ToLeader(path(request) + query(request));
+            return completedFuture(new NextHop.ToLeader(path(request) + query(request)));
           }
           return GoBoolean.loose(request.value("force"))
-              ? new NextHop.Unchanged()
-              : new NextHop.Answered(found);
+              ? NextHop.unchanged()
+              : nameItsNode(request, found).thenApply(NextHop.Answered::new);
         });
+  }
+
+  /** The volume is neither this host's nor a cluster volume, but another node may have it. */
+  private static CompletableFuture<DockerAnswer> nameItsNode(
+      ApiRequest request, DockerAnswer otherwise) {
+    return request
+        .upstreams()
+        .leader(HttpMethod.GET, Paths.LOCAL_VOLUMES)
+        .thenApply(
+            listing -> {
+              List<String> nodes =
+                  listing.status() != 200
+                      ? List.of()
+                      : EngineJson.api()
+                          .fromJson(listing.body(), VolumeListing.class)
+                          .rows()
+                          .stream()
+                          .filter(row -> row.name().equals(request.name()))
+                          .flatMap(row -> row.nodes().names().stream())
+                          .toList();
+              String message =
+                  "volume %1$s not found on this node, but on %2$s: use \"waggle volume rm %1$s\""
+                      .formatted(request.name(), Words.names(nodes));
+              return nodes.isEmpty() ? otherwise : DockerAnswer.error(404, message);
+            });
   }
 
   /** Asks the engine first, so that local volumes work without a leader or with an older one. */
   private static CompletableFuture<NextHop> findOnHostOrSwarm(
-      ApiRequest request, Function<DockerAnswer, NextHop> onAnswer) {
+      ApiRequest request, Function<DockerAnswer, CompletableFuture<NextHop>> onAnswer) {
     if (!supportsClusterVolumes(request) || request.name().isEmpty()) {
       return NextHop.unchanged();
     }
@@ -108,13 +136,13 @@ public final class ClusterVolumes {
                 host.status() != 404
                     ? NextHop.unchanged()
                     : read(request.upstreams(), path(request))
-                        .thenApply(
+                        .thenCompose(
                             swarm ->
                                 swarm.status() == 200
                                         || JsonTree.text(JsonTree.parse(swarm), "message")
                                             .startsWith("volume ")
                                     ? onAnswer.apply(swarm)
-                                    : new NextHop.Unchanged()));
+                                    : NextHop.unchanged()));
   }
 
   /** Reads from the leader, but stops waiting if the local replica has no cluster volume. */

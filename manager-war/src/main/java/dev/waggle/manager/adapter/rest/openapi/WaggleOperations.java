@@ -22,6 +22,8 @@ import dev.waggle.model.api.ClientSummary;
 import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
+import dev.waggle.model.api.VolumeRemoval;
+import dev.waggle.model.api.VolumeReset;
 import dev.waggle.model.image.ImageSummary;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.protocol.AddressChange;
@@ -50,6 +52,7 @@ final class WaggleOperations {
     backups(api);
     images(api);
     moves(api);
+    localData(api);
     api.section(
         "Internal", "Requests from nodes to managers, with a node certificate. Not for clients.");
     membership(api);
@@ -203,6 +206,44 @@ final class WaggleOperations {
               OBJECT,
               "Lines of progress, as in a push. The last has `aux` with the plan, or else the request has failed.");
     }
+  }
+
+  private static void localData(OpenApi api) {
+    String name = "The volume's name, or the directory's absolute path.";
+    for (Operation removal :
+        List.of(
+            api.get(
+                Paths.VOLUME_REMOVAL,
+                "planVolumeRemoval",
+                "Finds the copy that a removal would delete."),
+            api.post(
+                Paths.VOLUME_REMOVAL,
+                "removeLocalVolume",
+                "Deletes an unused volume or pinned path on a node."))) {
+      removal
+          .text("name", name)
+          .text("node", "Its hostname or id; needed if several nodes have the data.")
+          .flag("current", "Allow any copy, and not only an old one.")
+          .mayAnswer(409, "The copy is missing, in use, or not old.")
+          .answers(VolumeRemoval.class);
+    }
+    api.get(Paths.VOLUME_RESET, "planVolumeReset", "Finds the services that a reset would stop.")
+        .text("name", name)
+        .mayAnswer(409, "The data is in use, or not pinned.")
+        .answers(VolumeReset.class);
+    api.post(
+            Paths.VOLUME_RESET,
+            "resetVolume",
+            "Gives up a pin, and stops the services that would meet the empty data.")
+        .text("name", name)
+        .text("node", "The id of the node with the pin, from the plan.")
+        .mayAnswer(409, "The data is in use, or not pinned to that node.")
+        .answers(VolumeReset.class);
+    api.post(
+            Paths.VOLUME_REUSE, "reuseVolume", "Lets tasks start on the old copy that has the pin.")
+        .text("name", name)
+        .mayAnswer(409, "The pinned copy is no old one.")
+        .answersNothing(204);
   }
 
   private static void images(OpenApi api) {

@@ -178,7 +178,8 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
   private Optional<String> pinConflict() {
     if (NodePins.oldCopies(from).size() + items().size() > VolumePins.MAX_ON_A_NODE) {
       return Optional.of(
-          from.displayName() + " would exceed the limit of 1,000 old copies: remove some there");
+          from.displayName()
+              + " would exceed the limit of 1,000 old copies: remove some with \"waggle volume rm\"");
     }
     List<String> keys = Labels.pins(to.spec());
     if (keys.size() + items().size() > VolumePins.MAX_ON_A_NODE) {

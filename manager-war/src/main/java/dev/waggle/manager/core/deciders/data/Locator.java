@@ -11,6 +11,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.DataCommands;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.protocol.ReportLimits;
 import java.util.ArrayList;
@@ -107,18 +108,22 @@ public final class Locator {
       return Optional.empty();
     }
     List<NodeId> nodes = candidates(old.get(0));
+    String copy = oldCopy(nodes.get(0), old.get(0)).orElseThrow();
     return Optional.of(
         undecided(
-            "a move has left an old copy of %s on %s. To start empty, remove it there. To use it, without what was written since the move, pin it"
-                .formatted(oldCopy(nodes.get(0), old.get(0)).orElseThrow(), names(state, nodes)),
+            "a move has left an old copy of %s on %s. To start empty: \"%s\". To use it, without what was written since the move, pin it"
+                .formatted(
+                    copy,
+                    names(state, nodes),
+                    DataCommands.remove(copy, names(state, nodes.subList(0, 1)))),
             old,
             false));
   }
 
   private Optional<String> oldCopy(NodeId node, DataCopies seen) {
     return NodePins.oldCopies(state.nodes().get(node).orElseThrow()).stream()
-        .map(LocalData::location)
-        .filter(old -> LocalData.overlap(old, seen.data().location()))
+        .filter(old -> LocalData.overlap(old.location(), seen.data().location()))
+        .map(LocalData::source)
         .findFirst();
   }
 

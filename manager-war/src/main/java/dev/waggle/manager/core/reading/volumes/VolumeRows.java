@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.reading.volumes;
 
+import dev.waggle.manager.core.deciders.data.CopyAges;
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.Inventory;
@@ -12,7 +13,7 @@ import dev.waggle.model.api.VolumeListing.Presence;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.DataCommands;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.protocol.data.DataReport;
 import dev.waggle.protocol.data.DataReport.Content;
@@ -59,16 +60,20 @@ final class VolumeRows {
     boolean hasSeveralCopies =
         found.stream().filter(place -> place.presence == Presence.PRESENT).count() > 1
             && services.stream().anyMatch(service -> service.dataPolicy().followsPins());
+    CopyAges ages = new CopyAges(inventory, data, holder);
+    List<DataPlace> old = found.stream().filter(place -> ages.isOld(place.nodes.get(0))).toList();
     List<Copy> rows = new ArrayList<>();
     for (DataPlace place : places) {
       Optional<Node> pin = holder.filter(place::isOn);
       Optional<Advice> advice;
-      if (holder.isPresent() && pin.isEmpty()) {
+      if (old.contains(place) && pin.isEmpty() && place.services.isEmpty()) {
+        advice = Optional.of(oldCopyAdvice(ages, place.nodes.get(0)));
+      } else if (holder.isPresent() && pin.isEmpty()) {
         advice = strayCopyAdvice(place, holder.get(), services);
       } else {
         place.services.addAll(idle);
         advice =
-            pin.map(node -> pinAdvice(data, place, node))
+            pin.map(node -> pinAdvice(data, place))
                 .orElseGet(
                     () ->
                         hasSeveralCopies && place.presence == Presence.PRESENT
@@ -83,7 +88,8 @@ final class VolumeRows {
                   pin.map(List::of).orElse(place.nodes).stream().map(Node::displayName).toList()),
               pin.isPresent(),
               place.presence,
-              found.size(),
+              old.contains(place),
+              found.size() - old.size(),
               FirstNames.of(place.services),
               FirstNames.of(place.containers),
               advice.map(Advice::text),
@@ -106,17 +112,12 @@ final class VolumeRows {
     return place;
   }
 
-  private Optional<Advice> pinAdvice(LocalData data, DataPlace place, Node node) {
+  private Optional<Advice> pinAdvice(LocalData data, DataPlace place) {
     if (place.presence == Presence.GONE) {
       return Optional.of(
           new Advice(
-              "Its node has lost it. Scale its services to 0 and restore it there. To go on without this data, remove the pin",
-              Optional.of(
-                  "docker node update --label-rm "
-                      + Label.PIN.key()
-                      + data.key()
-                      + " "
-                      + nodeArgument(node))));
+              "Its node has lost it. Scale its services to 0 and restore it there. To go on without this data",
+              Optional.of(DataCommands.reset(data.source()))));
     }
     if (place.services.isEmpty()) {
       return Optional.empty();
@@ -129,6 +130,17 @@ final class VolumeRows {
                     "The container "
                         + name
                         + " can write to it, too. Stop it, unless the data allows two writers"));
+  }
+
+  private Advice oldCopyAdvice(CopyAges ages, Node node) {
+    String name = ages.data().source();
+    return ages.isSpare(node)
+        ? new Advice(
+            "This is an old copy. Once all works, remove it",
+            Optional.of(DataCommands.removeOld(name, nodeArgument(node))))
+        : new Advice(
+            "This is an old copy, but it may have data that no other has. If you do not need that, remove it",
+            Optional.of(DataCommands.remove(name, nodeArgument(node))));
   }
 
   private Advice chooseCopyAdvice(LocalData data, DataPlace place) {

@@ -58,18 +58,21 @@ public final class VolumeSurvey {
     this.state = state;
     pins = VolumePins.of(state);
     for (Node node : state.nodes()) {
-      Labels.pins(node.spec()).forEach(key -> dataByKey.put(key, NodePins.data(node, key)));
+      NodePins.knownKeys(node).forEach(key -> remember(NodePins.data(node, key)));
     }
     for (Service service : state.services()) {
       for (LocalData data : DataClaims.mounted(service.spec())) {
         if (!data.isBind() || pins.isPinned(data)) {
-          // A pin set by an operator does not record the path.
-          dataByKey.merge(
-              data.key(), data, (first, next) -> first.path().isPresent() ? first : next);
+          remember(data);
           servicesByKey.computeIfAbsent(data.key(), any -> new ArrayList<>()).add(service);
         }
       }
     }
+  }
+
+  /** A pin set by an operator does not record the path. */
+  private void remember(LocalData data) {
+    dataByKey.merge(data.key(), data, (first, next) -> first.path().isPresent() ? first : next);
   }
 
   /** Returns the nodes to query, including older versions, which the listing shows as silent. */

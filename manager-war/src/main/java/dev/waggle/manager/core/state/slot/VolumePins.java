@@ -68,7 +68,13 @@ public final class VolumePins {
 
   private void assignTasksOf(ServiceId service, Function<TaskData, List<LocalData>> dataOf) {
     for (Task task : state.tasksOf(service)) {
-      boundTo(state, task).ifPresent(node -> assign(dataOf.apply(new TaskData(state, task)), node));
+      Node node = boundTo(state, task).orElse(null);
+      if (node != null) {
+        // A lost node may return after a reset, with a task that has yet to stop.
+        dataOf.apply(new TaskData(state, task)).stream()
+            .filter(data -> !NodePins.isGivenUp(node, data.key()))
+            .forEach(data -> assign(data.key(), node));
+      }
     }
   }
 

@@ -99,6 +99,9 @@ class RoutesTest {
       POST   /waggle/v1/renew                     none          -
       POST   /waggle/v1/images                    none          -
       POST   /waggle/v1/images/changes            none          -
+      POST   /waggle/v1/local-data/removal        none          -
+      POST   /waggle/v1/local-data/reset          none          -
+      POST   /waggle/v1/local-data/reuse          none          -
       POST   /waggle/v1/volume-move               none          -
       POST   /waggle/v1/volume-move/changes       none          -
       GET    /waggle/v1/images/copy               none          -
@@ -172,6 +175,7 @@ class RoutesTest {
     "GET,    /waggle/v1/images,         L, L, -, -",
     "DELETE, /waggle/v1/images,         L, L, -, -",
     "POST,   /waggle/v1/images/changes, L, L, -, -",
+    "POST,   /waggle/v1/local-data/removal, L, L, -, -",
     "POST,   /waggle/v1/volume-move,    H, -, -, -",
     "POST,   /waggle/v1/volume-move/changes, L, L, -, -",
     "GET,    /waggle/v1/images/copy,    H, H, -, -",

@@ -38,6 +38,19 @@ class HostVolumesTest {
     assertThat(hop).isCompletedWithValue(new NextHop.Answered(found));
   }
 
+  @Test
+  void a_removal_names_the_node_that_has_the_volume() {
+    sources.inspected.put(
+        Paths.LOCAL_VOLUMES,
+        "{'Rows':[{'Name':'v','State':'present','Nodes':{'Names':['host3']}}]}");
+    // Only the first request to the leader gets this answer.
+    sources.meanwhile = () -> sources.slowLeader = Optional.empty();
+    leader.complete(DockerAnswer.error(404, "volume v not found"));
+    String said = "volume v not found on this node, but on host3: use \"waggle volume rm v\"";
+    assertThat(ClusterVolumes.remove(request()))
+        .isCompletedWithValue(new NextHop.Answered(DockerAnswer.error(404, said)));
+  }
+
   private ApiRequest request() {
     sources.slowLeader = Optional.of(leader);
     return new ApiRequest(

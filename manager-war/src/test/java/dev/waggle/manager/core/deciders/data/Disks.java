@@ -42,15 +42,21 @@ public final class Disks implements NodeDisks {
   public final Map<String, List<FormerNode>> formerNodes = new HashMap<>();
   public boolean oneEngine;
 
-  /** The nodes that digest no files, as those of 0.4. */
+  /** The nodes that digest no files and report no marks, as those of 0.4. */
   public final Set<String> older = new HashSet<>();
 
   private final Map<List<String>, String> texts = new HashMap<>();
   private final Map<String, Map<String, Content>> contents = new HashMap<>();
+  private final Map<String, Set<String>> marks = new HashMap<>();
 
   /** Returns the node's contents by volume name or host path. */
   public Map<String, Content> of(String node) {
     return contents.computeIfAbsent(oneEngine ? "" : node, any -> new TreeMap<>());
+  }
+
+  /** Returns the keys of the data that the node itself has marked as old. */
+  public Set<String> marksOf(String node) {
+    return marks.computeIfAbsent(node, any -> new HashSet<>());
   }
 
   public void fill(String source, String... nodes) {
@@ -98,7 +104,8 @@ public final class Disks implements NodeDisks {
         remote.getOrDefault(node, List.of()),
         imagesFromRegistry,
         formerNodes.getOrDefault(node, List.of()),
-        older.contains(node) ? Map.of() : digests(node, query));
+        older.contains(node) ? Map.of() : digests(node, query),
+        older.contains(node) ? Optional.empty() : Optional.of(List.copyOf(marksOf(node))));
   }
 
   /** Puts a file into a directory. Its text serves as its digest. */

@@ -59,8 +59,7 @@ class VolumeSurveyTest {
     VolumeListing listing = list(() -> Stream.of(both));
     assertThat(rows(listing))
         .containsExactly("data [a] pinned GONE 0 [] []", "new [a] pinned UNWRITTEN 0 [] []");
-    assertThat(commands(listing))
-        .containsExactly("docker node update --label-rm " + PIN + "data a");
+    assertThat(commands(listing)).containsExactly("waggle volume reset data");
   }
 
   @Test

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Where this node has, or would have, a volume or a bound path. Used for one step of a move. */
 final class DataPlace {
-  private static final DateTimeFormatter SET_ASIDE =
+  static final DateTimeFormatter SET_ASIDE =
       DateTimeFormatter.ofPattern("'.before-move-'yyyyMMdd-HHmmss", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 

@@ -39,16 +39,25 @@ public final class MoveSession implements AutoCloseable {
   private final VolumeEngine engine;
   private final Stagings stagings;
   private final Archives archives;
+  private final Removal removal;
 
   public MoveSession(VolumeEngine engine, Stagings stagings, Archives archives) {
     this.engine = engine;
     this.stagings = stagings;
     this.archives = archives;
+    this.removal = new Removal(engine, stagings);
   }
 
   /** A refusal is an {@code EngineFailure}. */
   public Result run(MoveStep step) throws IOException {
-    DataPlace place = new DataPlace(engine, step, stagings.dataDir());
+    return switch (step.kind()) {
+      case CHECK_REMOVAL -> removal.check(step);
+      case REMOVE -> removal.remove(step);
+      default -> run(step, new DataPlace(engine, step, stagings.dataDir()));
+    };
+  }
+
+  private Result run(MoveStep step, DataPlace place) throws IOException {
     return switch (step.kind()) {
       case MEASURE -> measure(step.data(), place);
       case CHECK ->
@@ -61,6 +70,12 @@ public final class MoveSession implements AutoCloseable {
         oldCopies().mark(step.data());
         yield Result.NONE;
       }
+      case UNMARK -> {
+        oldCopies().unmark(step.data());
+        tools.sync(engine.dataRoot());
+        yield Result.NONE;
+      }
+      case CHECK_REMOVAL, REMOVE -> throw new IllegalArgumentException(step.kind().name());
     };
   }
 
@@ -69,9 +84,8 @@ public final class MoveSession implements AutoCloseable {
   }
 
   private Result measure(LocalData data, DataPlace place) throws IOException {
-    Optional<Path> mark = oldCopies().markOf(data);
-    if (mark.isPresent() && place.exists()) {
-      throw EngineFailure.fatal("it" + OldCopies.explain(data, mark.get()));
+    if (oldCopies().markOf(data).isPresent() && place.exists()) {
+      throw EngineFailure.fatal("it" + OldCopies.explain(data));
     }
     Tools.requireGnuTar();
     place.requireUnused((user, mount) -> mount.writable() && user.task().isEmpty());
@@ -100,7 +114,7 @@ public final class MoveSession implements AutoCloseable {
   private static Result requireEmpty(DataPlace place) throws IOException {
     DataPlace.refuseIf(
         place.asideName().isPresent(),
-        "the source has no such data, so tasks would start on this node's copy: remove it, or choose it by the pin's label");
+        "the source has no such data, so tasks would start on this node's copy: remove it with \"waggle volume rm --node\", or choose it by the pin's label");
     return Result.NONE;
   }
 

@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.engine.docker.move;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.model.meta.FrozenText;
+import dev.waggle.model.policy.DataCommands;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.node.DiskSpace;
@@ -10,6 +11,7 @@ import dev.waggle.node.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,6 +34,11 @@ public record OldCopies(Path dataRoot) {
     return this;
   }
 
+  /** The keys of all marked data. */
+  public List<String> keys() {
+    return List.of(Objects.requireNonNullElse(directory().toFile().list(), new String[0]));
+  }
+
   public void mark(LocalData data) throws IOException {
     // An empty file needs no block. The content only lets a move of a parent path end the mark.
     Files.write(Files.createDirectories(directory()).resolve(data.key()), new byte[0]);
@@ -48,7 +55,7 @@ public record OldCopies(Path dataRoot) {
 
   /** Removes the marks of the data, and of all that lies within it. */
   public void unmark(LocalData data) throws IOException {
-    for (String key : Objects.requireNonNullElse(directory().toFile().list(), new String[0])) {
+    for (String key : keys()) {
       Path mark = directory().resolve(key);
       if (key.equals(data.key()) || LocalData.isWithin(Files.readString(mark), data.location())) {
         Files.deleteIfExists(mark);
@@ -57,12 +64,15 @@ public record OldCopies(Path dataRoot) {
   }
 
   /** The rest of a sentence about the marked data, with both ways out. */
-  public static String explain(LocalData data, Path mark) {
-    return "%s: scale its services to 0, and move the node label %s to the current copy (see \"waggle volume ls\"). To use this one instead, run \"rm %s\" on its node"
-        .formatted(FrozenText.OLD_COPY.text(), Label.PIN.key() + data.key(), mark);
+  public static String explain(LocalData data) {
+    return "%s: scale its services to 0, and move the node label %s to the current copy (see \"waggle volume ls\"). To use this one instead, run \"%s\""
+        .formatted(
+            FrozenText.OLD_COPY.text(),
+            Label.PIN.key() + data.key(),
+            DataCommands.reuse(data.source()));
   }
 
   private Path directory() {
-    return dataRoot.resolve(LocalData.OLD_COPY_MARKS);
+    return dataRoot.resolve("waggle-old-copies");
   }
 }

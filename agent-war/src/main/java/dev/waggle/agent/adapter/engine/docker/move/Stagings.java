@@ -35,6 +35,8 @@ public final class Stagings {
   /** The final place of each staging directory that may still be installed. */
   private final Map<Path, Path> current = new HashMap<>();
 
+  private long installs;
+
   /**
    * @param dataDir the node's data directory
    */
@@ -69,7 +71,13 @@ public final class Stagings {
     if (!current.remove(staging, place.path())) {
       throw EngineFailure.fatal("a later move has replaced this copy, or its place has changed");
     }
+    installs++;
     return place.replaceWith(staging.resolve(Tools.TOP), source);
+  }
+
+  /** Counts the installed copies. None is installed while a caller holds this object's lock. */
+  synchronized long installs() {
+    return installs;
   }
 
   synchronized void discard(Collection<Path> stagings) {

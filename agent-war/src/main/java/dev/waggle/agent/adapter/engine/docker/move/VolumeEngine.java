@@ -33,4 +33,13 @@ public interface VolumeEngine {
 
   /** Returns the containers that matter, and that the engine confirms to be running. */
   List<DataReport.DataUser> runningContainers(Predicate<DataReport.DataUser> matters);
+
+  /** The containers that mount the volume, in any state. */
+  List<DataReport.DataUser> containersWith(String volume);
+
+  /** First removes these containers. Fails if one of them runs, or another has the volume. */
+  void removeVolume(String name, List<String> containers);
+
+  /** Unlike {@link #dataRoot}, it needs no access to the engine's files. */
+  Optional<OldCopies> oldCopies();
 }

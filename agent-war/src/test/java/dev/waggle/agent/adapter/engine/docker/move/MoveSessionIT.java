@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.waggle.agent.adapter.engine.docker.move.VolumeEngine.LocalVolume;
 import dev.waggle.agent.adapter.engine.host.OwnUser;
 import dev.waggle.agent.os.Programs;
 import dev.waggle.model.policy.LocalData;
@@ -65,6 +66,7 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
 
   private final Deque<byte[]> inTransit = new ArrayDeque<>();
   private final List<DataUser> containers = new ArrayList<>();
+  private final List<DataUser> stopped = new ArrayList<>();
   private final Map<String, Map<String, String>> createdWith = new HashMap<>();
   private final Path top;
   private final Stagings stagings;
@@ -262,6 +264,69 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
     assertThat(sh("stat -c %u:%g:%a anna anna/other")).isEqualTo("1000:70:750\n0:0:700\n");
   }
 
+  @Test
+  void a_removal_takes_the_data_and_its_mark_and_follows_no_link() throws IOException {
+    sh("mkdir -p old/inner; ln -s ../from old/link; ln -s from alias");
+    session.run(step(Kind.MARK, "/old"));
+    assertRefused(Kind.REMOVE, "/old", "try again");
+    assertRefused(Kind.CHECK_REMOVAL, "/alias", "is a link");
+    assertRefused(Kind.CHECK_REMOVAL, "/engine", "holds files of");
+    assertRefused(Kind.CHECK_REMOVAL, "../from", "neither a volume nor a path");
+    session.run(step(Kind.CHECK_REMOVAL, "/old"));
+    session.run(step(Kind.REMOVE, "/old"));
+    assertThat(sh("ls . from engine/waggle-old-copies"))
+        .doesNotContain("old\n", "old.", "path.")
+        .contains("rows");
+  }
+
+  @Test
+  void a_move_or_a_container_after_the_check_stops_the_removal() throws IOException {
+    MoveSession remover = new MoveSession(this, stagings, this);
+    remover.run(step(Kind.CHECK_REMOVAL, "/to"));
+    move("/from", "/to");
+    assertThatThrownBy(() -> remover.run(step(Kind.REMOVE, "/to"))).hasMessageContaining("a move");
+    session.run(step(Kind.CHECK_REMOVAL, "/to"));
+    mount("db.1", "task", top.resolve("to"), false);
+    assertRefused(Kind.REMOVE, "/to", "container db.1");
+    assertThat(top.resolve("to/rows")).exists();
+  }
+
+  @Test
+  void only_ended_tasks_go_with_a_volume() throws IOException {
+    move("/from", "db");
+    List<UsedMount> mounts = List.of(new UsedMount("db", "/data", true, false));
+    stopped.add(new DataUser("db.1", false, "task", "", "", mounts));
+    stopped.add(new DataUser("mine", false, "", "", "", mounts));
+    assertRefused(Kind.CHECK_REMOVAL, "db", "container mine");
+    assertRefused(Kind.REMOVE, "db", "container mine");
+    stopped.remove(1);
+    session.run(step(Kind.REMOVE, "db"));
+    assertThat(stopped).isEmpty();
+    assertThat(createdWith).isEmpty();
+  }
+
+  @Test
+  void a_full_disk_can_be_emptied_but_no_mount_is() throws IOException {
+    sh("mkdir -p to/disk; mount -t tmpfs -o size=1m,nr_inodes=3 none to/disk");
+    try {
+      sh("mkdir to/disk/old; head -c 1m /dev/zero >to/disk/old/rows");
+      assertRefused(Kind.CHECK_REMOVAL, "/to", "mounted inside");
+      assertRefused(Kind.CHECK_REMOVAL, "/to/disk", "mount point");
+      session.run(step(Kind.REMOVE, "/to/disk/old"));
+      assertThat(top.resolve("to/disk")).isEmptyDirectory();
+    } finally {
+      sh("umount to/disk");
+    }
+  }
+
+  @Test
+  void a_reused_copy_can_move_again() throws IOException {
+    session.run(step(Kind.MARK, "/from"));
+    assertRefused(Kind.MEASURE, "/from", "waggle volume reuse");
+    session.run(step(Kind.UNMARK, "/from"));
+    session.run(step(Kind.MEASURE, "/from"));
+  }
+
   private Result stage(MoveSession target, String to) throws IOException {
     return stage(target, "/from", to);
   }
@@ -344,5 +409,21 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
   @Override
   public List<DataUser> runningContainers(Predicate<DataUser> matters) {
     return containers.stream().filter(matters).toList();
+  }
+
+  @Override
+  public List<DataUser> containersWith(String volume) {
+    return stopped;
+  }
+
+  @Override
+  public void removeVolume(String name, List<String> ended) {
+    stopped.removeIf(user -> ended.contains(user.name()));
+    createdWith.remove(name);
+  }
+
+  @Override
+  public Optional<OldCopies> oldCopies() {
+    return Optional.of(new OldCopies(dataRoot()));
   }
 }

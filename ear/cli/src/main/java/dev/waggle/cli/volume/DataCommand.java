@@ -1,0 +1,77 @@
+package dev.waggle.cli.volume;
+
+import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.ErrorResponse;
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.Matches;
+import dev.waggle.cli.command.SwarmCommand;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.node.HttpAnswer;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import picocli.CommandLine.Parameters;
+
+/** A command that changes one volume or path, wherever it is. */
+abstract class DataCommand extends SwarmCommand {
+  /** Deleting takes as long as it takes. The manager ends a call that stalls. */
+  private static final Duration TIMEOUT = Duration.ofHours(2);
+
+  @Parameters(index = "0", paramLabel = "NAME", descriptionKey = "data")
+  @Matches(
+      regex = "/.+|\\w[\\w.-]*",
+      expected = "a volume or an absolute path from \"waggle volume ls\"")
+  String name = "";
+
+  abstract void run(Terminal terminal, Connection connection);
+
+  @Override
+  public int run(Invocation call) {
+    try (Connection connection = target.dockerTarget(call.caller())) {
+      run(call.terminal(), connection);
+      return 0;
+    }
+  }
+
+  /**
+   * @param node empty text for none
+   */
+  String path(String route, String node) {
+    return "%s?name=%s&node=%s"
+        .formatted(
+            route,
+            URLEncoder.encode(name, StandardCharsets.UTF_8),
+            URLEncoder.encode(node, StandardCharsets.UTF_8));
+  }
+
+  /** Returns the answer's body. */
+  static byte[] send(Connection connection, String method, String path) {
+    boolean isPlan = method.equals("GET");
+    try {
+      HttpAnswer answer = connection.send(method, path, "", isPlan ? Connection.TIMEOUT : TIMEOUT);
+      if (answer.isSuccess()) {
+        return answer.body();
+      }
+      ErrorResponse error = ErrorResponse.of(answer);
+      if (error.isUnknownRoute() && !connection.isOtherProduct(error, Connection.TIMEOUT)) {
+        throw new Failure("the leader is too old for this command: upgrade the managers");
+      }
+      throw error;
+    } catch (IOException e) {
+      throw connection.failure(
+          path, e, isPlan ? "" : "; \"waggle volume ls\" shows whether it was done");
+    }
+  }
+
+  /** Unlike a move, this cannot be undone. So a script must say that it means it. */
+  static void confirm(Terminal terminal, String question) {
+    if (!terminal.interactive()) {
+      throw new Failure("nothing was changed: without a terminal, confirm with --yes");
+    }
+    if (!terminal.confirm(question)) {
+      throw new Failure("cancelled: nothing was changed");
+    }
+  }
+}

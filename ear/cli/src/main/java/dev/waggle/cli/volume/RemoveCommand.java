@@ -1,0 +1,46 @@
+package dev.waggle.cli.volume;
+
+import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.api.VolumeRemoval;
+import dev.waggle.protocol.Paths;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(name = "volume rm")
+public final class RemoveCommand extends DataCommand {
+  @Option(names = "--node", paramLabel = "NODE")
+  String node = "";
+
+  @Option(names = "--old")
+  boolean oldOnly;
+
+  @Option(names = {"-y", "--yes"})
+  boolean yes;
+
+  @Override
+  void run(Terminal terminal, Connection connection) {
+    VolumeRemoval plan = request(connection, "GET", node, !oldOnly);
+    if (!plan.old() && !yes) {
+      terminal.print(shown(plan) + " may be the only copy of its data.");
+      confirm(terminal, "Delete it for good?");
+    }
+    // A copy that the plan has called old must still be so.
+    VolumeRemoval removed = request(connection, "POST", plan.nodeId(), !plan.old());
+    terminal.print("Removed " + (plan.old() ? "the old copy of " : "") + shown(removed) + ".");
+  }
+
+  private VolumeRemoval request(Connection connection, String method, String on, boolean current) {
+    String path = path(Paths.VOLUME_REMOVAL, on) + "&current=" + current;
+    return EngineJson.api().fromJson(send(connection, method, path), VolumeRemoval.class);
+  }
+
+  private static String shown(VolumeRemoval copy) {
+    String directory = copy.directory().orElse(copy.name());
+    return copy.name()
+        + (directory.equals(copy.name()) ? "" : " with its directory " + directory)
+        + " on "
+        + copy.node();
+  }
+}

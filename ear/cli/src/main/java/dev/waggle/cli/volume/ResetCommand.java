@@ -1,0 +1,76 @@
+package dev.waggle.cli.volume;
+
+import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.api.VolumeReset;
+import dev.waggle.model.api.VolumeReset.Affected;
+import dev.waggle.model.stack.StackName;
+import dev.waggle.protocol.Paths;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(name = "volume reset")
+public final class ResetCommand extends DataCommand {
+  @Option(names = {"-y", "--yes"})
+  boolean yes;
+
+  @Override
+  void run(Terminal terminal, Connection connection) {
+    VolumeReset plan = request(connection, "GET", "");
+    terminal.print(
+        "Give up %s on %s, which is %s. It starts empty, and that copy is not used again."
+            .formatted(plan.name(), plan.node(), plan.nodeIsDown() ? "Down" : "still up"));
+    list(terminal, "Stopped first, so that they do not meet the empty data: ", plan.stopped());
+    list(terminal, "Starts on the empty data, for the restore: ", plan.servers());
+    if (!yes) {
+      confirm(terminal, "Give the data up?");
+    }
+    VolumeReset done = request(connection, "POST", plan.nodeId());
+    if (!done.stopped().equals(plan.stopped())) {
+      list(terminal, "The services have changed meanwhile. Stopped: ", done.stopped());
+    }
+    terminal.print(done.name() + " is reset.");
+    nextSteps(done).forEach(terminal::print);
+  }
+
+  private VolumeReset request(Connection connection, String method, String node) {
+    return EngineJson.api()
+        .fromJson(send(connection, method, path(Paths.VOLUME_RESET, node)), VolumeReset.class);
+  }
+
+  private static void list(Terminal terminal, String heading, List<Affected> services) {
+    if (!services.isEmpty()) {
+      terminal.print(
+          heading + String.join(", ", services.stream().map(Affected::service).toList()));
+    }
+  }
+
+  private static List<String> nextSteps(VolumeReset done) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "Restore it now" + (done.jobs().isEmpty() ? "." : ". With a job of the backup example:"));
+    for (Affected job : done.jobs()) {
+      job.stack()
+          .ifPresent(
+              stack ->
+                  lines.add(
+                      "  waggle stack run --rm --stack %s %s restore"
+                          .formatted(stack, StackName.shortName(stack, job.service()))));
+    }
+    if (!done.stopped().isEmpty()) {
+      lines.add("Then start the stopped services again, a stack's from its project's directory:");
+      done.stopped().stream()
+          .map(
+              one ->
+                  one.stack()
+                      .map(stack -> "  waggle stack deploy " + stack)
+                      .orElse("  docker service rollback " + one.service()))
+          .distinct()
+          .forEach(lines::add);
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,15 @@
+package dev.waggle.cli.volume;
+
+import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.protocol.Paths;
+import picocli.CommandLine.Command;
+
+@Command(name = "volume reuse")
+public final class ReuseCommand extends DataCommand {
+  @Override
+  void run(Terminal terminal, Connection connection) {
+    send(connection, "POST", path(Paths.VOLUME_REUSE, ""));
+    terminal.print("The pinned copy of " + name + " is the current one now. Its tasks can start.");
+  }
+}

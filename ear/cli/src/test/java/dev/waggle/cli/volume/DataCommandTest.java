@@ -1,0 +1,75 @@
+package dev.waggle.cli.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.cli.Typed;
+import dev.waggle.testing.FakeNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DataCommandTest {
+  private static final String COPY =
+      "{\"Name\":\"data\",\"Node\":\"b\",\"NodeId\":\"id\",\"Old\":%s}";
+  private static final String RESET =
+      """
+      {"Name":"shop_data","Node":"b","NodeId":"id","NodeIsDown":true,
+       "Stopped":[{"Service":"shop_backup","Stack":"shop"},{"Service":"shop_web","Stack":"shop"},{"Service":"own"}],
+       "Servers":[{"Service":"shop_db","Stack":"shop"}],"Jobs":[{"Service":"shop_backup","Stack":"shop"}]}""";
+
+  @TempDir Path home;
+  private final List<String> posts = new CopyOnWriteArrayList<>();
+
+  @Test
+  void a_current_copy_needs_yes_without_a_terminal() {
+    assertThat(type("rm data", 1, COPY.formatted(false))).contains("data on b", "--yes");
+    assertThat(posts).isEmpty();
+    type("rm -y data", 0, COPY.formatted(false));
+    assertThat(posts).containsExactly("removal?name=data&node=id&current=true");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rm data", "rm --yes data", "remove --old --yes --node b data"})
+  void a_copy_that_was_planned_as_old_goes_only_as_such(String words) {
+    assertThat(type(words, 0, COPY.formatted(true))).contains("Removed the old copy of data on b");
+    assertThat(posts).containsExactly("removal?name=data&node=id&current=false");
+  }
+
+  @Test
+  void a_reset_says_what_stops_before_it_asks_and_then_what_comes_next() {
+    assertThat(type("reset shop_data", 1, RESET))
+        .containsSubsequence("shop_backup, shop_web, own", "shop_db", "--yes");
+    assertThat(posts).isEmpty();
+    assertThat(type("reset shop_data --yes", 0, RESET))
+        .containsSubsequence(
+            "  waggle stack run --rm --stack shop backup restore\n",
+            "  waggle stack deploy shop\n  docker service rollback own\n");
+    assertThat(posts).containsExactly("reset?name=shop_data&node=id");
+  }
+
+  private String type(String words, int status, String answer) {
+    try (FakeNode node =
+        new FakeNode(
+            home.resolve("waggle.sock"),
+            request -> {
+              if (request.startsWith("POST")) {
+                posts.add(request.split(" ", 3)[1].replaceFirst(".*/", ""));
+              }
+              return FakeNode.json(200, answer);
+            })) {
+      Typed typed = Typed.run(home, "volume " + words);
+      assertThat(typed.status()).as(typed.err()).isEqualTo(status);
+      Files.delete(node.socket());
+      return typed.out() + typed.err();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package dev.waggle.manager.adapter.rest.write;
+
+import dev.waggle.manager.adapter.rest.QueryFlag;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.commands.volume.CopyCommands;
+import dev.waggle.manager.core.commands.volume.DataReset;
+import dev.waggle.manager.core.deciders.data.DataCleaner;
+import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.model.api.VolumeRemoval;
+import dev.waggle.model.api.VolumeReset;
+import dev.waggle.protocol.Paths;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+
+/** Removes, resets and reuses the data on the nodes' own disks. A GET only plans. */
+@RestResource
+@Path(Paths.LOCAL_DATA)
+public class LocalDataResource {
+  private final Proposals proposals;
+  private final CopyCommands copies;
+
+  @Inject
+  public LocalDataResource(Proposals proposals, NodeDisks disks, DataCleaner cleaner) {
+    this.proposals = proposals;
+    this.copies = new CopyCommands(proposals, disks, cleaner);
+  }
+
+  @GET
+  @Path("removal")
+  public VolumeRemoval planRemoval(
+      @QueryParam("name") @DefaultValue("") String name,
+      @QueryParam("node") @DefaultValue("") String node,
+      @QueryParam("current") @DefaultValue("") String current) {
+    return remove(name, node, current, true);
+  }
+
+  @POST
+  @Path("removal")
+  public VolumeRemoval remove(
+      @QueryParam("name") @DefaultValue("") String name,
+      @QueryParam("node") @DefaultValue("") String node,
+      @QueryParam("current") @DefaultValue("") String current) {
+    return remove(name, node, current, false);
+  }
+
+  private VolumeRemoval remove(String name, String node, String current, boolean planOnly) {
+    return copies.remove(
+        name,
+        node.isEmpty() ? Optional.empty() : Optional.of(node),
+        !QueryFlag.strictShort("current", current),
+        planOnly);
+  }
+
+  @GET
+  @Path("reset")
+  public VolumeReset planReset(@QueryParam("name") @DefaultValue("") String name) {
+    return DataReset.plan(proposals.read(), name);
+  }
+
+  @POST
+  @Path("reset")
+  public VolumeReset reset(
+      @QueryParam("name") @DefaultValue("") String name,
+      @QueryParam("node") @DefaultValue("") String node) {
+    return proposals.submit(DataReset.command(name, node));
+  }
+
+  @POST
+  @Path("reuse")
+  public Response reuse(@QueryParam("name") @DefaultValue("") String name) {
+    copies.reuse(name);
+    return Response.noContent().build();
+  }
+}

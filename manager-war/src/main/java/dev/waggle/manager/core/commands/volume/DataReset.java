@@ -1,0 +1,162 @@
+package dev.waggle.manager.core.commands.volume;
+
+import dev.waggle.manager.core.commands.move.MovePlan;
+import dev.waggle.manager.core.deciders.data.DataAdvice;
+import dev.waggle.manager.core.deciders.write.Cause;
+import dev.waggle.manager.core.deciders.write.PolicyRules;
+import dev.waggle.manager.core.deciders.write.SpecWrite;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.slot.LostData;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.api.VolumeReset;
+import dev.waggle.model.meta.FrozenText;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.service.Placement;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Gives up one pin, so that its data starts empty. The same transaction stops the applications that
+ * would meet it: an empty database can open an installer to the public. A deploy starts them again.
+ */
+public final class DataReset {
+  /** A global service has no replicas, so it gets a constraint that no node meets. */
+  private static final String NOWHERE = "node.id==stopped";
+
+  private final LocalData data;
+  private final Node node;
+  private final DataAudience audience;
+  private final boolean isDown;
+  private final List<Task> tasks;
+
+  private DataReset(ClusterState state, String name) {
+    data = KnownData.named(state, name);
+    node = KnownData.holder(state, data);
+    KnownData.requireAtRest(state, data);
+    audience = new DataAudience(state, data);
+    isDown = NodeStanding.isLost(state, node.id());
+    VolumePins pins = VolumePins.of(state);
+    tasks =
+        state.tasksOn(node.id()).stream()
+            .filter(task -> VolumePins.boundTo(state, task).isPresent())
+            .filter(
+                task -> pins.tiedData(task).stream().anyMatch(own -> own.key().equals(data.key())))
+            .toList();
+    if (!tasks.stream().allMatch(this::missesTheData)) {
+      throw KnownData.refusal(
+          "%s on %s is in use by %s. If that node is lost, wait until it is Down. To leave it with the data: \"%s\""
+              .formatted(
+                  data.shown(),
+                  node.displayName(),
+                  Words.names(MovePlan.namesOf(state, tasks)),
+                  NodePins.moveCommand(data)));
+    }
+  }
+
+  /** Throws a {@link RejectedException} if the pin cannot be given up. */
+  public static VolumeReset plan(ClusterState state, String name) {
+    return new DataReset(state, name).describe();
+  }
+
+  /**
+   * @param node the id from the plan. The pin may have moved since, or belong to restored data
+   */
+  public static Command<VolumeReset> command(String name, String node) {
+    return (draft, context) -> {
+      try {
+        return Verdict.accepted(new DataReset(draft.state(), name).apply(draft, context, node));
+      } catch (RejectedException e) {
+        return Verdict.refused(e.rejection());
+      }
+    };
+  }
+
+  private VolumeReset apply(Draft draft, DecisionContext context, String planned) {
+    if (!node.key().equals(planned)) {
+      throw KnownData.refusal(
+          "%s is pinned to %s now, so nothing was reset"
+              .formatted(data.shown(), node.displayName()));
+    }
+    audience.applications().forEach(service -> stop(draft, context, service));
+    if (tasks.isEmpty()) {
+      LostData.giveUp(draft, context.wallClock(), data.key());
+    } else {
+      // No copy is left to set aside, and the waiting task may create the data where it is.
+      NodePins.change(
+          draft, context.wallClock(), node.id(), own -> NodePins.withUnwritten(own, data));
+    }
+    return describe();
+  }
+
+  private boolean missesTheData(Task task) {
+    String error = task.status().err().orElse("");
+    return DataAdvice.isBlockedByNode(task)
+        && FrozenText.DATA_GONE.isIn(error)
+        && FrozenText.names(error, data.shown());
+  }
+
+  private static void stop(Draft draft, DecisionContext context, Service service) {
+    ServiceSpec stopped = stopped(service.spec());
+    if (!stopped.equals(service.spec())) {
+      SpecWrite.of(Cause.ADJUST, draft, context, service, stopped).store().orThrow();
+    }
+    if (stopped.isJob()) {
+      // A run that has waited for the data would save it empty.
+      Service job = draft.state().services().get(service.id()).orElseThrow();
+      if (job.cron().flatMap(CronState::run).isPresent()) {
+        draft.put(PolicyRules.closeRun(draft, job, context));
+      }
+    }
+  }
+
+  private static ServiceSpec stopped(ServiceSpec spec) {
+    if (spec.isReplicated()) {
+      return spec.withReplicas(0);
+    }
+    if (spec.isJob()) {
+      Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
+      labels.put(Label.CRON.key(), "manual");
+      return spec.withLabels(labels);
+    }
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    Placement placement = task.placementOrDefault();
+    return spec.withTaskTemplate(
+        task.withPlacement(
+            placement.withConstraints(
+                Stream.concat(placement.constraintsOrEmpty().stream(), Stream.of(NOWHERE))
+                    .distinct()
+                    .toList())));
+  }
+
+  private VolumeReset describe() {
+    return new VolumeReset(
+        data.source(),
+        node.displayName(),
+        node.key(),
+        isDown,
+        affected(audience.applications()),
+        affected(audience.servers()),
+        affected(audience.jobs()));
+  }
+
+  private static List<VolumeReset.Affected> affected(List<Service> services) {
+    return services.stream().map(one -> new VolumeReset.Affected(one.name(), one.stack())).toList();
+  }
+}

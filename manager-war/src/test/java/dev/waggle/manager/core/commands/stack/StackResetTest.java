@@ -1,0 +1,158 @@
+package dev.waggle.manager.core.commands.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.waggle.manager.core.commands.volume.DataReset;
+import dev.waggle.manager.core.deciders.data.AdoptedVolumes;
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.model.api.VolumeReset;
+import dev.waggle.model.object.node.NodeState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code waggle volume reset}: nothing that people reach meets the empty data. */
+class StackResetTest extends MovedProject {
+  private static final String WEB =
+      "web: {image: web, ports: [{target: 80, published: 80, mode: host}]}";
+  private static final String APP = "app: {image: app, volumes: ['media:/media']}";
+  private static final String JOB =
+      "deploy: {mode: replicated-job, labels: {dev.waggle.cron: '* * * * *'}}";
+  private static final String BACKUP = "backup: {image: backup, " + JOB + "}";
+  private static final String FILES =
+      "files: {image: backup, volumes: ['media:/data'], " + JOB + "}";
+
+  private void deployAndLose(String... services) {
+    disks.fill("shop_data", "n2");
+    disks.fill("shop_media", "n2");
+    deploy(services);
+    assertThat(nodesOf("db")).containsExactly("n2");
+    world.set("n2", NodeState.DOWN);
+    disks.settle(world);
+  }
+
+  private VolumeReset reset(String name) {
+    VolumeReset plan = DataReset.plan(world.state(), name);
+    world.submit(DataReset.command(name, plan.nodeId()));
+    disks.settle(world);
+    return plan;
+  }
+
+  private static List<String> names(List<VolumeReset.Affected> services) {
+    return services.stream().map(one -> one.service().replace("shop_", "")).toList();
+  }
+
+  @Test
+  void the_database_runs_for_the_restore_and_a_deploy_starts_the_rest() {
+    String[] services = {DB, WEB, APP, BACKUP, FILES};
+    deployAndLose(services);
+    VolumeReset database = reset("shop_data");
+    assertThat(names(database.stopped())).containsExactly("app", "backup", "files", "web");
+    assertThat(names(database.servers())).containsExactly("db");
+    assertThat(names(database.jobs())).containsExactly("backup");
+    VolumeReset files = reset("shop_media");
+    assertThat(names(files.stopped())).containsExactly("app", "files");
+    assertThat(names(files.jobs())).containsExactly("files");
+
+    int starts = world.starts().size();
+    world.pass(130);
+    disks.settle(world);
+    assertThat(world.starts()).as("no job saves the empty data").hasSize(starts);
+    assertThat(nodesOf("db")).singleElement().isNotEqualTo("n2");
+    assertThat(nodesOf("web")).isEmpty();
+
+    deploy(services);
+    assertThat(nodesOf("web")).hasSize(1);
+    assertThat(nodesOf("app")).hasSize(1);
+    world.pass(70);
+    assertThat(nodesOf("backup")).hasSize(1);
+    assertThat(nodesOf("files")).hasSize(1);
+  }
+
+  @Test
+  void a_run_that_has_waited_for_the_data_does_not_start() {
+    deployAndLose(DB, APP, FILES);
+    world.pass(70);
+    assertThat(world.waits("shop_files")).isNotEmpty();
+    reset("shop_media");
+    world.pass(70);
+    disks.settle(world);
+    assertThat(nodesOf("files")).isEmpty();
+    deploy(DB, APP, FILES);
+    world.pass(70);
+    assertThat(nodesOf("files")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "web: {image: web}",
+        "web: {image: web, depends_on: [db]}",
+        "web: {image: web, deploy: {mode: global}}",
+        "web: {image: web, depends_on: [db], deploy: {mode: global}}",
+        "web: {image: web, deploy: {resources: {reservations: {cpus: '0.1'}}, labels: {dev.waggle.autoscale: 1-3, dev.waggle.autoscale.cpu: 70%}}}",
+        "web: {image: web, ports: [{target: 80, published: 80, mode: host}], volumes: ['old:/own']}",
+        "web: {image: web, depends_on: [db], volumes: ['old:/own']}"
+      })
+  void each_kind_of_client_stops_and_returns(String web) {
+    disks.fill("old", "n1");
+    deployAndLose(DB, web);
+    assertThat(names(reset("shop_data").stopped())).containsExactly("web");
+    world.pass(60);
+    assertThat(nodesOf("web")).isEmpty();
+    deploy(DB, web);
+    world.pass(30);
+    assertThat(nodesOf("web")).isNotEmpty();
+  }
+
+  @Test
+  void a_second_store_keeps_running_and_one_with_a_port_does_not() {
+    deployAndLose(DB, WEB, "cache: {image: cache, volumes: ['media:/data']}");
+    assertThat(names(reset("shop_data").stopped())).containsExactly("web");
+    assertThat(names(reset("shop_media").stopped())).containsExactly("web");
+    assertThat(nodesOf("db")).hasSize(1);
+  }
+
+  @Test
+  void a_service_that_outsiders_reach_does_not_serve_its_own_empty_data() {
+    deployAndLose(
+        "db: {image: wiki, ports: [{target: 80, published: 80, mode: host}], volumes: ['data:/db']}",
+        "other: {image: a}");
+    assertThat(names(reset("shop_data").stopped())).containsExactly("db");
+    assertThat(nodesOf("db")).isEmpty();
+    assertThat(nodesOf("other")).hasSize(1);
+  }
+
+  @Test
+  void data_in_use_is_refused_and_so_is_a_repeat_after_the_restore() {
+    disks.fill("shop_data", "n2");
+    deploy(DB, WEB);
+    assertThatThrownBy(() -> reset("shop_data")).hasMessageContaining("in use by shop_db");
+    assertThatThrownBy(() -> reset("shop_none")).hasMessageContaining("pinned to no node");
+    assertThat(nodesOf("web")).hasSize(1);
+    world.set("n2", NodeState.DOWN);
+    disks.settle(world);
+    String lost = reset("shop_data").nodeId();
+    world.scale("shop_db", 0);
+    disks.settle(world);
+    assertThatThrownBy(() -> world.submit(DataReset.command("shop_data", lost)))
+        .hasMessageContaining("nothing was reset");
+  }
+
+  @Test
+  void an_adopted_volume_is_kept_while_its_service_exists() {
+    String volume = "a".repeat(64);
+    compose("n2", false, volume);
+    deploy("db: {image: 'db:1', volumes: ['/db']}");
+    world.scale("shop_db", 0);
+    disks.settle(world);
+    assertThat(AdoptedVolumes.search(world.state()).orElseThrow().query().adopted())
+        .contains(List.of(volume));
+    remove();
+    DataSearch search = AdoptedVolumes.search(world.state()).orElseThrow();
+    assertThat(search.query().adopted()).contains(List.of());
+    assertThat(search.nodes()).containsExactly(world.node("n2"));
+  }
+}

@@ -1,0 +1,31 @@
+package dev.waggle.model.api;
+
+import dev.waggle.model.meta.Copies;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The plan or the result of {@code waggle volume reset}.
+ *
+ * @param node the node whose pin is given up
+ * @param stopped the services that would meet the empty data. A scheduled job is suspended
+ * @param servers the services that run on it, so that a restore can reach it
+ * @param jobs the scheduled jobs that may be able to restore it
+ */
+public record VolumeReset(
+    String name,
+    String node,
+    String nodeId,
+    boolean nodeIsDown,
+    List<Affected> stopped,
+    List<Affected> servers,
+    List<Affected> jobs) {
+  /** A service, and the stack whose deploy starts it again. */
+  public record Affected(String service, Optional<String> stack) {}
+
+  public VolumeReset {
+    stopped = Copies.of(stopped);
+    servers = Copies.of(servers);
+    jobs = Copies.of(jobs);
+  }
+}
