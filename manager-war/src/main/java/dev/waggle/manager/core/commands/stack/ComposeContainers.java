@@ -6,8 +6,6 @@ import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.slot.DataGroup;
-import dev.waggle.manager.core.state.slot.NodePins;
-import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Printable;
@@ -80,18 +78,12 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
     return result;
   }
 
-  /** Keeps a volume that is pinned to a node that has left: that node was not asked. */
   private void forgetMissing(String prefix, Map<String, String> adopted, List<Note> notes) {
     new TreeMap<>(adopted)
         .forEach(
             (place, name) -> {
               if (place.startsWith(prefix)
-                  && survey.of(stack.state(), LocalData.volume(name)).isNowhere()
-                  && stack.state().nodes().stream()
-                      .noneMatch(
-                          node ->
-                              NodePins.has(node, name)
-                                  && NodeStanding.hasLeft(stack.state(), node.id()))) {
+                  && survey.of(stack.state(), LocalData.volume(name)).isNowhere()) {
                 adopted.remove(place);
                 notes.add(
                     Note.warning(

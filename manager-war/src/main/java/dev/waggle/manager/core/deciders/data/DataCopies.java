@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * @param empty the nodes where it is empty
  * @param silent for each node without a usable report, its name and the reason
  * @param shared whether all nodes see the same storage, or it is a socket or device
- * @param isNowhere whether every node reported it missing
+ * @param isNowhere whether every node reported it missing, and none has left the swarm with it
  */
 public record DataCopies(
     LocalData data,
@@ -86,7 +86,11 @@ public record DataCopies(
         filled.isEmpty()
             && empty.isEmpty()
             && silent.isEmpty()
-            && compared.values().stream().allMatch(one -> one.content() == Content.MISSING);
+            && compared.values().stream().allMatch(one -> one.content() == Content.MISSING)
+            && state.nodes().stream()
+                .noneMatch(
+                    node ->
+                        NodePins.has(node, data.key()) && NodeStanding.hasLeft(state, node.id()));
     return new DataCopies(data, filled, empty, silent, shared, nowhere);
   }
 

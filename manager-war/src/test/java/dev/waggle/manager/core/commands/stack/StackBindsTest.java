@@ -2,6 +2,9 @@ package dev.waggle.manager.core.commands.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.model.meta.FrozenText;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackPlan;
@@ -99,6 +102,25 @@ class StackBindsTest extends MovedProject {
     deploy(db("./pg:/db"));
     assertThat(nodesOf("db")).containsExactly("n3");
     assertThat(Labels.pins(world.node("n1").spec())).isEmpty();
+  }
+
+  @Test
+  void a_source_on_a_node_that_has_left_is_not_gone() {
+    disks.fill("/srv/shop/pg", "n3");
+    deploy(db("./pg:/db"));
+    remove();
+    Node node = world.node("n3");
+    world.change(
+        draft ->
+            draft.put(
+                node.withStatus(
+                    node.status()
+                        .withState(NodeState.DOWN)
+                        .withMessage(FrozenText.NODE_LEFT.text()))));
+    directory = "/builds/7/shop";
+    deploy(db("./pg:/db"));
+    assertThat(mounts("db").get(0).source()).contains("/srv/shop/pg");
+    assertThat(nodesOf("db")).isEmpty();
   }
 
   @Test
