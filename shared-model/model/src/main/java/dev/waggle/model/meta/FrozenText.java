@@ -35,6 +35,7 @@ public enum FrozenText {
   DATA_GONE(" is gone from this node"),
   OLD_COPY(" is an old copy that a move has left"),
   COMPOSE_WRITES("Compose's container <>"),
+  TWIN("its twin <\\S+> writes to <>, and a second writer can corrupt it. "),
   MOVE_WAIT("waits for <(?:volume|path) (?s:.*?)>, which moves from <> to <>"),
 
   // The status of an update, a job or a rollout.

@@ -39,6 +39,7 @@ class FrozenTextTest {
       DATA_GONE| is gone from this node|
       OLD_COPY| is an old copy that a move has left|
       COMPOSE_WRITES|Compose's container {shop-db-1}|
+      TWIN|its twin {live_db} writes to {volume db}, and a second writer can corrupt it. |
       MOVE_WAIT|waits for {path /srv/my db}, which moves from {host1} to {host2}|
       WAITS|waits for {db: 0 of 1 tasks run}|
       HEALTH_WAIT|waits for {shop_db}: {0 of }|

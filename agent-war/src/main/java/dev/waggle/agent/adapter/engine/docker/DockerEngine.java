@@ -288,7 +288,7 @@ public final class DockerEngine
     if (found.phase() != Phase.CREATED) {
       return found;
     }
-    dataOf(task).ifPresent(GuardedData::beforeStart);
+    dataOf(task).ifPresent(data -> data.beforeStart(found.id()));
     files.write(ref, found.id(), contents, security(contents.size()).forTask(task));
     starting.add(ref.task());
     try {

@@ -14,12 +14,9 @@ import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountBuilder;
 import dev.waggle.model.spec.volume.MountType;
 import dev.waggle.model.spec.volume.VolumeOptions;
-import dev.waggle.model.stack.StackName;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.data.DataGuard;
 import dev.waggle.protocol.data.DataReport.Content;
-import dev.waggle.protocol.data.DataReport.DataUser;
-import dev.waggle.protocol.data.DataReport.UsedMount;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,11 +25,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Makes a task wait while its pinned data (volumes and paths tied to this node) is missing,
- * outdated or in use by Compose. Throws {@link EngineFailure.Unclear}, which is retried and trips
- * no breaker.
+ * outdated or has {@link ForeignWriters}. Throws {@link EngineFailure.Unclear}, which is retried
+ * and trips no breaker.
  */
 final class GuardedData {
   private final AssignedTask task;
@@ -64,45 +62,22 @@ final class GuardedData {
   }
 
   /** Checks host paths again: a created container protects only its volumes from removal. */
-  void beforeStart() {
+  void beforeStart(String container) {
     List<LocalData> mounted = dataOf(spec);
     requireExpected(mounted.stream().filter(data -> data.path().isPresent()).toList());
-    List<LocalData> writablePins =
-        mounted.stream()
-            .filter(data -> data.writable() && guard.pinned().contains(data.key()))
+    List<LocalData> written =
+        Stream.concat(
+                mounted.stream()
+                    .filter(data -> data.writable() && guard.pinned().contains(data.key())),
+                guard.pinned().stream()
+                    .filter(
+                        key ->
+                            AnonymousVolumes.serviceOf(key).isPresent()
+                                && mounted.stream().noneMatch(data -> data.key().equals(key)))
+                    .map(LocalData::volume))
             .toList();
-    if (!writablePins.isEmpty()) {
-      disks
-          .runningContainers(this::isReplacedCompose)
-          .forEach(user -> writablePins.forEach(data -> refuseWriter(user, data)));
-    }
-  }
-
-  private boolean isReplacedCompose(DataUser user) {
-    return user.isOfCompose()
-        && (user.project().equals(stack())
-            || user.service().equals(StackName.shortName(stack(), task.serviceName())));
-  }
-
-  /** Fails if the container writes the data. Overlapping paths count only in the same project. */
-  private void refuseWriter(DataUser user, LocalData data) {
-    if (user.mounts().stream()
-        .filter(UsedMount::writable)
-        .map(UsedMount::source)
-        .anyMatch(
-            source ->
-                source.equals(data.source())
-                    || data.path()
-                        .filter(
-                            path ->
-                                path.equals(source)
-                                    || (user.project().equals(stack())
-                                        && LocalData.overlap(path, source)))
-                        .isPresent())) {
-      throw EngineFailure.unclear(
-          FrozenText.COMPOSE_WRITES.text(user.name())
-              + " still writes the pinned %s: run \"docker compose down\" for the project %s on this node"
-                  .formatted(data.shown(), user.project()));
+    if (!written.isEmpty()) {
+      new ForeignWriters(task, stack(), container, queries, disks).requireNone(guard, written);
     }
   }
 

@@ -10,12 +10,14 @@ import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountBuilder;
 import dev.waggle.model.task.TaskState;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -218,6 +221,47 @@ class DataEngineIT {
     waits(() -> run(writer), "Compose's container " + project + "-" + service + " still writes");
     sh("docker rm -f " + project + "-" + service);
     run(writer);
+  }
+
+  private static AssignedTask onFormerNode(AssignedTask task) {
+    return task.withTask(task.task().withNodeId(new NodeId("f".repeat(25))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop_db", "shop_postgres"})
+  void a_writer_waits_for_the_twin_that_a_former_swarm_has_left(String name) throws Exception {
+    Mount rows = mount("rows-" + name, "/d");
+    sh("docker run -d --network none -v rows-" + name + ":/d $IMAGE sleep 600");
+    String former = run(onFormerNode(guarded(rows).withServiceName(name))).id();
+    AssignedTask writer = guarded(rows);
+    waits(() -> run(writer), "its twin " + name + ".1.");
+    List<String> keys = List.of("rows-" + name);
+    run(guarded(rows).withData(Optional.of(new DataGuard(keys, keys, false, true))));
+    run(guarded(rows.withReadOnly(Optional.of(true))));
+    sh("docker stop " + former);
+    run(writer);
+  }
+
+  @Test
+  void another_program_of_a_former_swarm_holds_nothing_up() throws Exception {
+    sh("docker volume create uploads");
+    AssignedTask worker = guarded(mount("uploads", "/d")).withServiceName("shop_worker");
+    TaskSpec spec = worker.spec();
+    spec = spec.withContainerSpec(spec.containerOrEmpty().withCommand(List.of("sleep", "601")));
+    run(onFormerNode(worker.withTask(worker.task().withSpec(spec))));
+    run(guarded(mount("uploads", "/d")));
+  }
+
+  @Test
+  void a_former_twin_holds_up_an_anonymous_volume_too() throws Exception {
+    List<String> keys = List.of(AnonymousVolumes.name("shop_kept", 1, "/db"));
+    Supplier<AssignedTask> task =
+        () ->
+            task(WITH_VOLUMES)
+                .withServiceName("shop_kept")
+                .withData(Optional.of(new DataGuard(keys, List.of(), true)));
+    run(onFormerNode(task.get()));
+    waits(() -> run(task.get()), "its twin shop_kept.1.");
   }
 
   @Test

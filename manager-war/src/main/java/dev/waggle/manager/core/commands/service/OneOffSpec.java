@@ -9,6 +9,7 @@ import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
@@ -17,6 +18,7 @@ import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.MountKind;
 import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.policy.VolumeRules;
+import dev.waggle.model.policy.WriterIdentity;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.Resources;
@@ -30,7 +32,6 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.RunRequest;
-import dev.waggle.model.validation.ImageReference;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -166,7 +167,7 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
         && node.supports(Feature.ONE_OFF);
   }
 
-  /** Says who runs the same image on data that the run would serve, as "db is using data". */
+  /** Says who runs the same program on data that the run would serve, as "db is using data". */
   Optional<String> contestedData() {
     List<String> served = servedData();
     return state.tasks().stream()
@@ -177,18 +178,24 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
         .flatMap(
             task ->
                 state.specOf(task).stream()
-                    .filter(
-                        spec ->
-                            spec.serviceId().equals(service.id())
-                                || ImageReference.haveSameRepository(
-                                    spec.taskTemplate(), service.spec().taskTemplateOrEmpty()))
                     .flatMap(
                         spec ->
                             writableData(spec.serviceName(), spec.taskTemplate(), task.slot())
                                 .stream()
-                                .filter(served::contains)
+                                .filter(data -> served.contains(data) && runsSameProgram(spec))
                                 .map(data -> spec.serviceName() + " is using " + data)))
         .findFirst();
+  }
+
+  /** Whether the other is this service, has its image, or has its name in another stack. */
+  private boolean runsSameProgram(RetainedSpec other) {
+    ServiceSpec spec = service.spec();
+    LocalData any = LocalData.volume("");
+    WriterIdentity own =
+        WriterIdentity.of(service.name(), spec.labelsOrEmpty(), spec.taskTemplateOrEmpty(), any);
+    WriterIdentity its =
+        WriterIdentity.of(other.serviceName(), other.serviceLabels(), other.taskTemplate(), any);
+    return own.isTwinOf(its) || own.hasImageOf(its);
   }
 
   /** The volumes and paths on which the run starts the service's own program. */

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.commands.service;
 
 import dev.waggle.manager.core.deciders.write.Cause;
 import dev.waggle.manager.core.deciders.write.SpecWrite;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
@@ -10,8 +11,10 @@ import dev.waggle.manager.core.state.decision.OptimisticLock;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.validation.ImageReference;
@@ -76,7 +79,12 @@ public record ServiceAdjustment(
             .or(() -> oneOff(service))
             .or(() -> notReplicated(service))
             .or(() -> autoscaleConflict(service))
-            .or(() -> otherRepository(service));
+            .or(() -> otherRepository(service))
+            .or(
+                () ->
+                    administrator
+                        ? Optional.empty()
+                        : secondWriter(draft.state(), service, replicas.orElse(0L)));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
@@ -123,6 +131,30 @@ public record ServiceAdjustment(
         .autoscale()
         .map(policy -> "invalid Replicas: " + policy.explainReplicas(service.name(), current))
         .map(Rejection::badParameter);
+  }
+
+  /** Refuses an operator further replicas of a single writer: its pin gives all the same files. */
+  static Optional<Rejection> secondWriter(ClusterState state, Service service, long count) {
+    long current = service.spec().replicas();
+    long last =
+        current > 0 ? current : service.previousSpec().map(ServiceSpec::replicas).orElse(0L);
+    if (count <= 1
+        || last > 1
+        || !service.spec().isReplicated()
+        || service.policies().autoscale().isPresent()
+        || service.policies().volumeRules().overlap()) {
+      return Optional.empty();
+    }
+    VolumePins pins = VolumePins.of(state);
+    return pins.tiedData(service, 1).stream()
+        .filter(LocalData::writable)
+        .filter(pins.tiedData(service, 2)::contains)
+        .findFirst()
+        .map(
+            data ->
+                Rejection.forbidden(
+                    "all replicas of %s would write to %s, and a second writer can corrupt it: ask an administrator to scale it"
+                        .formatted(service.name(), data.shown())));
   }
 
   private Optional<Rejection> otherRepository(Service service) {

@@ -56,6 +56,12 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
     } else if (!administrator && !mayOperatorRollBack(service)) {
       return Verdict.refused(needsAdministrator(service));
     }
+    Optional<Rejection> secondWriter =
+        ServiceAdjustment.secondWriter(
+            draft.state(), service, service.previousSpec().orElseThrow().replicas());
+    if (!administrator && secondWriter.isPresent()) {
+      return Verdict.refused(secondWriter.get());
+    }
     // Only an administrator may change the credentials.
     Optional<String> auth =
         administrator ? RegistryLogin.forPrevious(service) : service.bookkeeping().registryAuth();

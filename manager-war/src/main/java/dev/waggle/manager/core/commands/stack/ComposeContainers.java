@@ -5,8 +5,11 @@ import dev.waggle.manager.core.deciders.data.Locator;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.DataGroup;
+import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
@@ -16,6 +19,7 @@ import dev.waggle.model.policy.DataPolicy;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.WriterIdentity;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountBuilder;
@@ -248,11 +252,21 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
         .forEach(
             (node, report) -> {
               for (DataUser container : report.containers()) {
-
                 for (UsedMount mount : container.mounts()) {
-                  if (isPredecessor(container, node, spec)
-                      && mount.writable()
-                      && newSources.contains(LocalData.normalized(mount.source()))) {
+                  if (!container.running()
+                      || !mount.writable()
+                      || !newSources.contains(LocalData.normalized(mount.source()))) {
+                    continue;
+                  }
+                  if (isFormerTwin(container, mount, spec) && isAllowed(node, spec)) {
+                    throw refusal(
+                        "the container %s of a former swarm or node still writes to %s, and a second writer can corrupt it. On %s run \"docker stop %1$s\", then deploy again"
+                            .formatted(
+                                container.name(),
+                                mount.source(),
+                                Locator.names(stack.state(), List.of(node))));
+                  }
+                  if (isPredecessor(container, node, spec)) {
                     throw refusal(
                         "Compose's container %s still writes to %s, and a second writer can corrupt it. On %s run %s, then deploy again"
                             .formatted(
@@ -270,16 +284,31 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
 
   /** Whether Compose still runs this project, or a same-named service on an allowed node. */
   private boolean isPredecessor(DataUser container, NodeId node, ServiceSpec spec) {
-    return container.running()
-        && container.isOfCompose()
+    return container.isOfCompose()
         && (container.project().equals(stack.name())
             || (container.service().equals(stack.shortName(spec.nameOrEmpty()))
-                && stack
-                    .state()
-                    .nodes()
-                    .get(node)
-                    .filter(DataGroup.allowedFor(List.of(spec)))
-                    .isPresent()));
+                && isAllowed(node, spec)));
+  }
+
+  private boolean isAllowed(NodeId node, ServiceSpec spec) {
+    return stack.state().nodes().get(node).filter(DataGroup.allowedFor(List.of(spec))).isPresent();
+  }
+
+  /** A report has no images, so only the node's own guard finds a twin of another name. */
+  private boolean isFormerTwin(DataUser container, UsedMount mount, ServiceSpec spec) {
+    WriterIdentity other =
+        new WriterIdentity(container.project(), container.service(), "", List.of(), mount.target());
+    return Ids.isWellFormed(container.task())
+        && !stack.state().tasks().contains(new TaskId(container.task()))
+        && !spec.isJob()
+        && !Labels.policies(spec).volumeRules().overlap()
+        && DataClaims.mounted(spec).stream()
+            .filter(data -> data.source().equals(mount.source()))
+            .map(
+                data ->
+                    WriterIdentity.of(
+                        spec.nameOrEmpty(), spec.labelsOrEmpty(), spec.taskTemplateOrEmpty(), data))
+            .anyMatch(other::isTwinOf);
   }
 
   /** Suggests {@code stop} if {@code down} would remove the only link to anonymous volumes. */

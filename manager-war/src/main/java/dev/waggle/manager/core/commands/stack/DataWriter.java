@@ -14,28 +14,36 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.DataGroup;
-import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.slot.DataOwners;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.DataHint;
-import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
-import dev.waggle.model.policy.VolumeRules;
+import dev.waggle.model.policy.WriterIdentity;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackPlan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The part of {@link StackWriter} that pins each volume or host path to the node that has it. */
 record DataWriter(Draft draft, DecisionContext context, Stack before, DesiredStack wanted) {
+  private static final int MAX_NOTES = 200;
+
   /** Unpins deleted data. Must run before services are written, as pins in use are kept. */
   void prepare() {
     if (wanted.memory().keepsData()) {
@@ -62,7 +70,6 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, DesiredSta
             .map(StackPlan.Change::name)
             .collect(Collectors.toSet());
     for (Service service : new Stack(state, before.name()).services()) {
-      refuseSecondWriter(pins, service);
       DataHint hint = DataHint.NONE.withLastNode(nodeWithOnlyCopy(service));
       List<DataGroup> groups =
           DataClaims.slots(service.spec())
@@ -85,7 +92,44 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, DesiredSta
       }
       draft.setDataHint(service.id(), hint);
     }
+    DataOwners owners = new DataOwners(state, pins);
+    Set<String> file =
+        wanted.services().stream().map(ServiceSpec::nameOrEmpty).collect(Collectors.toSet());
+    owners.addFile(before.name(), file);
+    for (Service service : new Stack(state, before.name()).services()) {
+      if (changed.contains(service.name()) && service.spec().replicas() > 0) {
+        refuseTwin(pins, owners, file, service);
+      }
+    }
     return obstacles;
+  }
+
+  /** Names the services outside the stack that share its data, if either side writes. */
+  List<Note> sharingNotes() {
+    Map<String, LocalData> own = new HashMap<>();
+    wanted.services().stream()
+        .flatMap(spec -> DataClaims.mounted(spec).stream())
+        .forEach(
+            data -> own.merge(data.location(), data, (one, next) -> one.writable() ? one : next));
+    Map<String, Set<String>> others = new TreeMap<>();
+    for (Service other : own.isEmpty() ? List.<Service>of() : draft.state().services().values()) {
+      if (!other.isOneOff() && !before.owns(other.spec().labelsOrEmpty())) {
+        for (LocalData data : DataClaims.mounted(other.spec())) {
+          LocalData same = own.get(data.location());
+          if (same != null && (same.writable() || data.writable())) {
+            others.computeIfAbsent(same.shown(), any -> new TreeSet<>()).add(other.name());
+          }
+        }
+      }
+    }
+    return others.entrySet().stream()
+        .limit(MAX_NOTES)
+        .map(
+            shared ->
+                "%s is also mounted outside this stack, by %s"
+                    .formatted(shared.getKey(), Words.names(List.copyOf(shared.getValue()))))
+        .map(text -> Note.info(Printable.line(text)))
+        .toList();
   }
 
   private void store(VolumePins pins, Service service, Location location) {
@@ -102,40 +146,48 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, DesiredSta
     location.store(draft, context.wallClock(), pins);
   }
 
-  /** Refuses a renamed service or stack that would start a second server on the same files. */
-  private void refuseSecondWriter(VolumePins pins, Service service) {
-    if (!wanted.memory().keepsData()
-        || before.service(service.name()).isPresent()
-        || service.spec().replicas() == 0
-        || !service.spec().isReplicated()
-        || service.policies().volumeRules().overlap()) {
-      return;
+  /** Refuses a service that would begin to write what its twin owns. */
+  private void refuseTwin(VolumePins pins, DataOwners owners, Set<String> file, Service service) {
+    ServiceSpec spec = service.spec();
+    boolean keepsData = wanted.memory().keepsData();
+    // Nothing is pinned on one engine, but all its nodes see the same files.
+    boolean isEverywhere =
+        keepsData && wanted.survey().isOneEngine() && service.dataPolicy().followsPins();
+    // A new service is refused beside any other program of its image, too.
+    boolean isNew = keepsData && before.service(service.name()).isEmpty();
+    for (LocalData data :
+        isEverywhere
+            ? DataClaims.mounted(spec)
+            : DataClaims.slots(spec)
+                .flatMap(slot -> pins.tiedData(service, slot).stream())
+                .toList()) {
+      Optional<NodeId> holder = pins.holder(data).map(Node::id);
+      WriterIdentity own =
+          WriterIdentity.of(service.name(), spec.labelsOrEmpty(), spec.taskTemplateOrEmpty(), data);
+      for (DataOwners.Owner other :
+          owners.rivals(service, data, node -> isEverywhere || holder.equals(Optional.of(node)))) {
+        if (!file.contains(other.name())
+            && staysUp(other.service())
+            && (owners.areTwins(service.name(), own, other)
+                || (isNew && holder.isPresent() && own.hasImageOf(other.identity())))) {
+          refuse(
+              service,
+              "%s runs the same %s on %s, and a second writer can corrupt it. %s"
+                  .formatted(
+                      other.name(),
+                      own.hasImageOf(other.identity()) ? "image" : "service",
+                      data.shown(),
+                      DataOwners.ADVICE));
+        }
+      }
     }
-    for (LocalData data : pins.tiedData(service, 1).stream().filter(LocalData::writable).toList()) {
-      pins.holder(data).stream()
-          .flatMap(node -> draft.state().tasksOn(node.id()).stream())
-          .filter(DesiredState::isWanted)
-          .flatMap(task -> new TaskData(draft.state(), task).service().stream())
-          .map(Service::spec)
-          .filter(
-              other ->
-                  !other.isJob()
-                      && DataClaims.mounted(other, 1).contains(data)
-                      && Specs.haveSameRepository(other, service.spec()))
-          .filter(
-              other -> wanted.services().stream().noneMatch(own -> own.name().equals(other.name())))
-          .findFirst()
-          .ifPresent(
-              writer ->
-                  refuse(
-                      service,
-                      "%s runs the same image on %s, and a second writer can corrupt it. Remove that service first, as --prune does within a stack, or allow both with the label %s=%s"
-                          .formatted(
-                              writer.nameOrEmpty(),
-                              data.shown(),
-                              Label.VOLUMES.key(),
-                              VolumeRules.OVERLAP)));
-    }
+  }
+
+  /** The scheduler waits for a one-off run, and for a service that is removed or scaled to 0. */
+  private boolean staysUp(ServiceId id) {
+    return draft.state().services().get(id).stream()
+        .map(Service::spec)
+        .anyMatch(spec -> spec.isReplicated() ? spec.replicas() > 0 : !spec.isJob());
   }
 
   private void refuse(Service service, String why) {

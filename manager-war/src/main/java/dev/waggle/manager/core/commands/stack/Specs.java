@@ -6,7 +6,6 @@ import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
-import dev.waggle.model.validation.ImageReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,11 +56,6 @@ final class Specs {
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
     labels.putIfAbsent(label.key(), value);
     return spec.withLabels(labels);
-  }
-
-  static boolean haveSameRepository(ServiceSpec one, ServiceSpec other) {
-    return ImageReference.haveSameRepository(
-        one.taskTemplateOrEmpty(), other.taskTemplateOrEmpty());
   }
 
   static Set<String> writableSources(List<ServiceSpec> services) {

@@ -62,6 +62,7 @@ record StackWriter(
     DataLines lines =
         new DataLines(before, new Stack(draft.state(), before.name()), wanted, obstacles);
     writer.notes.addAll(lines.notes());
+    writer.notes.addAll(data.sharingNotes());
     return new Written(
         writer.changes,
         unchanged,

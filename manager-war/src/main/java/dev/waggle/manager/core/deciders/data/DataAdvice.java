@@ -182,9 +182,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
         .findFirst();
   }
 
-  /**
-   * Whether the node refuses to start the task because its data is gone, old or used by Compose.
-   */
+  /** Whether the task may not start because its data is gone, old, or used by Compose or a twin. */
   public static boolean isBlockedByNode(Task task) {
     return task.state().isBefore(TaskState.RUNNING)
         && task.status()
@@ -193,7 +191,8 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
                 err ->
                     (FrozenText.PINNED.begins(err)
                             && (FrozenText.DATA_GONE.isIn(err) || FrozenText.OLD_COPY.isIn(err)))
-                        || FrozenText.COMPOSE_WRITES.begins(err))
+                        || FrozenText.COMPOSE_WRITES.begins(err)
+                        || FrozenText.TWIN.isIn(err))
             .isPresent();
   }
 
@@ -211,6 +210,9 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
               why ->
                   "a task runs on %s with a copy of its own, but %s, and the next task goes there. To keep this copy, add the label %s and a constraint for its node"
                       .formatted(taskNode.displayName(), why, PER_NODE));
+    }
+    if (isBlockedByNode(task)) {
+      return task.status().err();
     }
     Optional<String> search = DataSearch.whyWaits(state, pins, task);
     if (search.isPresent() && task.dataHint().searched()) {

@@ -73,6 +73,11 @@ public final class ReplicatedOrchestrator implements Decider {
                 draft.put(
                     replacement.newTask(
                         draft, context, release, Place.inSlot(slot), slots.tasksIn(slot))));
+    // A slot that starts anew owns no data, but its history would say so: see DataOwners.
+    refilled.stream()
+        .flatMap(slot -> slots.tasksIn(slot).stream())
+        .filter(old -> old.state().isTerminal() && new TaskData(draft.state(), old).hasPinnedData())
+        .forEach(old -> remove(draft, context, List.of(old)));
     // The history of a slot that was scaled away stays, as in Docker, until the next change.
     if (draft.hasChanged(service)) {
       slots

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DataGroup;
+import dev.waggle.manager.core.state.slot.DataOwners;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.manager.core.state.slot.VolumePins;
@@ -38,6 +39,7 @@ final class PinnedPlacement {
   private final Map<ServiceId, List<Demand>> demands = new HashMap<>();
   private final Map<String, StackAffinity> stacks = new HashMap<>();
   private Optional<VolumePins> inUse = Optional.empty();
+  private Optional<DataOwners> owners = Optional.empty();
 
   PinnedPlacement(ClusterState state, Function<Node, NodeView> views) {
     this.state = state;
@@ -71,7 +73,10 @@ final class PinnedPlacement {
           if (pinRefusal.isEmpty() && group.check(view).isPresent()) {
             return false;
           }
-          Optional<String> obstacle = pinRefusal.or(() -> stillUsed(task, taskData, view.node()));
+          Optional<String> obstacle =
+              pinRefusal
+                  .or(() -> stillUsed(task, taskData, view.node()))
+                  .or(() -> claim(task, view.node()));
           if (obstacle.isPresent()) {
             obstacles.add(obstacle.get());
             return false;
@@ -157,6 +162,12 @@ final class PinnedPlacement {
                     .map(spec -> Demand.of(state, spec))
                     .toList())
         .stream();
+  }
+
+  /** Call it last before an assignment. Returns the reason if a twin owns the task's data there. */
+  Optional<String> claim(Task task, Node node) {
+    owners = owners.or(() -> Optional.of(new DataOwners(state, pins)));
+    return owners.orElseThrow().claim(task, node);
   }
 
   private VolumePins inUse() {

@@ -47,6 +47,7 @@ final class SchedulingRound {
   private final ReturningNodes arrivals;
   private final List<NodeId> changedNodes;
   private final Map<String, Group> groups = new HashMap<>();
+  private final Map<String, String> twins = new HashMap<>();
   private final Set<String> waitingSpecs = new HashSet<>();
   private final Map<NodeId, NodeView> views = new HashMap<>();
   private Optional<List<NodeView>> allViews = Optional.empty();
@@ -172,7 +173,32 @@ final class SchedulingRound {
         .check(view.get())
         .ifPresentOrElse(
             filter -> refuse(task, group, group.hintOf(view.get().node().id()) + filter.explain(1)),
-            () -> assign(task, view.get(), group.demand(), CONFIRMED));
+            () -> {
+              if (isHeldByTwin(task, view.get(), group)) {
+                refuse(task, group, whyUnplaced(group));
+              } else {
+                assign(task, view.get(), group.demand(), CONFIRMED);
+              }
+            });
+  }
+
+  /** A task that follows no pin may still meet pinned data, and there the twin that owns it. */
+  private boolean isHeldByTwin(WaitingTask waiting, NodeView view, Group group) {
+    Task task = waiting.task();
+    Optional<String> why =
+        new TaskData(before, task)
+                .mounted().stream().anyMatch(data -> NodePins.has(view.node(), data.key()))
+            ? pinned().claim(task, view.node())
+            : Optional.empty();
+    if (why.isPresent()) {
+      group.markTiedToData();
+      twins.put(group.spec(), "on " + view.node().displayName() + " " + why.get());
+    }
+    return why.isPresent();
+  }
+
+  private String whyUnplaced(Group group) {
+    return Optional.ofNullable(twins.get(group.spec())).orElseGet(group::publishExplanation);
   }
 
   private Optional<Group> group(WaitingTask waiting) {
@@ -254,6 +280,9 @@ final class SchedulingRound {
     }
     Optional<PlacementFilter> refusal = group.check(view);
     if (refusal.isEmpty()) {
+      if (isHeldByTwin(task, view, group)) {
+        return false;
+      }
       assign(task, view, group.demand(), ASSIGNED);
     } else if (refusal.get().dependsOnTasks() && last.awaitsRoomOn(view.node().id())) {
       group.markTiedToData();
@@ -287,7 +316,7 @@ final class SchedulingRound {
         tasks.get(0).groupKey().priority() == WaitingTask.Priority.REFUSED_BEFORE
             && arrivals.holdsBack(group.demand().service());
     if (!isHeldBack) {
-      unplaced.forEach(task -> refuse(task, group, group.publishExplanation()));
+      unplaced.forEach(task -> refuse(task, group, whyUnplaced(group)));
     }
   }
 
@@ -342,7 +371,9 @@ final class SchedulingRound {
   }
 
   private boolean tryAssign(Candidate candidate, WaitingTask task, Group group) {
-    if (group.check(candidate.view()).isPresent() || isHeldBack(candidate, task, group.demand())) {
+    if (group.check(candidate.view()).isPresent()
+        || isHeldBack(candidate, task, group.demand())
+        || isHeldByTwin(task, candidate.view(), group)) {
       return false;
     }
     assign(task, candidate.view(), group.demand(), ASSIGNED);

@@ -133,8 +133,20 @@ public record TaskData(ClusterState state, Task task) {
             .toList();
     List<String> expected = pinned.stream().filter(key -> NodePins.isWritten(node, key)).toList();
     return keeps || !pinned.isEmpty()
-        ? Optional.of(new DataGuard(pinned, expected, keeps))
+        ? Optional.of(new DataGuard(pinned, expected, keeps, mayShare()))
         : Optional.empty();
+  }
+
+  /** A job is no server, and a slot that has run here with the same data only continues. */
+  private boolean mayShare() {
+    return task.jobIteration().isPresent()
+        || policies().volumeRules().overlap()
+        || task.serviceId().stream()
+            .flatMap(service -> state.tasksIn(service, task.slot()).stream())
+            .filter(old -> !old.id().equals(task.id()) && old.nodeId().equals(task.nodeId()))
+            .filter(old -> old.desiredState() != TaskState.REMOVE)
+            .map(old -> new TaskData(state, old))
+            .anyMatch(old -> old.hasRun() && old.declared().containsAll(declared()));
   }
 
   /** Whether its container is known to have run, so that all its data exists. */

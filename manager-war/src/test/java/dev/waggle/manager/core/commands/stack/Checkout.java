@@ -10,6 +10,7 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -191,18 +192,24 @@ final class Checkout {
 
   /** Every build gives the same image. */
   private Map<String, String> build(LoadedStack loaded) {
+    String image = store(TestImages.name(1).repository(), 1);
+    Map<String, String> images = new HashMap<>();
+    loaded.builds().keySet().forEach(service -> images.put(service, image));
+    return images;
+  }
+
+  /** Stores the build of this number, and returns its name. */
+  String store(String repository, long number) {
     StoredImage image =
         new StoredImage(
-            TestImages.name(1),
+            new StoredImageName(repository, TestImages.name(number).hash()),
             Version.NONE,
             Instant.EPOCH,
-            TestImages.content(1),
+            TestImages.content(number),
             List.of(Clusters.nodeId("n1")),
             List.of(),
             OptionalLong.empty());
     world.change(draft -> draft.put(image));
-    Map<String, String> images = new HashMap<>();
-    loaded.builds().keySet().forEach(service -> images.put(service, TestImages.image(1)));
-    return images;
+    return image.name().toString();
   }
 }

@@ -124,9 +124,9 @@ class PinGuardTest {
     run(
         DB,
         spec(mounting(service("backup").job(3, 3), "data")),
-        spec(mounting(service("admin").replicas(1), "data")),
+        spec(mounting(service("admin").image("admin:1").replicas(1), "data")),
         spec(mounting(service("cache").replicas(1), "data"), "volumes=per-node"),
-        spec(mounting(service("web").replicas(3), "data")));
+        spec(mounting(service("web").image("web:1").replicas(3), "data")));
     assertThat(world.nodesOf("backup")).containsExactly("n3", "n3", "n3");
     assertThat(world.nodesOf("admin")).containsExactly("n3");
     assertThat(world.nodesOf("cache")).containsExactly("n1");
