@@ -91,6 +91,10 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
                         ? note.strict()
                         : note)
             .toList();
+    return refusal(notes);
+  }
+
+  Optional<Map<String, Object>> refusal(List<Note> notes) {
     return notes.stream()
         .filter(Note::isError)
         .findFirst()

@@ -162,11 +162,17 @@ public class StacksResource {
         () -> {
           Stack stack = Stack.named(proposals.read(), name).orThrow();
           StackFiles files = loads.run(() -> StackFiles.load(stack, request), StacksResource::busy);
-          return files
-              .refusal()
-              .map(refusal -> Response.status(400).entity(refusal))
-              .orElseGet(() -> Response.ok(action.apply(files.command(engine, disks, images))))
-              .build();
+          try {
+            return files
+                .refusal()
+                .map(refusal -> Response.status(400).entity(refusal))
+                .orElseGet(() -> Response.ok(action.apply(files.command(engine, disks, images))))
+                .build();
+          } catch (RejectedException refused) {
+            return Response.status(400)
+                .entity(files.refusal(refused.errors()).orElseThrow(() -> refused))
+                .build();
+          }
         },
         StacksResource::busy);
   }

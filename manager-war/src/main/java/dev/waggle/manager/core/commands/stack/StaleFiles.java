@@ -6,6 +6,7 @@ import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.Locator;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
@@ -70,7 +71,11 @@ record StaleFiles(
     }
     Inventory answers =
         asked.isEmpty() ? Inventory.NONE : disks.ask(asked.values(), DataQuery.ofFiles(files));
-    return comparisons.stream().flatMap(one -> judge(one, answers).stream()).toList();
+    List<Note> notes = comparisons.stream().flatMap(one -> judge(one, answers).stream()).toList();
+    if (notes.stream().anyMatch(Note::isError)) {
+      throw new RejectedException(notes.stream().filter(Note::isError).toList());
+    }
+    return notes;
   }
 
   private Optional<Comparison> comparison(
@@ -144,15 +149,15 @@ record StaleFiles(
         "To keep the node's files as they are, write %sthe absolute path"
             .formatted(one.choice().use().role() == DirectoryUse.Role.READ_ONLY ? "" : ":rw or ");
     if (!stale.isEmpty()) {
-      throw SentDirectories.refusal(
-          one.bind(),
+      String difference =
           "differs from %s on %s, which tasks would get instead%s. %s. Or copy yours there. %s"
               .formatted(
                   source,
                   Locator.names(state, stale),
                   differing.contains("") ? "" : ": " + Words.names(List.copyOf(differing)),
                   one.choice().howToDeliver(),
-                  confirm));
+                  confirm);
+      return Optional.of(SentDirectories.note(one.bind(), Note.Level.ERROR, difference));
     }
     if (one.doubts().isEmpty()) {
       return Optional.empty();

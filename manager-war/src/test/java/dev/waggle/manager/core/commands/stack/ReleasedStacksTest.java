@@ -102,6 +102,10 @@ class ReleasedStacksTest {
     assertThat(plan.dialect()).isEqualTo(project.dialect());
     List<String> added = new ArrayList<>(warnings(plan));
     warned.forEach(added::remove);
+    if (snapshot.endsWith("-rules-2") && project.name().equals("relative-compose")) {
+      // Corrected: this request has no directories, so nobody can tell whether ./html is current.
+      assertThat(added.remove("relative-compose services.web.volumes[0]")).isTrue();
+    }
     assertThat(added).as("new warnings among %s", plan.notes()).isEmpty();
     assertThat(StackReport.status(new Stack(shop.world.state(), project.name())).drift()).isEmpty();
   }

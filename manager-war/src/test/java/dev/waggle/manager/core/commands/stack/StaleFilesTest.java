@@ -3,6 +3,7 @@ package dev.waggle.manager.core.commands.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.FileDigests;
 import dev.waggle.model.stack.Note;
@@ -60,6 +61,17 @@ class StaleFilesTest extends MovedProject {
     assertThat(mounts("web")).hasSize(1);
     assertThat(deploy(BUILT.replace("/app", "/app:rw")).changes()).isEmpty();
     assertThat(warnings(deploy(BUILT.replace(".:", "/srv/shop:")))).isEmpty();
+  }
+
+  @Test
+  void the_refusal_has_an_error_for_each_line() {
+    deployFromTheBox("dist", SITE);
+    client("laptop", "dist", "two");
+    assertThatThrownBy(() -> deploy(SITE, SITE.replace("web", "cdn")))
+        .isInstanceOfSatisfying(
+            RejectedException.class,
+            refused ->
+                assertThat(refused.errors()).map(Note::line).containsExactlyInAnyOrder(2, 3));
   }
 
   @Test
