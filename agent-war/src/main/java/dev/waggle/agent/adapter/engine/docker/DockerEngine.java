@@ -303,7 +303,7 @@ public final class DockerEngine
       return runningOrThrow(task, TaskNetworks.classify(task, refusal.orNoRoom()));
     }
     if (task.data().isPresent()) {
-      disks.renewNote(ref.node()); // its data may be new, and the node may end before the next poll
+      disks.noteData(); // its data may be new, and the node may end before the next poll
     }
     return inspect(ref).orElseThrow(() -> missing(task));
   }
@@ -411,7 +411,7 @@ public final class DockerEngine
 
   @Override
   public Map<TaskId, Boolean> runningTasks(NodeId node) {
-    disks.renewNote(node);
+    disks.noteData(); // only a member of a swarm polls, so the note ends with its node
     Map<TaskId, Boolean> tasks = new TreeMap<>();
     containers(node)
         .forEach(

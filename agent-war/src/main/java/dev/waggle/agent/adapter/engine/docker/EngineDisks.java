@@ -12,7 +12,6 @@ import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.adapter.engine.host.DiskReads;
 import dev.waggle.agent.adapter.engine.host.OwnUser;
 import dev.waggle.agent.core.task.ContainerView.Phase;
-import dev.waggle.model.id.NodeId;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
@@ -79,10 +78,9 @@ final class EngineDisks implements VolumeEngine {
     notes = Optional.of(own);
   }
 
-  void renewNote(NodeId node) {
-    notes
-        .filter(own -> own.self().equals(node))
-        .ifPresent(own -> cachedInfo.get().flatMap(EngineAnswers::dataRoot).ifPresent(own::renew));
+  @Override
+  public void noteData() {
+    notes.ifPresent(own -> cachedInfo.get().flatMap(EngineAnswers::dataRoot).ifPresent(own::renew));
   }
 
   @Override

@@ -205,6 +205,9 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
       if (isBlockedByNode(task)) {
         return task.status().err().map(err -> "on " + taskNode.displayName() + ": " + err);
       }
+      if (NodeStanding.mustRejoin(taskNode)) {
+        return Optional.empty(); // its machine may have joined again, and taken the pin over
+      }
       return pins.refusal(pins.tiedData(task), taskNode)
           .map(
               why ->

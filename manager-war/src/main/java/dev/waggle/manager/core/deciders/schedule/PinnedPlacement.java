@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.DataOwners;
 import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
@@ -22,6 +23,7 @@ import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.validation.ImageReference;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,14 +90,21 @@ final class PinnedPlacement {
     DataGroup dataGroup = DataSearch.groupOf(state, pins, task);
     VolumePins locations =
         dataGroup.data().stream().anyMatch(data -> pins.holder(data).isPresent()) ? pins : inUse();
-    for (LocalData data : dataGroup.data()) {
+    // A machine that has joined again may have only a part of the pins. The rest is the obstacle.
+    Comparator<LocalData> lostFirst =
+        Comparator.comparing(
+            data ->
+                pins.holder(data).filter(node -> NodeStanding.isLost(state, node.id())).isEmpty());
+    for (LocalData data : dataGroup.data().stream().sorted(lostFirst).toList()) {
       NodeView holder = locations.holder(data).map(views).orElse(null);
       if (holder != null) {
         return tryAssign.test(holder)
             ? Optional.empty()
             : Optional.of(
                 VolumePins.describe(holder.node(), data)
-                    + (obstacles.isEmpty() ? whyNot(holder, group) : ", but " + obstacles.get(0)));
+                    + (obstacles.isEmpty() || NodeStanding.isLost(state, holder.node().id())
+                        ? whyNot(holder, group)
+                        : ", but " + obstacles.get(0)));
       }
     }
     Predicate<NodeView> suitsAll = suitsAll(dataGroup, group, obstacles);

@@ -21,6 +21,7 @@ import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.Availability;
@@ -145,6 +146,32 @@ class RejoinedMachineTest {
         .singleElement()
         .asString()
         .contains("To confirm that yourself", "--label-rm " + PIN, "waggle volume reset data");
+  }
+
+  @Test
+  void a_task_names_the_data_that_has_stayed_with_the_lost_node() {
+    world.deploy(spec(mounting(service("db").replicas(1), "data", "more"), "volumes=pinned"));
+    disks.settle(world);
+    disks.settle(world);
+    leave();
+    join();
+    assertThat(world.waits("db")).containsExactly("n1 has volume more and is Down");
+  }
+
+  @Test
+  void a_node_that_is_awaited_after_a_restore_hands_its_pin_over_without_a_false_warning() {
+    Node old = world.node("n1");
+    world.change(
+        draft ->
+            draft.put(
+                old.withUpdatedAt(now())
+                    .withStatus(
+                        old.status()
+                            .withState(NodeState.DISCONNECTED)
+                            .withMessage(FrozenText.NODE_AWAITED.text()))));
+    join();
+    assertThat(pins("n4")).isEqualTo(DATA);
+    assertThat(world.warnings()).isEmpty();
   }
 
   @Test

@@ -162,6 +162,7 @@ public final class MoveSession implements AutoCloseable {
     Optional<String> aside =
         stagings.install(Objects.requireNonNull(staged.get(step.name())), place, source);
     oldCopies().unmark(step.data());
+    engine.noteData();
     // The pin moves next, so the renames must outlast a power cut.
     tools.sync(place.path());
     tools.sync(engine.dataRoot());

@@ -31,6 +31,9 @@ public interface VolumeEngine {
 
   void createVolume(String name, Map<String, String> labels, Map<String, String> options);
 
+  /** Notes that the data on this machine is, as of now, that of the present node. */
+  void noteData();
+
   /** Returns the containers that matter, and that the engine confirms to be running. */
   List<DataReport.DataUser> runningContainers(Predicate<DataReport.DataUser> matters);
 

@@ -71,6 +71,7 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
   private final Path top;
   private final Stagings stagings;
   private final MoveSession session;
+  private int notes;
   private MoveStep.Source source =
       new MoveStep.Source(0, "", "elsewhere", Map.of("a", "b"), false, Map.of());
 
@@ -134,6 +135,12 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
         .forEach(link -> assertRefused(Kind.MEASURE, link, "other users"));
     move("/from", "/anna/to");
     assertThat(sh("ls -A anna").lines()).containsExactly("link", "to");
+  }
+
+  @Test
+  void installed_data_is_noted_as_the_data_of_this_node() throws IOException {
+    move("/from", "/to");
+    assertThat(notes).isEqualTo(1);
   }
 
   @Test
@@ -384,6 +391,11 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
   @Override
   public Path dataRoot() {
     return top.resolve("engine");
+  }
+
+  @Override
+  public void noteData() {
+    notes++;
   }
 
   @Override
