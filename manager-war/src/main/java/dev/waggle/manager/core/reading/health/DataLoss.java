@@ -7,6 +7,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.LeftData;
+import dev.waggle.model.policy.DataCommands;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
@@ -70,11 +71,12 @@ public record DataLoss(LocalData data, NodeId node, boolean hasTurnedUp, String 
         node.id(),
         true,
         Printable.line(
-            "the old data of %s has turned up on %s, after its node was removed by force. To go back to it, without what was written since, scale its services to 0 and run %s\"%s\". Otherwise delete it with \"waggle volume rm\""
+            "the old data of %s has turned up on %s, after its node was removed by force. To go back to it, without what was written since, scale its services to 0 and run %s\"%s\". Otherwise delete it with \"%s\""
                 .formatted(
                     data.shown(),
                     node.displayName(),
                     unpin,
-                    NodePins.command(List.of(data), node.id().value()))));
+                    NodePins.command(List.of(data), node.id().value()),
+                    DataCommands.remove(NodePins.argument(data), node.id().value()))));
   }
 }

@@ -8,6 +8,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.node.PinNote;
 import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.DataCommands;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
@@ -159,7 +160,7 @@ public final class NodePins {
   }
 
   public static String resetCommand(LocalData data) {
-    return "waggle volume reset " + argument(data);
+    return DataCommands.reset(argument(data));
   }
 
   /** Names the data in a command line, without a need for quotes. */

@@ -8,6 +8,7 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.DataCommands;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Policies;
@@ -185,8 +186,11 @@ public final class VolumePins {
           && NodePins.isGivenUp(node, one.key())
           && !NodeStanding.isLost(state, node.id())) {
         return Optional.of(
-            "%s has an old copy of %s: delete it with \"waggle volume rm\""
-                .formatted(node.displayName(), one.shown()));
+            "%s has an old copy of %s: delete it with \"%s\""
+                .formatted(
+                    node.displayName(),
+                    one.shown(),
+                    DataCommands.remove(NodePins.argument(one), node.id().value())));
       }
     }
     int added = withoutNode(data).size();
