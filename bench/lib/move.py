@@ -42,7 +42,9 @@ def pinned_volume(swarm: WaggleSwarm, name: str, fill: str) -> str:
     mounts = [{"Type": "volume", "Source": name, "Target": "/data"}]
     container = dict(Image="busybox", Args=["sleep", "9999"], StopSignal="SIGKILL", Mounts=mounts)
     task = {"ContainerSpec": container}
-    spec = {"Name": name, "Labels": {"dev.waggle.volumes": "pinned"}, "TaskTemplate": task}
+    labels = {"dev.waggle.volumes": "pinned"}
+    update = {"Monitor": 1_000_000}  # or the command would watch the new task for 5 s
+    spec = {"Name": name, "Labels": labels, "TaskTemplate": task, "UpdateConfig": update}
     service = swarm.api(1).post("/services/create", spec)["ID"]
     eventually("the service runs", lambda: swarm.running(1, service))
     return directory

@@ -2,6 +2,7 @@ package dev.waggle.sim.manager;
 
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -136,7 +137,7 @@ final class SimSearches {
                   + ", silent: "
                   + inventory.silent().size());
       search
-          .resultCommand(manager.state(), inventory)
+          .resultCommand(manager.state(), inventory, Successors::refusalOn)
           .ifPresent(command -> manager.submit(command, Optional.empty(), verdict -> {}));
     }
   }

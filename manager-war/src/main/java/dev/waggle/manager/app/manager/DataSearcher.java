@@ -4,6 +4,7 @@ import dev.waggle.manager.core.deciders.data.AdoptedVolumes;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.RejectedException;
@@ -138,7 +139,9 @@ public final class DataSearcher implements AutoCloseable {
     if (!closed) {
       leaderState
           .get()
-          .flatMap(latest -> search.resultCommand(latest, verified(latest, inventory)))
+          .flatMap(
+              latest ->
+                  search.resultCommand(latest, verified(latest, inventory), Successors::refusalOn))
           .ifPresent(submit);
     }
   }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
+import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
@@ -80,7 +81,8 @@ class OldCopyTest {
     swarm.disks.of("n1").clear();
     DataSearch search = DataSearch.ofUnusedPins(world.state()).orElseThrow();
     search
-        .resultCommand(world.state(), swarm.disks.ask(search.nodes(), search.query()))
+        .resultCommand(
+            world.state(), swarm.disks.ask(search.nodes(), search.query()), Successors::refusalOn)
         .ifPresent(world::submit);
     swarm.run();
     assertThat(world.running("db")).hasSize(1);

@@ -119,6 +119,28 @@ class SuccessorTest {
     assertPauses(() -> world.deploy(pinned(db().port("host", 80))), "80");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_successor_that_waits_for_the_stop_is_not_withdrawn(boolean needsPort) {
+    ServiceFixture db = needsPort ? db().port("host", 5432) : db();
+    swarm.run(pinned(db));
+    world.deploy(pinned(db.image("db:2")), pinned(on("typo", db.image("db:3"))));
+    swarm.run();
+    assertThat(world.starts()).containsExactly("db:1", "db:2");
+    assertThat(rollout()).isEqualTo(Rollout.FAILED);
+  }
+
+  @Test
+  void a_first_task_that_never_ran_holds_nothing_up() {
+    world.hang(task -> true);
+    world.deploy(pinned(on("n1", db())));
+    swarm.disks.settle(world);
+    Task stuck = world.tasks("db").get(0);
+    world.deploy(pinned(on("n2", db())));
+    assertThat(world.state().tasks().get(stuck.id()).map(Task::desiredState))
+        .contains(TaskState.SHUTDOWN);
+  }
+
   @Test
   void successors_on_one_node_add_up() {
     ServiceFixture db = db().replicas(2).updating(config -> config.withParallelism(2L));

@@ -20,10 +20,10 @@ import dev.waggle.model.object.node.DataMove;
 import dev.waggle.model.object.node.PinNote;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.protocol.PullReport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** What the manager that drives a move asks of the leader. Each change may be sent twice. */
@@ -35,10 +35,10 @@ public sealed interface MoveChange {
 
   record RequestBody(MoveChange change, String actor) {
     public Committed commit(Proposals leader) {
-      AtomicReference<PullReport> pull = new AtomicReference<>();
-      Command<String> command = (draft, context) -> change.decide(draft, context, pull::set);
+      List<PullReport> pull = new ArrayList<>();
+      Command<String> command = (draft, context) -> change.decide(draft, context, pull::add);
       String id = leader.submit(command.by(actor));
-      return new Committed(id, leader.read().appliedIndex(), Optional.ofNullable(pull.get()));
+      return new Committed(id, leader.read().appliedIndex(), pull.stream().findFirst());
     }
   }
 

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.data.Location;
 import dev.waggle.manager.core.deciders.data.Locator;
 import dev.waggle.manager.core.deciders.data.UnusedPins;
 import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
@@ -62,7 +63,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, DesiredSta
     ClusterState state = draft.state();
     VolumePins pins = VolumePins.of(state);
     Function<DataGroup, Location> locator =
-        Locator.caching(state, pins, wanted.survey().inventory());
+        Locator.caching(state, pins, wanted.survey().inventory(), Successors::refusalOn);
     Map<String, String> obstacles = new HashMap<>();
     Set<String> changed =
         changes.stream()

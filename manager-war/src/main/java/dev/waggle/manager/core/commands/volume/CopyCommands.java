@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
@@ -49,7 +50,9 @@ public record CopyCommands(Proposals proposals, NodeDisks disks, DataCleaner cle
           .flatMap(
               search ->
                   search.resultCommand(
-                      proposals.stale(), disks.ask(search.nodes(), search.query())))
+                      proposals.stale(),
+                      disks.ask(search.nodes(), search.query()),
+                      Successors::refusalOn))
           .ifPresent(proposals::submit);
     } catch (RejectedException noLeader) {
       return;

@@ -165,18 +165,18 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
   }
 
   /** Returns the command that stores the result, or empty if it would change nothing. */
-  public Optional<Command<?>> resultCommand(ClusterState now, Inventory inventory) {
+  public Optional<Command<?>> resultCommand(ClusterState now, Inventory inventory, NodeFit fit) {
     Draft dryRun = new Draft(now);
-    storeResult(dryRun, Instant.EPOCH, inventory);
+    storeResult(dryRun, Instant.EPOCH, inventory, fit);
     Command<Boolean> command =
         (draft, context) -> {
-          storeResult(draft, context.wallClock(), inventory);
+          storeResult(draft, context.wallClock(), inventory, fit);
           return Verdict.accepted(true);
         };
     return dryRun.isUnchanged() ? Optional.empty() : Optional.of(command);
   }
 
-  private void storeResult(Draft draft, Instant now, Inventory inventory) {
+  private void storeResult(Draft draft, Instant now, Inventory inventory, NodeFit fit) {
     // A pin that changed after the query was sent may be newer than the answer.
     if (tasks.isEmpty()
         && nodes.stream()
@@ -189,7 +189,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
     }
     ClusterState state = draft.state();
     VolumePins pins = VolumePins.of(state);
-    Function<DataGroup, Location> locator = Locator.caching(state, pins, inventory);
+    Function<DataGroup, Location> locator = Locator.caching(state, pins, inventory, fit);
     for (Task task : tasks.stream().flatMap(id -> state.tasks().get(id).stream()).toList()) {
       DataGroup group = groupOf(state, pins, task);
       if (whyWaits(state, pins, task).isPresent()
@@ -229,6 +229,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
             .filter(isResponsive)
             .collect(Collectors.toMap(id -> id, id -> emptyReport));
     new DataSearch(nodes, query, unsearched)
-        .storeResult(draft, now, new Inventory(reports, Map.of()));
+        .storeResult(
+            draft, now, new Inventory(reports, Map.of()), (any, service, node) -> Optional.empty());
   }
 }

@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.deciders.data;
 
-import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
-import dev.waggle.manager.core.deciders.schedule.NodeChecks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.NodePins;
@@ -30,11 +28,14 @@ import java.util.stream.Collectors;
 public final class Locator {
   private final ClusterState state;
   private final VolumePins pins;
+  private final NodeFit fit;
   private final DataGroup group;
   private final Set<NodeId> allowed;
   private final List<DataCopies> sightings;
 
-  private Locator(ClusterState state, VolumePins pins, Inventory inventory, DataGroup group) {
+  private Locator(
+      ClusterState state, VolumePins pins, Inventory inventory, NodeFit fit, DataGroup group) {
+    this.fit = fit;
     this.state = state;
     this.pins = pins;
     this.group = group;
@@ -48,7 +49,7 @@ public final class Locator {
 
   /** Returns a locator that caches its results, because many tasks share a group. */
   public static Function<DataGroup, Location> caching(
-      ClusterState state, VolumePins pins, Inventory inventory) {
+      ClusterState state, VolumePins pins, Inventory inventory, NodeFit fit) {
     Map<List<?>, Location> cache = new HashMap<>();
     return group -> {
       Set<String> keys =
@@ -57,7 +58,7 @@ public final class Locator {
           ? new Location.Nowhere()
           : cache.computeIfAbsent(
               List.of(keys, group.services().stream().map(Service::id).toList()),
-              any -> new Locator(state, pins, inventory, group).locate());
+              any -> new Locator(state, pins, inventory, fit, group).locate());
     };
   }
 
@@ -217,26 +218,24 @@ public final class Locator {
     Node best = nodes.get(0);
     if (nodes.size() > 1) {
       // These nodes see the same data, so only the tasks' needs decide.
-      NodeChecks checks = new NodeChecks(state, any -> true);
-      List<Function<Node, Optional<NodeChecks.Refused>>> needs =
-          group.services().stream().map(one -> checks.of(TaskFactory.retainedSpec(one))).toList();
-      Function<Node, List<NodeChecks.Refused>> refusals =
-          node -> needs.stream().flatMap(need -> need.apply(node).stream()).toList();
+      Function<Node, List<String>> refusals =
+          node ->
+              group.services().stream()
+                  .flatMap(one -> fit.refusal(state, one, node).stream())
+                  .toList();
       best =
           Collections.min(
               nodes,
               Comparator.<Node>comparingInt(node -> refusals.apply(node).size())
                   .thenComparing(node -> !allowed.contains(node.id()))
                   .thenComparingInt(node -> -dataOn(node).size()));
-      List<NodeChecks.Refused> refused = refusals.apply(best);
-      if (!refused.isEmpty() && (refused.size() == needs.size() || !allowed.contains(best.id()))) {
+      List<String> refused = refusals.apply(best);
+      if (!refused.isEmpty()
+          && (refused.size() == group.services().size() || !allowed.contains(best.id()))) {
         return new Location.Undecided(
             ReportLimits.text(
                 "no suitable node has %s (%s: %s)"
-                    .formatted(
-                        dataOn(best).get(0).shown(),
-                        best.displayName(),
-                        refused.get(0).detail().get())),
+                    .formatted(dataOn(best).get(0).shown(), best.displayName(), refused.get(0))),
             true);
       }
     }

@@ -84,7 +84,7 @@ final class ImageGate {
     List<SlotUpdate> candidates = new ArrayList<>();
     for (SlotUpdate slot : waiting) {
       // A start-first slot loses nothing by going, but would hold up the slots of quicker nodes.
-      if (isPulling(slot) && !slot.stopsFirst(trials.rules()) && waiting.size() > room) {
+      if (isPulling(slot) && !stopsFirst(slot) && waiting.size() > room) {
         await(slot, slot.healthyOn().orElseThrow());
       } else {
         candidates.add(slot);
@@ -129,6 +129,10 @@ final class ImageGate {
         .isPresent();
   }
 
+  private boolean stopsFirst(SlotUpdate slot) {
+    return slot.healthyTask().isPresent() && slot.overlapping(trials.rules()).isEmpty();
+  }
+
   private boolean isOnTroubledNode(SlotUpdate slot) {
     return slot.healthyOn().filter(node -> !pulls.takesTasks(node)).isPresent()
         || slot.hasImageRejection(trials.run());
@@ -136,8 +140,7 @@ final class ImageGate {
 
   /** Returns the slots of the batch that would stop a task for a node without the image. */
   private Set<Place> blocked(List<SlotUpdate> batch) {
-    List<SlotUpdate> stopping =
-        batch.stream().filter(slot -> slot.stopsFirst(trials.rules())).toList();
+    List<SlotUpdate> stopping = batch.stream().filter(this::stopsFirst).toList();
     if (stopping.isEmpty() || !settled) {
       return stopping.stream().map(SlotUpdate::place).collect(Collectors.toSet());
     }

@@ -9,8 +9,10 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.FrozenText;
@@ -23,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Updates one slot of a service, or one node of a global service. A task is <em>clean</em> if it
@@ -116,6 +119,23 @@ record SlotUpdate(
         .findFirst();
   }
 
+  /**
+   * Returns the task with data that runs, or is about to follow one that did. Empty if the slot
+   * only waits for a node.
+   */
+  Optional<Task> taskWithData() {
+    return wanted().stream()
+        .filter(task -> task.state() == TaskState.RUNNING || service.lastGood().isPresent())
+        .filter(task -> !task.state().isTerminal() && new TaskData(state, task).followsData())
+        .flatMap(
+            task ->
+                Stream.concat(Stream.of(task), attempts.stream())
+                    .flatMap(any -> VolumePins.boundTo(state, any).stream())
+                    .filter(node -> !NodeStanding.losesTasks(state, node.id()))
+                    .map(node -> task.withNodeId(node.id())))
+        .findFirst();
+  }
+
   Optional<NodeId> healthyOn() {
     return healthyTask().flatMap(Task::nodeId);
   }
@@ -142,10 +162,6 @@ record SlotUpdate(
     return rules.isStartFirst()
         ? serving().filter(task -> !new TaskData(state, task).isSoleWriter())
         : Optional.empty();
-  }
-
-  boolean stopsFirst(UpdateRules rules) {
-    return healthyTask().isPresent() && overlapping(rules).isEmpty();
   }
 
   /** Returns the outdated task that is running or starting, if any. */

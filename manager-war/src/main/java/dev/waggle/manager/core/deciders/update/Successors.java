@@ -8,7 +8,6 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
@@ -37,19 +36,23 @@ public final class Successors {
     replaced.forEach(trial::remove);
   }
 
+  /** Why the node cannot run one more task of the service. */
+  public static Optional<String> refusalOn(ClusterState state, Service service, Node node) {
+    return new Successors(state, List.of()).refusal(service, node);
+  }
+
   /** Why an update must not replace these slots, with the way out. */
   static Optional<String> obstacle(ClusterState state, List<SlotUpdate> slots, UpdateRules rules) {
     List<Task> stopping =
         slots.stream()
-            .filter(slot -> slot.stopsFirst(rules) && slot.healthyOn().isPresent())
-            .flatMap(slot -> slot.healthyTask().stream())
-            .filter(task -> new TaskData(state, task).followsData())
+            .filter(slot -> slot.overlapping(rules).isEmpty())
+            .flatMap(slot -> slot.taskWithData().stream())
             .toList();
     if (stopping.isEmpty()) {
       return Optional.empty();
     }
     Successors successors = new Successors(state, stopping);
-    VolumePins pins = VolumePins.of(state);
+    VolumePins pins = VolumePins.of(successors.trial.state());
     return stopping.stream()
         .flatMap(old -> successors.obstacle(pins, slots.get(0).service(), old).stream())
         .findFirst();

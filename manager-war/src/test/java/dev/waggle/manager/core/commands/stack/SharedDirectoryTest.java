@@ -31,6 +31,16 @@ class SharedDirectoryTest extends MovedProject {
   }
 
   @Test
+  void nodes_without_room_are_passed_over() {
+    disks.fill("/nfs/db", "n1", "n2");
+    String port = "ports: [{target: 1, published: 1, mode: host}], deploy";
+    String web = "web: {image: w, " + port + ": {" + on("n1") + "}}";
+    deploy(web);
+    deploy(web, db("/nfs/db", "").replace("deploy", port));
+    assertThat(nodesOf("db")).containsExactly("n2");
+  }
+
+  @Test
   void while_all_its_nodes_are_paused_it_has_no_pin() {
     disks.fill("/nfs/db", "n1", "n2");
     List.of("n1", "n2").forEach(node -> world.set(node, Availability.PAUSE));

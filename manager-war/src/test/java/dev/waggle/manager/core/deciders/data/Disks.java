@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
+import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -155,7 +156,10 @@ public final class Disks implements NodeDisks {
               DataSearch.ofLostNodes(world.state()),
               DataSearch.ofUnusedPins(world.state()))) {
         search
-            .flatMap(one -> one.resultCommand(world.state(), ask(one.nodes(), one.query())))
+            .flatMap(
+                one ->
+                    one.resultCommand(
+                        world.state(), ask(one.nodes(), one.query()), Successors::refusalOn))
             .ifPresent(world::submit);
       }
       world.pass(2);
