@@ -4,6 +4,7 @@ import dev.waggle.cli.command.Target;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.DirectoryUse;
+import dev.waggle.model.stack.DirectoryUse.Code;
 import dev.waggle.model.stack.FileDigests;
 import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.WrittenBind;
@@ -77,6 +78,13 @@ final class DigestReader {
     DockerIgnore ignore = ignoreFile(binds);
     Set<String> hidden = new HashSet<>(mountPointsIn(binds.get(0)));
     binds.forEach(bind -> hidden.retainAll(mountPointsIn(bind)));
+    if (binds.get(0).use().orElseThrow().role() == DirectoryUse.Role.DATA) {
+      // Settings beside .:/app reach their tasks through their own mounts.
+      loaded.binds().stream()
+          .filter(bind -> bind.use().map(DirectoryUse::code).equals(Optional.of(Code.NONE)))
+          .map(bind -> "/" + bind.relative().orElseThrow())
+          .forEach(other -> hidden.add(ProjectPaths.relative("/" + path, other)));
+    }
     Map<String, String> digests = new TreeMap<>();
     boolean complete = true;
     for (Deque<Path> todo = new ArrayDeque<>(List.of(root)); !todo.isEmpty(); ) {
@@ -132,7 +140,7 @@ final class DigestReader {
   /** Applies only if all mounts stand in for the image's code. Pages need not be in an image. */
   private DockerIgnore ignoreFile(List<WrittenBind> binds) {
     List<DirectoryUse> uses = binds.stream().flatMap(bind -> bind.use().stream()).toList();
-    return uses.stream().allMatch(use -> use.code() != DirectoryUse.Code.NONE)
+    return uses.stream().allMatch(use -> use.code() != Code.NONE)
             && uses.get(0).role() == DirectoryUse.Role.DATA
         ? DockerIgnore.read(Target.realPath(project.onDisk(uses.get(0).context())))
         : DockerIgnore.NONE;

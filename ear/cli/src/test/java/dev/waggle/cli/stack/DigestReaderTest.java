@@ -62,6 +62,13 @@ class DigestReaderTest {
   }
 
   @Test
+  void settings_that_are_sent_do_not_count_as_code() throws IOException {
+    files("main.js", "proxy/a.conf");
+    assertThat(deploy(".:/app, ./proxy:/etc/proxy:ro"))
+        .hasEntrySatisfying(".", code -> assertThat(code.files()).containsOnlyKeys("main.js"));
+  }
+
+  @Test
   void pages_count_although_no_image_has_them() throws IOException {
     files("dist/index.html");
     session.file(".dockerignore", "dist");
