@@ -106,11 +106,11 @@ class MonitoringIT {
     String handbook = Files.readString(ROOT.resolve("docs/monitoring.md"));
     List<String> served = names("(?m)(?<=^|^# TYPE )waggle_\\w+", scrape);
     // A plain process takes no limits, so those metrics have no sample here. Nor has an external
-    // CA or a registry secret.
+    // CA, a registry secret or lost data.
     String named =
         (Files.readString(RULES) + handbook)
             .replaceAll(
-                "waggle_service_\\w+_limit_\\w+|waggle_external_ca_up|waggle_registry_secret_refused",
+                "waggle_service_\\w+_limit_\\w+|waggle_external_ca_up|waggle_registry_secret_refused|waggle_data_\\w+",
                 "");
     assertThat(served).containsAll(names("waggle_\\w+\\b(?!\\()", named));
     assertThat(handbook).contains(names("(?m)(?<=^# TYPE )waggle_\\w+", scrape));
