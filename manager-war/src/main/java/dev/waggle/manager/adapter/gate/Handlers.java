@@ -167,8 +167,8 @@ final class Handlers {
             engine("POST /build", new BuildNetwork()),
 
             // Builds, which must not fill the Raft log's disk
-            engine("POST /build", images.builds().handler(false)),
-            engine("POST /grpc", images.builds().handler(true)),
+            engine("POST /build", images.builds()),
+            engine("POST /grpc", images.builds()),
 
             // Translations for an engine of another version than the client's
             engine(CREATE_CONTAINER, creation),

@@ -29,7 +29,7 @@ public interface Handler {
   }
 
   /** Called when the request goes to this node's engine. */
-  default void onSentToEngine(ClientConnection client) {}
+  default void onSentToEngine(ApiRequest request, ClientConnection client) {}
 
   /**
    * Returns the replacement for a manager's answer: a {@link NextHop.Answered} or a {@link

@@ -40,7 +40,7 @@ public final class HandlerChain {
   }
 
   public void onSentToEngine(ClientConnection client) {
-    steps.forEach(step -> step.handler().onSentToEngine(client));
+    steps.forEach(step -> step.handler().onSentToEngine(original, client));
   }
 
   /** Returns the first non-empty result of {@link Handler#filterAnswer}. */

@@ -10,6 +10,7 @@ import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.node.DiskSpace;
 import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Map;
@@ -23,7 +24,7 @@ import java.util.function.Supplier;
  * Ends a build before it fills the Raft log's disk. An engine cancels a build when its connection
  * closes. Thread-safe.
  */
-public final class BuildWatch {
+final class BuildWatch implements Handler {
   private static final Logger LOG = System.getLogger(BuildWatch.class.getName());
   private static final String ENDED =
       "the build was ended, because it would fill this manager's disk: " + DiskSpace.ADVICE;
@@ -41,28 +42,21 @@ public final class BuildWatch {
     this.freeBytes = freeBytes;
   }
 
-  /**
-   * @param isTunnel whether the build lasts as long as its connection, as with buildx
-   */
-  public Handler handler(boolean isTunnel) {
-    return new Handler() {
-      @Override
-      public boolean needsBody() {
-        return false;
-      }
+  @Override
+  public boolean needsBody() {
+    return false;
+  }
 
-      @Override
-      public CompletableFuture<NextHop> handle(ApiRequest request) {
-        return NextHop.unchanged();
-      }
+  @Override
+  public CompletableFuture<NextHop> handle(ApiRequest request) {
+    return NextHop.unchanged();
+  }
 
-      @Override
-      public void onSentToEngine(ClientConnection client) {
-        freeBytes
-            .get()
-            .ifPresent(free -> watch(client, isTunnel, Math.min(RESERVE_BYTES, free / 2)));
-      }
-    };
+  @Override
+  public void onSentToEngine(ApiRequest request, ClientConnection client) {
+    // With buildx the build lasts as long as its connection.
+    boolean isTunnel = request.head().headers().contains(HttpHeaderNames.UPGRADE);
+    freeBytes.get().ifPresent(free -> watch(client, isTunnel, Math.min(RESERVE_BYTES, free / 2)));
   }
 
   Optional<Refusal> recentEnd() {

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate.images;
 
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.handler.Progress;
 import dev.waggle.manager.adapter.gate.handler.ProgressAnswer;
@@ -46,7 +47,7 @@ public final class ImageHandlers implements AutoCloseable {
     source = Optional.of(images);
   }
 
-  public BuildWatch builds() {
+  public Handler builds() {
     return builds;
   }
 

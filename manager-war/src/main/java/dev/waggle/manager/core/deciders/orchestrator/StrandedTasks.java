@@ -72,16 +72,14 @@ public final class StrandedTasks implements Decider {
     }
     VolumePins pins = VolumePins.of(state);
     NodeChecks checks = new NodeChecks(state, takesTasks);
-    Map<Map.Entry<ServiceId, Boolean>, Boolean> fits = new HashMap<>();
+    Map<ServiceId, Boolean> fits = new HashMap<>();
     for (Task task : stranded) {
       Service service = task.serviceId().flatMap(state.services()::get).orElse(null);
 
       if (service != null
           && mayReplace(service, task)
           && !new TaskData(state, task).isTiedToNode(pins)
-          && fits.computeIfAbsent(
-              Map.entry(service.id(), task.awaitsDisk()),
-              key -> fitsAnywhere(state, checks, service, task.awaitsDisk()))) {
+          && fits.computeIfAbsent(service.id(), id -> fitsAnywhere(state, checks, service))) {
         replacement.replaceUnstarted(draft, context, service, task);
       }
     }
@@ -111,10 +109,9 @@ public final class StrandedTasks implements Decider {
                         && awaited.equals(Optional.of(network.name())));
   }
 
-  private static boolean fitsAnywhere(
-      ClusterState state, NodeChecks checks, Service service, boolean needsRoom) {
+  private static boolean fitsAnywhere(ClusterState state, NodeChecks checks, Service service) {
     return state.nodes().stream()
-        .filter(node -> !(needsRoom && Impairment.lacksRoom(node)))
+        .filter(node -> !Impairment.lacksRoom(node))
         .map(checks.of(TaskFactory.retainedSpec(TaskFactory.effective(service))))
         .anyMatch(Optional::isEmpty);
   }
