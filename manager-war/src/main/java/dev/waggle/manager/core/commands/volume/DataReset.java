@@ -16,6 +16,7 @@ import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.api.VolumeReset;
+import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
@@ -27,8 +28,13 @@ import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.Placement;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.BindOptions;
+import dev.waggle.model.spec.volume.BindOptionsBuilder;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.validation.SpecNormalizer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -94,7 +100,11 @@ public final class DataReset {
           "%s is pinned to %s now, so nothing was reset"
               .formatted(data.shown(), node.displayName()));
     }
-    audience.applications().forEach(service -> stop(draft, context, service));
+    for (Service service : audience.applications()) {
+      write(draft, context, service, stopped(service.spec()));
+      closeRun(draft, context, service);
+    }
+    audience.servers().forEach(service -> write(draft, context, service, service.spec()));
     if (tasks.isEmpty()) {
       LostData.giveUp(draft, context.wallClock(), data.key());
     } else {
@@ -112,17 +122,37 @@ public final class DataReset {
         && FrozenText.names(error, data.shown());
   }
 
-  private static void stop(Draft draft, DecisionContext context, Service service) {
-    ServiceSpec stopped = stopped(service.spec());
-    if (!stopped.equals(service.spec())) {
-      SpecWrite.of(Cause.ADJUST, draft, context, service, stopped).store().orThrow();
+  private void write(Draft draft, DecisionContext context, Service service, ServiceSpec wanted) {
+    TaskSpec task = wanted.taskTemplateOrEmpty();
+    List<Mount> mounts = task.containerOrEmpty().mountsOrEmpty();
+    List<Mount> creating = mounts.stream().map(this::creatingTheData).toList();
+    ServiceSpec spec =
+        creating.equals(mounts)
+            ? wanted
+            : SpecNormalizer.service(
+                wanted.withTaskTemplate(
+                    task.withContainerSpec(task.containerOrEmpty().withMounts(creating))),
+                service::name);
+    if (!spec.equals(service.spec())) {
+      SpecWrite.of(Cause.ADJUST, draft, context, service, spec).store().orThrow();
     }
-    if (stopped.isJob()) {
-      // A run that has waited for the data would save it empty.
-      Service job = draft.state().services().get(service.id()).orElseThrow();
-      if (job.cron().flatMap(CronState::run).isPresent()) {
-        draft.put(PolicyRules.closeRun(draft, job, context));
-      }
+  }
+
+  /** No other node has the directory, and an engine refuses a missing one unless it is told. */
+  private Mount creatingTheData(Mount mount) {
+    if (!data.isBind() || !LocalData.normalized(mount.source().orElse("")).equals(data.source())) {
+      return mount;
+    }
+    BindOptions options =
+        mount.bindOptions().orElseGet(() -> BindOptionsBuilder.builder().extra(Extra.NONE).build());
+    return mount.withBindOptions(Optional.of(options.withCreateMountpoint(Optional.of(true))));
+  }
+
+  /** A scheduled run that has waited for the data would save it empty. */
+  private static void closeRun(Draft draft, DecisionContext context, Service service) {
+    Service job = draft.state().services().get(service.id()).orElseThrow();
+    if (job.cron().flatMap(CronState::run).isPresent()) {
+      draft.put(PolicyRules.closeRun(draft, job, context));
     }
   }
 

@@ -8,6 +8,7 @@ import dev.waggle.manager.core.deciders.data.AdoptedVolumes;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.model.api.VolumeReset;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,20 @@ class StackResetTest extends MovedProject {
     world.pass(70);
     assertThat(nodesOf("backup")).hasSize(1);
     assertThat(nodesOf("files")).hasSize(1);
+  }
+
+  @Test
+  void a_directory_that_compose_left_is_created_on_the_next_node() {
+    String db = "db: {image: 'db:1', volumes: ['/srv/rows:/db']}";
+    disks.fill("/srv/rows", "n2");
+    deployAndLose(db, WEB);
+    assertThat(mounts("db").get(0).bindOptions()).isEmpty();
+    reset("/srv/rows");
+    assertThat(mounts("db").get(0).bindOptions().orElseThrow().createMountpoint()).contains(true);
+    ServiceSpec restoredInto = world.stored("shop_db").spec();
+    disks.fill("/srv/rows", nodesOf("db").get(0));
+    deploy(db, WEB);
+    assertThat(world.stored("shop_db").spec()).isEqualTo(restoredInto);
   }
 
   @Test
