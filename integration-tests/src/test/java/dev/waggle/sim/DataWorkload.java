@@ -49,18 +49,11 @@ final class DataWorkload {
         Stream.of(
                 PolicySpecs.pinned(any.service(DB, 1), DB),
                 PolicySpecs.mounting(PolicySpecs.job("backup", 1, 0), DB),
-                PolicySpecs.mounting(withOwnCommand(any.service("admin", 1)), DB),
+                PolicySpecs.mounting(PolicySpecs.withOwnCommand(any.service("admin", 1)), DB),
                 PolicySpecs.pinned(any.service("shards", 2), "shard-{{.Task.Slot}}"),
                 PolicySpecs.pinned(any.service(SCRATCH, 1), SCRATCH))
             .map(this::evictable)
             .toList();
-  }
-
-  /** With the database's image and command it would be its twin, and wait. */
-  private static ServiceSpec withOwnCommand(ServiceSpec spec) {
-    TaskSpec task = spec.taskTemplateOrEmpty();
-    return spec.withTaskTemplate(
-        task.withContainerSpec(task.containerOrEmpty().withArgs(Optional.of(List.of("admin")))));
   }
 
   private ServiceSpec evictable(ServiceSpec spec) {

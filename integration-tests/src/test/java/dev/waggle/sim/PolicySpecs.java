@@ -56,7 +56,7 @@ record PolicySpecs(Dice dice) {
       specs.add(scheduled(job("prune", 1, 0).withMode(new ServiceMode.GlobalJob())));
     }
     if (policies.contains(Policy.PINS)) {
-      specs.add(pinned(service("store", 2), "data"));
+      specs.add(pinned(withOwnCommand(service("store", 2)), "data"));
       specs.add(pinned(job("backup", 1, 0), "data"));
       specs.add(pinned(service(SHARDS, 3), "shard-{{.Task.Slot}}"));
     }
@@ -120,6 +120,13 @@ record PolicySpecs(Dice dice) {
     TaskSpec task = spec.taskTemplateOrEmpty();
     return spec.withTaskTemplate(
         task.withContainerSpec(task.containerOrEmpty().withMounts(List.of(mount))));
+  }
+
+  /** With the database's image and command a service on its volume would be its twin, and wait. */
+  static ServiceSpec withOwnCommand(ServiceSpec spec) {
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    return spec.withTaskTemplate(
+        task.withContainerSpec(task.containerOrEmpty().withArgs(Optional.of(List.of("other")))));
   }
 
   static ServiceSpec withImage(ServiceSpec spec, String image) {

@@ -261,7 +261,7 @@ class MoveDriverTest {
 
   @Test
   void the_stop_costs_no_attempt() {
-    swarm.run(spec(using(service("app").maxAttempts(1), "data")));
+    swarm.run(spec(using(service("app").image("app:1").maxAttempts(1), "data")));
     swarm.move("data", "n2");
     world.end(world.running("app"), TaskState.FAILED);
     swarm.run();
@@ -313,7 +313,7 @@ class MoveDriverTest {
 
   @Test
   void the_users_start_in_their_order() {
-    swarm.run(spec(using(service("app"), "data"), "depends-on=db"));
+    swarm.run(spec(using(service("app").image("app:1"), "data"), "depends-on=db"));
     swarm.at(
         "Commit answered",
         () -> assertThat(world.waits("app")).singleElement().asString().startsWith("waits for db"));

@@ -41,7 +41,7 @@ class MovePlanTest {
   @Test
   void a_drained_node_is_emptied() {
     pinned(service("db"), "data", "log");
-    pinned(service("app"), "log", "files");
+    pinned(service("app").image("app:1"), "log", "files");
     pinned(service("other").restart("none"), "more");
     world.set("n1", Availability.DRAIN);
     swarm.run();
@@ -168,7 +168,10 @@ class MovePlanTest {
   @ValueSource(strings = {"data", "/srv/data"})
   void replicas_are_not_left_with_the_old_copy(String data) {
     pinned(service("db"), data);
-    swarm.run(spec(using(service("web").replicas(2).constraints("node.hostname!=n3"), data)));
+    swarm.run(
+        spec(
+            using(
+                service("web").image("web:1").replicas(2).constraints("node.hostname!=n3"), data)));
     String refusal = assertRefused(data, "scale it to 0");
     world.scale("web", 0);
     swarm.run();

@@ -7,9 +7,11 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.DataOwners;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.RetainedSpec;
@@ -26,7 +28,8 @@ import java.util.Optional;
  * Deletes tasks with desired state REMOVE that have stopped or never started, a slot's oldest ended
  * tasks beyond the history limit, and retained specs without tasks. It keeps a slot's newest task
  * and the completed tasks of a job's last run, which show whether the slot is done. It also keeps
- * the tasks of a rolling update until the update ends.
+ * the tasks of a rolling update until the update ends, and the last task with pinned data until the
+ * next has a node.
  */
 public final class TaskReaper implements Decider {
   private static final Comparator<Task> OLDEST_FIRST =
@@ -95,8 +98,11 @@ public final class TaskReaper implements Decider {
     List<Task> attempts =
         RestartHistory.of(newest, slot).neededFor(RestartRule.maxAttempts(state, newest));
     Optional<UpdateRun> run = newest.serviceId().flatMap(service -> runOf(state, service));
+    Optional<Task> owner =
+        DataOwners.lastAssigned(slot)
+            .filter(last -> neverRan(newest) && new TaskData(state, last).hasPinnedData());
     return slot.stream()
-        .filter(task -> !task.equals(newest))
+        .filter(task -> !task.equals(newest) && !owner.equals(Optional.of(task)))
         .filter(task -> !isCountedBy(run, task))
         .filter(task -> !completesRun(task, newest))
         .filter(

@@ -63,16 +63,18 @@ public final class DataOwners {
       VolumePins.boundTo(state, task).ifPresent(node -> add(task, node.id()));
     }
     for (List<Task> slot : Place.group(state, service).values()) {
-      if (slot.stream()
-          .noneMatch(task -> DesiredState.isWanted(task) && task.jobIteration().isEmpty())) {
-        continue;
+      if (slot.stream().anyMatch(DesiredState::isWanted)) {
+        lastAssigned(slot).ifPresent(last -> add(last, last.nodeId().orElseThrow()));
       }
-      slot.stream()
-          .filter(task -> !task.state().isBefore(TaskState.ASSIGNED) && task.nodeId().isPresent())
-          .filter(task -> task.desiredState() != TaskState.REMOVE)
-          .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()))
-          .ifPresent(last -> add(last, last.nodeId().orElseThrow()));
     }
+  }
+
+  /** The task that shows what a slot owns. */
+  public static Optional<Task> lastAssigned(List<Task> slot) {
+    return slot.stream()
+        .filter(task -> !task.state().isBefore(TaskState.ASSIGNED) && task.nodeId().isPresent())
+        .filter(task -> task.desiredState() != TaskState.REMOVE && task.jobIteration().isEmpty())
+        .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()));
   }
 
   /** A job is no server, unless it is a one-off run of a service's own command. */

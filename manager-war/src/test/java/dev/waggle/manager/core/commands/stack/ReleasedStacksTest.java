@@ -95,7 +95,8 @@ class ReleasedStacksTest {
             .toList();
 
     // A user redeploys without naming a dialect. Only a stack without warnings passed --strict.
-    StackPlan plan = plan(shop, project, request(shop, project).withStrict(warned.isEmpty()));
+    StackPlan plan =
+        plan(shop, project, request(shop, snapshot, project).withStrict(warned.isEmpty()));
 
     assertThat(plan.changes()).isEmpty();
     assertThat(plan.revision()).isEqualTo(1);
@@ -118,13 +119,14 @@ class ReleasedStacksTest {
     // Skip the ids that the test that loads this snapshot will generate.
     IntStream.range(0, 10_000).forEach(any -> shop.world.now().freshId());
     for (Project project : PROJECTS) {
-      DeployRequest first = request(shop, project).withDialect(Optional.of(project.dialect()));
+      DeployRequest first =
+          request(shop, name, project).withDialect(Optional.of(project.dialect()));
       shop.submit(shop.command(project.name(), first));
     }
     shop.world.pass(SETTLE_SECONDS);
     List<String> warnings = new ArrayList<>();
     for (Project project : PROJECTS) {
-      StackPlan plan = plan(shop, project, request(shop, project));
+      StackPlan plan = plan(shop, project, request(shop, name, project));
       assertThat(plan.changes()).as(project.name()).isEmpty();
       warnings.addAll(warnings(plan));
     }
@@ -147,11 +149,19 @@ class ReleasedStacksTest {
     return shop;
   }
 
-  private static DeployRequest request(Shop shop, Project project) throws IOException {
+  private static DeployRequest request(Shop shop, String snapshot, Project project)
+      throws IOException {
     shop.files.put("empty.json", "");
     shop.files.put("proxy.conf", "listen 80\n");
-    return shop.request(text(project.file() + ".yaml"))
-        .withDirectory(Optional.of("/home/anna/" + project.name()));
+    String file = text(project.file() + ".yaml");
+    // Up to 0.4, both dialects of a file could start on the same data. They are twins now.
+    if (!snapshot.matches("1ff6247|2d70465.*") && project.dialect() == Dialect.DOCKER) {
+      file =
+          file.replace("/srv/db", "/srv/other")
+              .replace("/srv/uploads", "/srv/others")
+              .replace("external: true", "external: true, name: other");
+    }
+    return shop.request(file).withDirectory(Optional.of("/home/anna/" + project.name()));
   }
 
   private static StackPlan plan(Shop shop, Project project, DeployRequest request) {

@@ -10,7 +10,11 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.commands.service.ServiceRollback;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.cluster.OrchestrationConfig;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
@@ -167,6 +171,24 @@ class StackTwinsTest {
     assertThat(world.nodesOf("trial_db")).containsExactly("n2");
     scale("live_db", 1);
     assertWaits("live_db", "trial_db");
+  }
+
+  @Test
+  void an_owner_without_a_history_keeps_its_data_while_its_next_task_is_pending() {
+    Cluster cluster = world.state().cluster().orElseThrow();
+    OrchestrationConfig none = new OrchestrationConfig(Optional.of(0L), Extra.NONE);
+    world.change(
+        draft -> draft.put(cluster.withSpec(cluster.spec().withOrchestration(Optional.of(none)))));
+    deploy("live", DB);
+    deploy("trial", IDLE);
+    world.pass(60);
+    scale("trial_db", 1);
+    world.set("n2", Availability.DRAIN);
+    world.pass(60);
+    world.set("n2", Availability.ACTIVE);
+    settle();
+    assertWaits("trial_db", "live_db");
+    assertThat(world.tasks("live_db")).isEqualTo(world.running("live_db")).hasSize(1);
   }
 
   @Test
