@@ -157,9 +157,8 @@ class ReleasedStacksTest {
     // Up to 0.4, both dialects of a file could start on the same data. They are twins now.
     if (!snapshot.matches("1ff6247|2d70465.*") && project.dialect() == Dialect.DOCKER) {
       file =
-          file.replace("/srv/db", "/srv/other")
-              .replace("/srv/uploads", "/srv/others")
-              .replace("external: true", "external: true, name: other");
+          file.replaceAll("/srv/db|/srv/uploads|\\.\\./backups", "$0-2")
+              .replace("external: true", "external: true, name: old-2");
     }
     return shop.request(file).withDirectory(Optional.of("/home/anna/" + project.name()));
   }
