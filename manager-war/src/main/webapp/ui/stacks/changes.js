@@ -149,7 +149,8 @@ export function remove(stack) {
     title: `Remove ${stack.Name}`,
     confirm: "Remove",
     danger: true,
-    intro: "Its services, networks, secrets and configs are removed together. Volumes stay until you delete them with waggle volume rm.",
+    intro:
+      "Its services, networks, secrets and configs are removed together. Volumes stay until you delete them with waggle volume rm.",
     requests: () => removals(stack),
     done: () => route().id === stack.ID && go(["stacks"]),
   });
