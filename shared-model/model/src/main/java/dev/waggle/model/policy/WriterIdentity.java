@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param stack empty text outside a stack
  * @param service without the stack's prefix
  * @param image empty text if it is unknown
+ * @param command after the variables, which may be all that tells a worker from its server
  * @param target where the data is mounted
  */
 public record WriterIdentity(
@@ -33,7 +34,7 @@ public record WriterIdentity(
         stack,
         StackName.shortName(stack, serviceLabels.getOrDefault(OneOff.SERVICE, name)),
         container.imageOrEmpty(),
-        Stream.of(container.command(), container.args())
+        Stream.of(container.env(), container.command(), container.args())
             .flatMap(words -> words.orElse(List.of()).stream())
             .toList(),
         data.target());

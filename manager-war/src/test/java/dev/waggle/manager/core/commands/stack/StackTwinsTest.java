@@ -204,6 +204,19 @@ class StackTwinsTest {
   }
 
   @Test
+  void a_worker_that_only_its_environment_tells_from_the_server_is_no_twin() {
+    deploy("live", DB);
+    ServiceSpec worker = copyOf("live_db", "worker");
+    TaskSpec task = worker.taskTemplateOrEmpty();
+    world.deploy(
+        worker.withTaskTemplate(
+            task.withContainerSpec(
+                task.containerOrEmpty().withEnv(Optional.of(List.of("ROLE=worker"))))));
+    settle();
+    assertThat(world.nodesOf("worker")).containsExactly("n2");
+  }
+
+  @Test
   void tasks_that_follow_no_pin_keep_off_the_twins_node() {
     deploy("live", DB);
     world.deploy(
