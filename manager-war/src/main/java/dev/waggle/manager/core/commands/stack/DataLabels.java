@@ -168,6 +168,7 @@ final class DataLabels {
     boolean runsUnpinned =
         deployedUser(spec, data).filter(running -> !running.policies().pinned()).isPresent();
     if (deployedUser(spec, data).isEmpty()
+        && DataClaims.mounted(spec, 1).contains(data)
         && (data.writable() || !data.isBind())
         && mayStayWithOnlyCopy(spec, data)) {
       return true;

@@ -53,6 +53,23 @@ class StackPlacementTest extends MovedProject {
     assertThat(deploy(WEB).changes()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "volumes: [slot:/m:ro], scale: 3",
+        "volumes: [slot:/m], deploy: {replicas: 3, labels: [dev.waggle.autoscale=3-5, dev.waggle.autoscale.cpu=70%], resources: {reservations: {cpus: '0.1'}}}"
+      })
+  void slots_that_run_on_their_own_volumes_go_on(String settings) {
+    var request =
+        shop.request(
+            "services: {web: {image: w, %s}}\nvolumes: {slot: {name: 'm{{.Task.Slot}}'}}"
+                .formatted(settings));
+    shop.deploy(request);
+    disks.settle(world);
+    world.running("shop_web").forEach(task -> disks.fill("m" + task.slot(), "n" + task.slot()));
+    assertThat(shop.deploy(request).plan().orElseThrow().changes()).isEmpty();
+  }
+
   @Test
   void a_project_in_usr_src_is_pinned() {
     directory = "/usr/src/shop";
