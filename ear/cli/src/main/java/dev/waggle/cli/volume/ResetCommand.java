@@ -21,10 +21,12 @@ public final class ResetCommand extends DataCommand {
   void run(Terminal terminal, Connection connection) {
     VolumeReset plan = request(connection, "GET", "");
     terminal.print(
-        "Give up %s on %s, which is %s. It starts empty, and that copy is not used again."
+        "Give up %s on %s, which is %s. That copy is not used again. It starts empty, unless \"waggle volume ls\" lists another that is not old."
             .formatted(plan.name(), plan.node(), plan.nodeIsDown() ? "Down" : "still up"));
     list(terminal, "Stopped first, so that they do not meet the empty data: ", plan.stopped());
     list(terminal, "Starts on the empty data, for the restore: ", plan.servers());
+    terminal.print(
+        "A deploy or rollback starts all services: pause CI until the data is restored.");
     if (!yes) {
       confirm(terminal, "Give the data up?");
     }
@@ -50,6 +52,10 @@ public final class ResetCommand extends DataCommand {
 
   private static List<String> nextSteps(VolumeReset done) {
     List<String> lines = new ArrayList<>();
+    if (done.servers().isEmpty() && !done.stopped().isEmpty()) {
+      lines.add(
+          "If the restore needs a stopped database, stop its clients in other stacks, and start only it: docker service scale NAME=1");
+    }
     lines.add(
         "Restore it now" + (done.jobs().isEmpty() ? "." : ". With a job of the backup example:"));
     for (Affected job : done.jobs()) {

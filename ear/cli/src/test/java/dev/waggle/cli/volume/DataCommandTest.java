@@ -54,6 +54,15 @@ class DataCommandTest {
     assertThat(posts).containsExactly("reset?name=shop_data&node=id");
   }
 
+  @Test
+  void a_reset_warns_of_deploys_and_says_how_to_start_a_stopped_database() {
+    assertThat(type("reset shop_data", 1, RESET)).containsSubsequence("pause CI", "--yes");
+    assertThat(type("reset shop_data -y", 0, RESET)).doesNotContain("service scale");
+    assertThat(
+            type("reset shop_data -y", 0, RESET.replaceFirst("Servers\":\\[.*?]", "Servers\":[]")))
+        .containsSubsequence("other stacks", "docker service scale NAME=1", "backup restore");
+  }
+
   private String type(String words, int status, String answer) {
     try (FakeNode node =
         new FakeNode(

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * The services that would meet data if it started empty: those that mount it, and the clients of
- * those that keep running. Many files have no {@code depends_on}, so all on a network are clients.
+ * those that store it or keep running. Many files have no {@code depends_on}, so all of a stack on
+ * a network are clients. Other stacks there may only share a proxy.
  *
  * <p>Only a backend keeps running, because a restore goes through it. It stores pinned data that no
  * job restores as files, is nobody's declared client, and only its own stack can reach it.
@@ -45,16 +46,25 @@ final class DataAudience {
     for (Service service : services) {
       networks(service)
           .forEach(id -> byNetwork.computeIfAbsent(id, any -> new ArrayList<>()).add(service));
-      if (service.spec().isJob()) {
+      if (service.spec().isJob() && !service.isUnscheduledJob()) {
         written(service).forEach(own -> writtenByJobs.add(own.key()));
       }
     }
     Deque<Service> queue = new ArrayDeque<>(services.stream().filter(this::mounts).toList());
     while (!queue.isEmpty()) {
       Service next = queue.remove();
-      if (met.putIfAbsent(next.name(), next) == null && isBackend(next)) {
+      if (met.putIfAbsent(next.name(), next) != null) {
+        continue;
+      }
+      if (isBackend(next)) {
         backends.add(next.name());
-        networks(next).forEach(id -> queue.addAll(byNetwork.getOrDefault(id, List.of())));
+      }
+      // A database that is stopped must start for the restore, and would meet its clients then.
+      if (backends.contains(next.name()) || (stores(next) && next.stack().isPresent())) {
+        networks(next)
+            .flatMap(id -> byNetwork.getOrDefault(id, List.of()).stream())
+            .filter(client -> client.stack().equals(next.stack()))
+            .forEach(queue::add);
       }
     }
   }
@@ -84,11 +94,16 @@ final class DataAudience {
     return tied(service).anyMatch(own -> own.key().equals(data.key()));
   }
 
+  private boolean stores(Service service) {
+    return !service.spec().isJob()
+        && written(service).anyMatch(own -> own.key().equals(data.key()))
+        && !writtenByJobs.contains(data.key());
+  }
+
   private boolean isBackend(Service service) {
     return !service.spec().isJob()
         && (mounts(service)
-            ? written(service).anyMatch(own -> own.key().equals(data.key()))
-                && !writtenByJobs.contains(data.key())
+            ? stores(service)
             : written(service).anyMatch(own -> !writtenByJobs.contains(own.key())))
         && service.policies().dependsOn().stream().allMatch(this::onlyPrepares)
         && service.spec().portsOrEmpty().isEmpty()

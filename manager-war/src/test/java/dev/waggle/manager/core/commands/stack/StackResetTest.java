@@ -9,6 +9,7 @@ import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.model.api.VolumeReset;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.task.TaskState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,13 +132,51 @@ class StackResetTest extends MovedProject {
   }
 
   @Test
-  void a_service_that_outsiders_reach_does_not_serve_its_own_empty_data() {
+  void a_store_that_outsiders_reach_stops_and_so_do_its_clients() {
     deployAndLose(
-        "db: {image: wiki, ports: [{target: 80, published: 80, mode: host}], volumes: ['data:/db']}",
-        "other: {image: a}");
-    assertThat(names(reset("shop_data").stopped())).containsExactly("db");
+        "db: {image: db, ports: [{target: 81, published: 81, mode: host}], volumes: ['data:/db']}",
+        WEB,
+        BACKUP,
+        "other: {image: a, network_mode: host}");
+    VolumeReset done = reset("shop_data");
+    assertThat(names(done.stopped())).containsExactly("backup", "db", "web");
+    assertThat(names(done.jobs())).containsExactly("backup");
     assertThat(nodesOf("db")).isEmpty();
     assertThat(nodesOf("other")).hasSize(1);
+  }
+
+  @Test
+  void a_job_that_sets_the_owner_restores_nothing() {
+    disks.fill("shop_data", "n2");
+    deploy("owner: {image: a, volumes: ['data:/db'], deploy: {mode: replicated-job}}", DB, WEB);
+    world.end(world.running("shop_owner"), TaskState.COMPLETE);
+    world.set("n2", NodeState.DOWN);
+    disks.settle(world);
+    assertThat(names(reset("shop_data").stopped())).containsExactly("web");
+    assertThat(nodesOf("db")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        ", deploy: {mode: global}",
+        ", volumes: ['old:/own']",
+        ", volumes: ['old:/own'], deploy: {mode: global}",
+        ", deploy: {update_config: {failure_action: rollback, order: start-first}}"
+      })
+  void a_client_stops_although_a_deploy_during_the_outage_still_waits(String more) {
+    disks.fill("old", "n1");
+    String web = "web: {image: 'web:1', depends_on: [db]" + more + "}";
+    deployAndLose(DB, web);
+    world.pass(60);
+    deploy(DB.replace("db:1", "db:2"), web.replace("web:1", "web:2"));
+    assertThat(nodesOf("web")).isNotEmpty();
+    reset("shop_data");
+    assertThat(nodesOf("web")).isEmpty();
+    world.pass(900);
+    assertThat(nodesOf("db")).hasSize(1);
+    assertThat(nodesOf("web")).isEmpty();
   }
 
   @Test
