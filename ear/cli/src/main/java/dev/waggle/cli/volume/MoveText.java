@@ -52,7 +52,7 @@ final class MoveText {
                 lines.add("Not copied, because " + moved.from() + " does not have it: " + item));
     for (String aside : moved.setAside()) {
       lines.add("Set aside on %s: %s. If you do not need it:".formatted(moved.to(), aside));
-      lines.add("  " + DataCommands.removeOld(aside, moved.to()));
+      lines.add("  " + DataCommands.remove(aside, moved.to()));
     }
     if (!copied.isEmpty()) {
       lines.add("The old copy stays on " + moved.from() + ". Once all works, remove it:");

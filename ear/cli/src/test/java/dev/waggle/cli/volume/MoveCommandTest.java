@@ -30,7 +30,7 @@ class MoveCommandTest {
             "Move 2 KB from a to b",
             "data (b has another copy",
             "during the move: db",
-            "  waggle volume rm --old --node b data\n",
+            "  waggle volume rm --node b data\n",
             "  waggle volume rm --old --node a data\n",
             "  waggle volume rm --old --node a '/it'\\''s'\n",
             "db is running");

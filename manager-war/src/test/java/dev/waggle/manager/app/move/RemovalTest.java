@@ -20,6 +20,7 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.api.VolumeListing;
 import dev.waggle.model.api.VolumeRemoval;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.LocalData;
@@ -195,13 +196,14 @@ class RemovalTest implements Proposals, DataCleaner {
 
   @ParameterizedTest
   @ValueSource(strings = {"data", "/srv/data"})
-  void what_a_move_has_set_aside_is_old_unless_it_is_mounted(String data) {
+  void what_a_move_has_set_aside_may_be_other_data(String data) {
     String aside = data + ".before-move-20270101-120000";
     start(aside);
     assertRefused(() -> removeOld(aside, "n1"), "no old copy");
     String other = aside.replace("120000", "130000");
     disks.fill(other, "n1");
-    removeOld(other, "n1");
+    assertRefused(() -> removeOld(other, "n1"), "may have data that no other copy has");
+    assertThat(removeAny(other, Optional.of("n1")).old()).isFalse();
     assertThat(disks.of("n1")).containsOnlyKeys(aside);
   }
 
@@ -228,6 +230,27 @@ class RemovalTest implements Proposals, DataCleaner {
     assertThat(listed()).contains("[n1] old waggle volume rm --node n1 data");
     assertRefused(() -> removeOld("data", "n1"), "nothing was removed");
     assertThat(removeAny("data", Optional.of("n1")).old()).isFalse();
+  }
+
+  @Test
+  void an_old_copy_is_not_spare_after_its_successor_has_vanished_and_was_reset() {
+    start("data");
+    swarm.move("data", "n2");
+    world.scale("db", 0);
+    swarm.run();
+    world.hang(task -> true);
+    world.scale("db", 1);
+    swarm.run();
+    String gone = FrozenText.PINNED.text("volume data") + FrozenText.DATA_GONE.text();
+    world.change(
+        draft ->
+            world.tasks("db").stream()
+                .filter(task -> !task.state().isTerminal())
+                .forEach(task -> draft.put(task.withStatus(task.status().withErr(gone)))));
+    world.submit(DataReset.command("data", world.node("n2").key()));
+    assertThat(swarm.pinsOf("n2")).containsExactly("data");
+    assertThat(NodePins.isWritten(world.node("n2"), "data")).isFalse();
+    assertRefused(() -> removeOld("data", "n1"), "may have data that no other copy has");
   }
 
   @Test

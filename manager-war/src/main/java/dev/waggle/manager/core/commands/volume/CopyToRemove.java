@@ -138,8 +138,8 @@ final class CopyToRemove {
     if (!ages.isOld(node)) {
       return copy + " is no old copy";
     }
-    if (NodePins.isGivenUp(node, data.key())) {
-      return copy + " was given up, and may have data that no other copy has";
+    if (NodePins.isGivenUp(node, data.key()) || data.isSetAside()) {
+      return copy + " was given up or set aside, and may have data that no other copy has";
     }
     return pinnedWithin()
         .map(pinned -> pinned.shown() + " is pinned to " + node.displayName())

@@ -105,9 +105,8 @@ public final class DataReset {
       closeRun(draft, context, service);
     }
     audience.servers().forEach(service -> write(draft, context, service, service.spec()));
-    if (tasks.isEmpty()) {
-      LostData.giveUp(draft, context.wallClock(), data.key());
-    } else {
+    LostData.giveUp(draft, context.wallClock(), data.key());
+    if (!tasks.isEmpty()) {
       // No copy is left to set aside, and the waiting task may create the data where it is.
       NodePins.change(
           draft, context.wallClock(), node.id(), own -> NodePins.withUnwritten(own, data));

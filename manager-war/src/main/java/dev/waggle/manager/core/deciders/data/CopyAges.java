@@ -23,7 +23,7 @@ public record CopyAges(Inventory inventory, LocalData data, Optional<Node> holde
   /** Whether nothing can miss the copy: it is old, and the current one is known to exist. */
   public boolean isSpare(Node node) {
     if (holder.isEmpty()) {
-      return data.isSetAside();
+      return false; // also if a move has set it aside: it may be other data of that name
     }
     DataReport current = inventory.reports().get(holder.get().id());
     return isOld(node)
