@@ -187,6 +187,17 @@ class SuccessorTest {
   }
 
   @Test
+  void a_volume_that_a_twin_writes_stops_nothing() {
+    swarm.run(pinned(on("n1", db())));
+    swarm.run(pinned(on("n1", using(service("twin").image("db:1"), "more"))));
+    ServiceSpec more = pinned(using(db(), "data", "more"));
+    assertPauses(() -> world.deploy(more), "its twin twin writes to volume more");
+    world.scale("twin", 0);
+    world.deploy(more);
+    assertCompletesOn("n1");
+  }
+
+  @Test
   void a_new_bind_is_looked_for_before_the_stop() {
     ServiceFixture db = db().image("db@sha256:" + "0".repeat(64));
     swarm.run(pinned(db));

@@ -18,7 +18,6 @@ import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.DataOwners;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
@@ -168,7 +167,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, DesiredSta
       for (DataOwners.Owner other :
           owners.rivals(service, data, node -> isEverywhere || holder.equals(Optional.of(node)))) {
         if (!file.contains(other.name())
-            && staysUp(other.service())
+            && owners.staysUp(other.service())
             && (owners.areTwins(service.name(), own, other)
                 || (isNew && holder.isPresent() && own.hasImageOf(other.identity())))) {
           refuse(
@@ -182,13 +181,6 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, DesiredSta
         }
       }
     }
-  }
-
-  /** The scheduler waits for a one-off run, and for a service that is removed or scaled to 0. */
-  private boolean staysUp(ServiceId id) {
-    return draft.state().services().get(id).stream()
-        .map(Service::spec)
-        .anyMatch(spec -> spec.isReplicated() ? spec.replicas() > 0 : !spec.isJob());
   }
 
   private void refuse(Service service, String why) {

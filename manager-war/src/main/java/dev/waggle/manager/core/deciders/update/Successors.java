@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.schedule.NodeChecks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.slot.DataOwners;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
@@ -53,12 +54,13 @@ public final class Successors {
     }
     Successors successors = new Successors(state, stopping);
     VolumePins pins = VolumePins.of(successors.trial.state());
+    DataOwners owners = new DataOwners(state, pins);
     return stopping.stream()
-        .flatMap(old -> successors.obstacle(pins, slots.get(0).service(), old).stream())
+        .flatMap(old -> successors.obstacle(pins, owners, slots.get(0).service(), old).stream())
         .findFirst();
   }
 
-  private Optional<String> obstacle(VolumePins pins, Service service, Task old) {
+  private Optional<String> obstacle(VolumePins pins, DataOwners owners, Service service, Task old) {
     List<LocalData> tied = pins.tiedData(service, old.slot());
     List<LocalData> unlocated = pins.withoutNode(tied);
     for (Node node : unlocated.isEmpty() ? List.<Node>of() : DataSearch.nodesOf(state)) {
@@ -78,7 +80,15 @@ public final class Successors {
                 why ->
                     "%s, and cannot run the new task (%s). Change that, or move the data: %s"
                         .formatted(
-                            VolumePins.describe(holder, data), why, NodePins.moveCommand(data)));
+                            VolumePins.describe(holder, data), why, NodePins.moveCommand(data)))
+            .or(
+                () ->
+                    owners.twin(
+                        service,
+                        TaskFactory.retainedSpec(service),
+                        old.slot(),
+                        holder,
+                        owners::staysUp));
       }
     }
     Node own = old.nodeId().flatMap(state.nodes()::get).orElseThrow();

@@ -112,16 +112,32 @@ public final class DataOwners {
     if (service == null) {
       return Optional.empty();
     }
-    for (LocalData data : taskData.declared()) {
-      WriterIdentity own = identity(state.specOf(task).orElseThrow(), data);
+    Optional<String> why =
+        state.specOf(task).flatMap(spec -> twin(service, spec, task.slot(), node, any -> true));
+    if (why.isEmpty()) {
+      add(task, node.id());
+    }
+    return why;
+  }
+
+  /** Why a task of this spec would wait on the node for one of these services. */
+  public Optional<String> twin(
+      Service service, RetainedSpec spec, long slot, Node node, Predicate<ServiceId> counts) {
+    for (LocalData data : LocalData.of(spec.serviceName(), spec.taskTemplate(), slot)) {
       for (Owner other : rivals(service, data, node.id()::equals)) {
-        if (areTwins(service.name(), own, other)) {
+        if (counts.test(other.service()) && areTwins(service.name(), identity(spec, data), other)) {
           return Optional.of(FrozenText.TWIN.text(other.name(), data.shown()) + ADVICE);
         }
       }
     }
-    add(task, node.id());
     return Optional.empty();
+  }
+
+  /** A one-off run ends by itself, and so does a service that is removed or scaled to 0. */
+  public boolean staysUp(ServiceId id) {
+    return state.services().get(id).stream()
+        .map(Service::spec)
+        .anyMatch(spec -> spec.isReplicated() ? spec.replicas() > 0 : !spec.isJob());
   }
 
   /** The data's owners on these nodes. None if the service may write beside them anyway. */
