@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.manager.core.commands.volume.DataReset;
 import dev.waggle.manager.core.deciders.data.AdoptedVolumes;
 import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.model.api.VolumeReset;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
@@ -193,6 +195,34 @@ class StackResetTest extends MovedProject {
     disks.settle(world);
     assertThatThrownBy(() -> world.submit(DataReset.command("shop_data", lost)))
         .hasMessageContaining("nothing was reset");
+  }
+
+  @Test
+  void a_database_with_two_pins_waits_for_both_resets() {
+    String db = "db: {image: 'db:1', volumes: ['data:/db', 'media:/log']}";
+    deployAndLose(db, WEB);
+    reset("shop_data");
+    assertThat(nodesOf("db")).isEmpty();
+    reset("shop_media");
+    assertThat(nodesOf("db")).singleElement().isNotEqualTo("n2");
+    assertThat(nodesOf("web")).isEmpty();
+  }
+
+  @Test
+  void an_anonymous_volume_is_reset_a_second_time() {
+    String db = "db: {image: 'db:1', volumes: ['/db']}";
+    String volume = AnonymousVolumes.name("shop_db", 1, "/db");
+    deploy(db, WEB);
+    for (int time = 0; time < 2; time++) {
+      String node = nodesOf("db").get(0);
+      disks.fill(volume, node);
+      Disks.report(world, "shop_db", any -> volume);
+      world.set(node, NodeState.DOWN);
+      disks.settle(world);
+      assertThat(names(reset(volume).stopped())).containsExactly("web");
+      assertThat(nodesOf("db")).singleElement().isNotEqualTo(node);
+      deploy(db, WEB);
+    }
   }
 
   @Test
