@@ -39,7 +39,11 @@ public final class DataOwners {
       "Give each its own data, remove that service first, as --prune does within a stack, or allow both with the label %s=%s"
           .formatted(Label.VOLUMES.key(), VolumeRules.OVERLAP);
 
-  public record Owner(ServiceId service, String name, WriterIdentity identity, NodeId node) {}
+  /**
+   * @param node empty while the data's pin has no node: the owner will follow it to any
+   */
+  public record Owner(
+      ServiceId service, String name, WriterIdentity identity, Optional<NodeId> node) {}
 
   private final ClusterState state;
   private final VolumePins pins;
@@ -93,7 +97,7 @@ public final class DataOwners {
                 .service()
                 .filter(own -> pins.tiedData(own, task.slot()).contains(data))
                 .isPresent();
-        NodeId where = follows ? pins.holder(data).map(Node::id).orElse(node) : node;
+        Optional<NodeId> where = follows ? pins.holder(data).map(Node::id) : Optional.of(node);
         byLocation
             .computeIfAbsent(data.location(), any -> new LinkedHashSet<>())
             .add(new Owner(spec.serviceId(), spec.serviceName(), identity(spec, data), where));
@@ -144,7 +148,7 @@ public final class DataOwners {
   public List<Owner> rivals(Service service, LocalData data, Predicate<NodeId> nodes) {
     List<Owner> owners =
         byLocation.getOrDefault(data.location(), Set.of()).stream()
-            .filter(owner -> nodes.test(owner.node()))
+            .filter(owner -> owner.node().stream().allMatch(nodes))
             .toList();
     return !data.writable()
             || service.spec().isJob()

@@ -192,6 +192,23 @@ class StackTwinsTest {
   }
 
   @Test
+  void an_owner_that_waits_for_a_new_node_keeps_its_twin_from_all_nodes() {
+    deploy("live", DB);
+    world.set("n2", Availability.DRAIN);
+    settle();
+    shop.disks.silent.add("n3");
+    shop.disks.of("n2").clear();
+    world.label("n2", Map.of());
+    settle();
+    assertThat(world.waits("live_db")).hasSize(1);
+    assertThatThrownBy(() -> deploy("trial", DB)).hasMessageContaining("live_db");
+    world.deploy(copyOf("live_db", "copy"));
+    shop.disks.silent.clear();
+    settle();
+    assertWaits("copy", "live_db");
+  }
+
+  @Test
   void of_two_twins_that_wait_exactly_one_starts() {
     deploy("live", DB);
     List<String> names = List.of("one", "two");
