@@ -10,8 +10,10 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.DataOwners;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Printable;
@@ -40,6 +42,11 @@ public final class RollingUpdater implements Decider {
   private final GlobalOrchestrator global = new GlobalOrchestrator();
   private final Optional<ImagePulls> pulls;
 
+  /**
+   * Read once in a round, which may update hundreds of services. It assigns none of their tasks.
+   */
+  private Optional<DataOwners> owners = Optional.empty();
+
   /** Creates an updater for which every node has every image, as in a forecast. */
   public RollingUpdater() {
     this.pulls = Optional.empty();
@@ -58,6 +65,7 @@ public final class RollingUpdater implements Decider {
   public void decide(Draft draft, DecisionContext context) {
     pulls.ifPresent(all -> all.markDue(draft, context.clusterMillis()));
     pulls.ifPresent(all -> all.answerMoves(draft, context));
+    owners = Optional.empty();
     Set<ServiceId> dirty = draft.dirtyServices();
     for (ServiceId id : AffectedServices.of(draft)) {
       draft
@@ -68,6 +76,11 @@ public final class RollingUpdater implements Decider {
           .filter(service -> dirty.contains(id) || dependsOnNodes(service))
           .ifPresent(service -> advance(draft, context, service));
     }
+  }
+
+  private DataOwners owners(ClusterState state) {
+    owners = owners.or(() -> Optional.of(new DataOwners(state, VolumePins.of(state))));
+    return owners.orElseThrow();
   }
 
   private static boolean dependsOnNodes(Service service) {
@@ -196,7 +209,8 @@ public final class RollingUpdater implements Decider {
     if (gate.filter(ImageGate::hasRejected).isPresent()) {
       return; // the next round counts the failure
     }
-    Optional<String> obstacle = Successors.obstacle(draft.state(), next, trials.rules());
+    Optional<String> obstacle =
+        Successors.obstacle(draft.state(), this::owners, next, trials.rules());
     if (obstacle.isPresent()) {
       // No failure action: the spec must stay, because a move of the data may be what it needs.
       String what = service.isRollingBack() ? "rollback paused" : "update paused";

@@ -19,6 +19,7 @@ import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Finds a node for the successors of tasks with data, before an update or a move stops them. It
@@ -43,7 +44,11 @@ public final class Successors {
   }
 
   /** Why an update must not replace these slots, with the way out. */
-  static Optional<String> obstacle(ClusterState state, List<SlotUpdate> slots, UpdateRules rules) {
+  static Optional<String> obstacle(
+      ClusterState state,
+      Function<ClusterState, DataOwners> owners,
+      List<SlotUpdate> slots,
+      UpdateRules rules) {
     List<Task> stopping =
         slots.stream()
             .filter(slot -> slot.overlapping(rules).isEmpty())
@@ -53,14 +58,14 @@ public final class Successors {
       return Optional.empty();
     }
     Successors successors = new Successors(state, stopping);
-    VolumePins pins = VolumePins.of(successors.trial.state());
-    DataOwners owners = new DataOwners(state, pins);
     return stopping.stream()
-        .flatMap(old -> successors.obstacle(pins, owners, slots.get(0).service(), old).stream())
+        .flatMap(
+            old -> successors.obstacle(owners.apply(state), slots.get(0).service(), old).stream())
         .findFirst();
   }
 
-  private Optional<String> obstacle(VolumePins pins, DataOwners owners, Service service, Task old) {
+  private Optional<String> obstacle(DataOwners owners, Service service, Task old) {
+    VolumePins pins = owners.pins();
     List<LocalData> tied = pins.tiedData(service, old.slot());
     List<LocalData> unlocated = pins.withoutNode(tied);
     for (Node node : unlocated.isEmpty() ? List.<Node>of() : DataSearch.nodesOf(state)) {

@@ -62,6 +62,10 @@ public final class DataOwners {
         .forEach(this::addTasksOf);
   }
 
+  public VolumePins pins() {
+    return pins;
+  }
+
   private void addTasksOf(ServiceId service) {
     for (Task task : state.tasksOf(service)) {
       VolumePins.boundTo(state, task).ifPresent(node -> add(task, node.id()));
