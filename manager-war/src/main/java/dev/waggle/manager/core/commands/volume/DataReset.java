@@ -59,8 +59,15 @@ public final class DataReset {
     audience = new DataAudience(state, data);
     isDown = NodeStanding.isLost(state, node.id());
     VolumePins pins = VolumePins.of(state);
+    // After a restore, a task of the machine's former node would pin the data again.
     tasks =
-        state.tasksOn(node.id()).stream()
+        state.nodes().stream()
+            .filter(
+                one ->
+                    one.id().equals(node.id())
+                        || NodeStanding.mustRejoin(one)
+                        || NodeStanding.isLost(state, one.id()))
+            .flatMap(one -> state.tasksOn(one.id()).stream())
             .filter(task -> VolumePins.boundTo(state, task).isPresent())
             .filter(
                 task -> pins.tiedData(task).stream().anyMatch(own -> own.key().equals(data.key())))

@@ -7,9 +7,14 @@ import dev.waggle.manager.core.commands.volume.DataReset;
 import dev.waggle.manager.core.deciders.data.AdoptedVolumes;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Disks;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.api.VolumeReset;
+import dev.waggle.model.meta.FrozenText;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
@@ -179,6 +184,23 @@ class StackResetTest extends MovedProject {
     world.pass(900);
     assertThat(nodesOf("db")).hasSize(1);
     assertThat(nodesOf("web")).isEmpty();
+  }
+
+  @Test
+  void a_restored_task_of_the_former_node_still_uses_data_that_was_taken_over() {
+    disks.fill("shop_data", "n2");
+    deploy(DB);
+    Node former = NodePins.without(world.node("n2"), "shop_data");
+    Draft restored = new Draft(world.state());
+    restored.put(
+        former.withStatus(
+            former
+                .status()
+                .withState(NodeState.DISCONNECTED)
+                .withMessage(FrozenText.NODE_AWAITED.text())));
+    restored.put(NodePins.withWritten(world.node("n3"), LocalData.volume("shop_data")));
+    assertThatThrownBy(() -> DataReset.plan(restored.state(), "shop_data"))
+        .hasMessageContaining("in use by shop_db");
   }
 
   @Test
