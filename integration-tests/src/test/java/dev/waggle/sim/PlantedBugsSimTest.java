@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestFactory;
  * invariant. Without the bug the same seeds pass, in {@link ChaosSimTest} and {@link
  * LifecycleSimTest}. Bugs in the agents' rules each have a scenario in {@link AgentRulesSimTest}.
  */
-class PlantedBugsSimTest {
+public class PlantedBugsSimTest {
   private static final int SEEDS = 60;
 
   /** Shards by bug rather than by seed, since a search may need all its seeds. */
@@ -79,7 +79,7 @@ class PlantedBugsSimTest {
     return world;
   }
 
-  static void find(String givenAwayBy, LongFunction<?> run) {
+  public static void find(String givenAwayBy, LongFunction<?> run) {
     List<String> seen = new ArrayList<>();
     for (long seed = 0; seed < SEEDS; seed++) {
       Optional<String> broken = brokenBy(run, seed);

@@ -75,6 +75,7 @@ public final class SimAgent {
   }
 
   public void start() {
+    host.volumes().renewNote(host.wallClock());
     host.engine().images().processStarted(tasks);
     if (world.has(Bug.STARTED_BEFORE_COMPLETE_SET)) {
       host.disk().fence().ifPresent(this::takeDiskForCompleteSet);
@@ -170,6 +171,7 @@ public final class SimAgent {
       Map<TaskId, Boolean> running =
           host.containers().running().stream().collect(Collectors.toMap(id -> id, id -> true));
       absence.onResponse();
+      host.volumes().renewNote(host.wallClock());
       afterAnswer(
           () -> {
             tasks.toInspect(running).forEach(this::inspect);

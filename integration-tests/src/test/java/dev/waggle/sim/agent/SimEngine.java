@@ -112,9 +112,12 @@ public final class SimEngine {
 
   /** Reports the local volumes; empty while the engine does not answer. */
   public Optional<DataReport> report(DataQuery query) {
-    return answers()
-        ? Optional.of(host.volumes().report(query, containers.running(), pulled))
-        : Optional.empty();
+    if (!answers()) {
+      return Optional.empty();
+    }
+    DataReport report = host.volumes().report(query, containers.running(), pulled);
+    return Optional.of(
+        world.has(Bug.FORMER_NODES_FORGOTTEN) ? report.withFormerNodes(List.of()) : report);
   }
 
   /** Begins an action. Calls {@code ended} unless the agent's process has ended by then. */
@@ -234,9 +237,9 @@ public final class SimEngine {
           if (isCancelled.getAsBoolean()) {
             return;
           }
-          StepOutcome outcome =
-              answers() ? pull(order.image(), order.logins()) : StepOutcome.temporary("no engine");
-          if (!(outcome instanceof StepOutcome.Failed failed)) {
+          StepOutcome outcome = answers() ? pull(order) : StepOutcome.temporary("no engine");
+          if (!(outcome instanceof StepOutcome.Failed failed)
+              || world.has(Bug.FAILED_PULL_CONFIRMED)) {
             ended.accept(new PullReport(order.id(), PullReport.State.PRESENT, ""));
           } else if (failed.temporary()) {
             pullAhead(order, isCancelled, ended);
@@ -244,6 +247,12 @@ public final class SimEngine {
             ended.accept(new PullReport(order.id(), PullReport.State.MISSING, failed.text()));
           }
         });
+  }
+
+  private StepOutcome pull(PullOrder order) {
+    return order.binds().stream().anyMatch(host.volumes()::lacksDirectory)
+        ? StepOutcome.fatal("the new task binds a path which the node lacks")
+        : pull(order.image(), order.logins());
   }
 
   private StepOutcome pull(String image, List<String> logins) {
@@ -380,6 +389,11 @@ public final class SimEngine {
     if (container.get().phase() != Phase.CREATED) {
       return StepOutcome.done(container.get());
     }
+    List<TaskId> foreign =
+        containers.running().stream().filter(it -> !containers.isOwn(it)).toList();
+    if (host.volumes().hasTwin(task.assigned(), foreign) && !world.has(Bug.TWIN_NOT_AWAITED)) {
+      return StepOutcome.temporary("a former node's container still writes the data");
+    }
     if (world.faults().strikes(Fault.START_FAILED)) {
       return StepOutcome.fatal("cannot start container");
     }
@@ -391,6 +405,7 @@ public final class SimEngine {
     world.trace().line(host.name(), "container of " + id.value().substring(0, 8) + " runs");
     world.invariants().started(host, id);
     host.volumes().started(id);
+    host.volumes().renewNote(host.wallClock());
     world.storage().started(host, task.assigned().task());
     if (imageOf(task).startsWith(CRASHING)) {
       world

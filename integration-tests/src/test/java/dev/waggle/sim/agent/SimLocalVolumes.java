@@ -1,13 +1,13 @@
 package dev.waggle.sim.agent;
 
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.FrozenText;
-import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.MountKind;
+import dev.waggle.model.policy.WriterIdentity;
 import dev.waggle.model.spec.volume.BindOptions;
 import dev.waggle.model.spec.volume.Mount;
-import dev.waggle.model.stack.StackName;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.data.DataGuard;
 import dev.waggle.protocol.data.DataQuery;
@@ -16,8 +16,12 @@ import dev.waggle.protocol.data.DataReport.Content;
 import dev.waggle.protocol.data.DataReport.DataUser;
 import dev.waggle.protocol.data.DataReport.HostPath;
 import dev.waggle.protocol.data.DataReport.UsedMount;
+import dev.waggle.protocol.data.FormerNode;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,22 +39,26 @@ public final class SimLocalVolumes {
 
   private final Set<String> oldCopies = new HashSet<>();
   private final Map<TaskId, Mounts> containers = new HashMap<>();
+  private final Map<NodeId, Note> nodes = new LinkedHashMap<>();
+  private final NodeId self;
   private String storage;
 
   /** A container. Its service is known by name, so a service that is created again is the same. */
   public record Writer(String service, List<String> volumes) {}
 
-  private record Mounts(String stack, String service, List<UsedMount> mounts) {}
+  /** When the machine last ran as a node, and the data that has existed since then. */
+  private record Note(Instant until, Set<String> data) {}
 
-  /**
-   * @param storage names the engine and its disk, whichever node uses them
-   */
-  public SimLocalVolumes(String storage) {
-    this.storage = storage;
+  private record Mounts(AssignedTask task, List<UsedMount> mounts) {}
+
+  public SimLocalVolumes(NodeId self) {
+    this.self = self;
+    this.storage = "first disk of " + self;
   }
 
-  public String storage() {
-    return storage;
+  /** Notes that the machine runs as this node now. */
+  public void renewNote(Instant now) {
+    nodes.put(self, new Note(now, new HashSet<>(rows.keySet())));
   }
 
   /** Why the agent's guard lets the task wait: pinned data is gone, or is an old copy. */
@@ -60,12 +68,10 @@ public final class SimLocalVolumes {
       return Optional.empty();
     }
     for (LocalData data : LocalData.of(task.serviceName(), task.spec(), task.task().slot())) {
-      if (!has(data.source())) {
-        if (guard.expected().contains(data.key())) {
-          return Optional.of(data.shown() + FrozenText.DATA_GONE.text());
-        }
-        oldCopies.remove(data.source());
-      } else if (guard.pinned().contains(data.key()) && isOldCopy(data.source())) {
+      if (!has(data.source()) && guard.expected().contains(data.key())) {
+        return Optional.of(FrozenText.PINNED.text(data.shown()) + FrozenText.DATA_GONE.text());
+      }
+      if (guard.pinned().contains(data.key()) && isOldCopy(data.source())) {
         return Optional.of(FrozenText.PINNED.text(data.shown()) + FrozenText.OLD_COPY.text());
       }
     }
@@ -77,8 +83,12 @@ public final class SimLocalVolumes {
     return task.spec().containerOrEmpty().mountsOrEmpty().stream()
         .filter(mount -> !mount.bindOptions().flatMap(BindOptions::createMountpoint).orElse(false))
         .flatMap(mount -> mount.source().stream())
-        .filter(source -> isDirectory(source) && !has(source))
+        .filter(this::lacksDirectory)
         .findFirst();
+  }
+
+  boolean lacksDirectory(String source) {
+    return isDirectory(source) && !has(source);
   }
 
   void prepared(AssignedTask task) {
@@ -95,8 +105,7 @@ public final class SimLocalVolumes {
             .toList();
     if (!mounts.isEmpty()) {
       mounts.forEach(mount -> rows.putIfAbsent(mount.source(), 0L));
-      String stack = task.serviceLabels().getOrDefault(Labels.STACK, "");
-      containers.put(task.id(), new Mounts(stack, task.serviceName(), mounts));
+      containers.put(task.id(), new Mounts(task, mounts));
     }
   }
 
@@ -119,7 +128,9 @@ public final class SimLocalVolumes {
     return Optional.ofNullable(containers.get(task))
         .map(
             one ->
-                new Writer(one.service(), written(task).stream().map(UsedMount::source).toList()));
+                new Writer(
+                    one.task().serviceName(),
+                    written(task).stream().map(UsedMount::source).toList()));
   }
 
   /** The writable mounts of the task's container. */
@@ -136,13 +147,44 @@ public final class SimLocalVolumes {
 
   private DataUser user(TaskId task) {
     Mounts one = containers.get(task);
+    WriterIdentity who = identity(task, "");
     return new DataUser(
-        one.service() + ".1." + task.value(),
+        one.task().serviceName() + ".1." + task.value(),
         true,
         task.value(),
-        one.stack(),
-        StackName.shortName(one.stack(), one.service()),
+        who.stack(),
+        who.service(),
         one.mounts());
+  }
+
+  /** What the engine shows of a container, as the writer at this target. */
+  public WriterIdentity identity(TaskId id, String target) {
+    AssignedTask task = containers.get(id).task();
+    return WriterIdentity.of(
+        task.serviceName(),
+        task.serviceLabels(),
+        task.spec(),
+        new LocalData("", "", Optional.empty(), target, true));
+  }
+
+  /** Whether the agent's guard lets the task wait for one of these containers of other nodes. */
+  boolean hasTwin(AssignedTask task, List<TaskId> foreign) {
+    List<String> pinned =
+        task.data().filter(guard -> !guard.mayShare()).map(DataGuard::pinned).orElse(List.of());
+    for (UsedMount mount : written(task.id())) {
+      WriterIdentity own = identity(task.id(), mount.target());
+      if (pinned.contains(LocalData.named(mount.source()).key())
+          && foreign.stream()
+              .flatMap(
+                  other ->
+                      written(other).stream()
+                          .filter(its -> its.source().equals(mount.source()))
+                          .map(its -> identity(other, its.target())))
+              .anyMatch(other -> own.isTwinOf(other) || own.mayBeRenamed(other))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public List<String> names() {
@@ -163,6 +205,8 @@ public final class SimLocalVolumes {
 
   public void remove(String source) {
     rows.remove(source);
+    oldCopies.remove(source);
+    nodes.values().forEach(note -> note.data().remove(source));
   }
 
   public boolean has(String source) {
@@ -175,8 +219,8 @@ public final class SimLocalVolumes {
 
   /** Puts the copy of a move in place. */
   public void install(String source, long row) {
+    remove(source);
     write(source, row);
-    oldCopies.remove(source);
   }
 
   public void markOld(String source) {
@@ -190,6 +234,7 @@ public final class SimLocalVolumes {
   /** Hands the disk to another node. */
   public void moveTo(SimLocalVolumes other) {
     other.storage = storage;
+    other.nodes.putAll(nodes);
     other.rows.putAll(rows);
     other.oldCopies.addAll(oldCopies);
     other.containers.putAll(containers);
@@ -202,8 +247,7 @@ public final class SimLocalVolumes {
   public DataReport report(DataQuery query, List<TaskId> running, Set<String> images) {
     List<DataReport.VolumeCopy> copies =
         rows.keySet().stream()
-            .filter(name -> !isDirectory(name))
-            .filter(name -> query.volumes().stream().anyMatch(name::startsWith))
+            .filter(name -> !isDirectory(name) && isQueried(name, query))
             .map(name -> new DataReport.VolumeCopy(name, !hasData(name), false))
             .toList();
     Map<String, List<String>> imageVolumes = new TreeMap<>();
@@ -215,17 +259,44 @@ public final class SimLocalVolumes {
         copies,
         query.paths().stream().map(this::inspect).toList(),
         users(running).stream().filter(user -> isQueried(user, query)).toList(),
-        imageVolumes);
+        imageVolumes,
+        List.of(),
+        Map.of(),
+        formerNodes(query),
+        Map.of(),
+        Optional.of(oldCopies.stream().map(old -> LocalData.named(old).key()).sorted().toList()));
+  }
+
+  /** No node lies here, so none needs a proof. */
+  private List<FormerNode> formerNodes(DataQuery query) {
+    List<FormerNode> former = new ArrayList<>();
+    nodes.forEach(
+        (id, note) -> {
+          List<String> data =
+              note.data().stream().filter(one -> isQueried(one, query)).sorted().toList();
+          if (!id.equals(self)) {
+            former.add(
+                0,
+                new FormerNode(
+                    id,
+                    List.of(),
+                    note.until(),
+                    data,
+                    data.stream().filter(this::isOldCopy).toList()));
+          }
+        });
+    return former.stream().limit(FormerNode.MAX).toList();
+  }
+
+  private static boolean isQueried(String source, DataQuery query) {
+    return isDirectory(source)
+        ? query.paths().contains(source)
+        : query.volumes().stream().anyMatch(source::startsWith);
   }
 
   private static boolean isQueried(DataUser user, DataQuery query) {
     return query.projects().contains(user.project())
-        || user.mounts().stream()
-            .map(UsedMount::source)
-            .anyMatch(
-                source ->
-                    query.volumes().stream().anyMatch(source::startsWith)
-                        || query.paths().contains(source));
+        || user.mounts().stream().anyMatch(mount -> isQueried(mount.source(), query));
   }
 
   public HostPath inspect(String path) {

@@ -5,7 +5,6 @@ import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.protocol.data.DataQuery;
@@ -28,6 +27,7 @@ import java.util.function.Function;
 final class SimSearches {
   private static final long SOON = 50;
   private static final long WAITING_EVERY = 3_000;
+  private static final long LOST_EVERY = 5_000;
   private static final long UNUSED_EVERY = 30_000;
   private static final long STALE_BY = 8_000;
 
@@ -36,8 +36,8 @@ final class SimSearches {
   private final SimHost host;
   private boolean isDue;
 
-  /** The tasks of each search that is under way. */
-  private final Set<List<TaskId>> open = new HashSet<>();
+  /** The searches that are under way. */
+  private final Set<List<?>> open = new HashSet<>();
 
   SimSearches(Simulation world, SimManager manager) {
     this.world = world;
@@ -47,6 +47,7 @@ final class SimSearches {
 
   void start() {
     repeat(WAITING_EVERY, DataSearch::ofWaiting);
+    repeat(LOST_EVERY, DataSearch::ofLostNodes);
     repeat(UNUSED_EVERY, DataSearch::ofUnusedPins);
   }
 
@@ -75,10 +76,12 @@ final class SimSearches {
 
   private void search(Function<ClusterState, Optional<DataSearch>> kind) {
     if (manager.isLeading()) {
-      kind.apply(manager.state())
-          .filter(search -> open.add(search.tasks()))
-          .ifPresent(this::askAll);
+      kind.apply(manager.state()).filter(search -> open.add(keyOf(search))).ifPresent(this::askAll);
     }
+  }
+
+  private static List<?> keyOf(DataSearch search) {
+    return search.tasks().isEmpty() ? List.of(search.query()) : search.tasks();
   }
 
   private void askAll(DataSearch search) {
@@ -93,7 +96,9 @@ final class SimSearches {
               reports.put(
                   node.id(),
                   answer.orElseGet(
-                      () -> new SimLocalVolumes("").report(search.query(), List.of(), Set.of())));
+                      () ->
+                          new SimLocalVolumes(node.id())
+                              .report(search.query(), List.of(), Set.of())));
             } else {
               silent.put(node.id(), "does not answer");
             }
@@ -126,7 +131,7 @@ final class SimSearches {
   }
 
   private void conclude(DataSearch search, Inventory inventory) {
-    open.remove(search.tasks());
+    open.remove(keyOf(search));
     if (manager.isLeading()) {
       world
           .trace()

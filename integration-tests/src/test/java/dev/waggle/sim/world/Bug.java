@@ -81,14 +81,14 @@ public enum Bug {
   EVICTED_WRITER_REAPED,
   /** A task of a removed slot or service is deleted before its container has stopped. */
   REMOVED_WRITER_REAPED,
-  /** An agent starts a task beside a container that writes the same data. */
+  /** An agent starts a task beside its twin, which a former node has left. */
   TWIN_NOT_AWAITED,
   /** An agent does not mark the copy that a move has left. */
   OLD_COPY_NOT_MARKED,
   /** {@code node rm} removes a node with pins, as {@code --force} does. */
   PINS_NOT_KEPT,
-  /** A machine that has joined again reports none of its data. */
-  REJOINED_DISK_NOT_READ,
+  /** A machine that has joined again does not tell which nodes it was. */
+  FORMER_NODES_FORGOTTEN,
   /** An agent reports an image as present, although its pull has failed. */
   FAILED_PULL_CONFIRMED,
   /** A task without usage samples counts as idle. */

@@ -72,7 +72,7 @@ public final class SimHost {
     this.world = world;
     this.name = name;
     this.id = id;
-    this.volumes = new SimLocalVolumes("disk of " + name + " " + id.value());
+    this.volumes = new SimLocalVolumes(id);
     this.engine = new SimEngine(world, this);
     this.kernel = new SimKernel(world, this);
     this.clock = new SimClock(world);

@@ -1,0 +1,128 @@
+package dev.waggle.sim.data;
+
+import dev.waggle.manager.core.commands.volume.CopyCommands;
+import dev.waggle.manager.core.commands.volume.DataReset;
+import dev.waggle.manager.core.membership.backup.RestoreHold;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.model.api.VolumeReset;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.sim.agent.SimEngine;
+import dev.waggle.sim.check.PinChecks;
+import dev.waggle.sim.data.Machine.Standing;
+import dev.waggle.sim.world.Budgets;
+import dev.waggle.sim.world.Operator;
+import dev.waggle.sim.world.Simulation;
+import java.util.Optional;
+import java.util.Set;
+
+/** What an operator does to the data itself: resets it, removes old copies, or moves a pin. */
+record Remedies(Operator operator, Fleet fleet, RowChecks rows, Set<Met> met) {
+  /** {@code waggle volume reset}. */
+  void reset(String source) {
+    VolumeReset plan;
+    try {
+      plan = DataReset.plan(world().state(), source);
+    } catch (RejectedException refused) {
+      world().trace().line("operator", "no reset: " + refused.getMessage());
+      return;
+    }
+    Command<VolumeReset> reset = DataReset.command(source, plan.nodeId());
+    rows.resets(
+        source,
+        new NodeId(plan.nodeId()),
+        () -> operator.call("resets " + source + " on " + plan.node(), reset).refusal());
+    if (rows.isGivenUp(source) && fleet.hasGoneBack()) {
+      // Only the machines still know these copies as old, and a task would wait for them.
+      fleet.machines().stream()
+          .map(Machine::disk)
+          .filter(disk -> disk.isOldCopy(source))
+          .forEach(disk -> disk.remove(source));
+    }
+  }
+
+  /** The engine creates a directory only for a new bind or after a reset, not after a removal. */
+  void createDirectories() {
+    for (String source : rows.sources()) {
+      if (source.startsWith("/") && rows.isGivenUp(source) && !rows.isReset(source)) {
+        fleet.machines().stream()
+            .map(Machine::disk)
+            .filter(disk -> !disk.has(source))
+            .forEach(disk -> disk.write(source, 0));
+      }
+    }
+  }
+
+  /** Runs the {@code waggle volume rm --old} that a move has printed, however long ago. */
+  void removeOldCopy(String source, Machine machine) {
+    world().trace().line("operator", "removes the old copy of " + source + " on " + machine);
+    try {
+      new CopyCommands(new Calls(operator), fleet, new Copier(world(), fleet))
+          .remove(source, Optional.of(machine.host().id().value()), true, false);
+      met.add(Met.OLD_COPY_REMOVED);
+    } catch (RejectedException refused) {
+      world().trace().line("operator", "nothing is removed: " + refused.getMessage());
+      if (rows.hasNewest(machine, source)) {
+        met.add(Met.CURRENT_COPY_KEPT);
+      }
+    }
+    rows.requireKept(source);
+  }
+
+  /** Where a swarm cannot know which copy counts, the operator moves the pin's label. */
+  void nameCopies() {
+    for (String source : rows.sources()) {
+      Machine holder = rows.holders(source).findFirst().orElse(null);
+      if (holder != null
+          && holder.is(Standing.IN)
+          && rows.isAmbiguous(source)
+          && !RestoreHold.isActive(world().state())) {
+        pin(LocalData.named(source), holder);
+      }
+    }
+  }
+
+  private void pin(LocalData data, Machine holder) {
+    for (Service service : world().state().services()) {
+      if (DataClaims.mounted(service.spec()).stream().anyMatch(it -> it.key().equals(data.key()))) {
+        operator.scale(service.name(), 0);
+      }
+    }
+    world().pass(SimEngine.SLOW_STOP_TAKES + Budgets.SESSION);
+    String pin = PinChecks.PIN + data.key();
+    for (NodeId node : PinChecks.holders(world().state(), data.key())) {
+      if (!node.equals(holder.host().id())) {
+        operator.label(node, pin, Optional.empty());
+      }
+    }
+    operator.label(holder.host().id(), pin, Optional.of("here"));
+    rows.pinnedByHand(data.source());
+    met.add(Met.PINNED_BY_HAND);
+  }
+
+  private Simulation world() {
+    return operator.world();
+  }
+
+  private record Calls(Operator operator) implements Proposals {
+    @Override
+    public <R> R submit(Command<R> command) {
+      return operator.call("releases unused pins", command).orThrow();
+    }
+
+    @Override
+    public ClusterState read() {
+      return operator.world().state();
+    }
+
+    @Override
+    public ClusterState stale() {
+      return read();
+    }
+  }
+}
