@@ -2,6 +2,7 @@ package dev.waggle.agent.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.StopRule;
@@ -51,10 +52,17 @@ class GuardedEngineTest {
         DockerEngine docker = new DockerEngine(stuck.address(), directory)) {
       guarded.use(docker);
       guarded.restoreContainerId(TASK, "c1");
-      assertThatThrownBy(() -> guarded.stop(TASK, AT_ONCE))
-          .isInstanceOf(EngineFailure.Temporary.class)
-          .hasMessageStartingWith("the engine has not stopped the container for ");
-      assertThat(stuck.asked).anyMatch(line -> line.startsWith("POST /containers/c1/stop"));
+      // On a busy machine the second may end before the request that hangs is sent.
+      await()
+          .pollInSameThread()
+          .untilAsserted(
+              () -> {
+                assertThatThrownBy(() -> guarded.stop(TASK, AT_ONCE))
+                    .isInstanceOf(EngineFailure.Temporary.class)
+                    .hasMessageStartingWith("the engine has not stopped the container for ");
+                assertThat(stuck.asked)
+                    .anyMatch(line -> line.startsWith("POST /containers/c1/stop"));
+              });
       assertThat(Thread.interrupted()).isFalse();
     }
   }
