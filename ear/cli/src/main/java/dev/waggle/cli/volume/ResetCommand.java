@@ -5,6 +5,7 @@ import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.api.VolumeReset;
 import dev.waggle.model.api.VolumeReset.Affected;
+import dev.waggle.model.policy.DataCommands;
 import dev.waggle.model.stack.StackName;
 import dev.waggle.protocol.Paths;
 import java.util.ArrayList;
@@ -52,6 +53,10 @@ public final class ResetCommand extends DataCommand {
 
   private static List<String> nextSteps(VolumeReset done) {
     List<String> lines = new ArrayList<>();
+    for (String node : done.oldCopies()) {
+      lines.add(node + " has an old copy, and the data cannot start there until you delete that:");
+      lines.add("  " + DataCommands.remove(done.name(), node));
+    }
     if (done.servers().isEmpty() && !done.stopped().isEmpty()) {
       lines.add(
           "If the restore needs a stopped database, stop its clients in other stacks, and start only it: docker service scale NAME=1");

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param stopped the services that would meet the empty data. A scheduled job is suspended
  * @param servers the services that run on it, so that a restore can reach it
  * @param jobs the scheduled jobs that may be able to restore it
+ * @param oldCopies the other nodes that have an old copy. No task starts there until it is deleted
  */
 public record VolumeReset(
     String name,
@@ -19,7 +20,8 @@ public record VolumeReset(
     boolean nodeIsDown,
     List<Affected> stopped,
     List<Affected> servers,
-    List<Affected> jobs) {
+    List<Affected> jobs,
+    List<String> oldCopies) {
   /** A service, and the stack whose deploy starts it again. */
   public record Affected(String service, Optional<String> stack) {}
 
@@ -27,5 +29,6 @@ public record VolumeReset(
     stopped = Copies.of(stopped);
     servers = Copies.of(servers);
     jobs = Copies.of(jobs);
+    oldCopies = Copies.of(oldCopies);
   }
 }

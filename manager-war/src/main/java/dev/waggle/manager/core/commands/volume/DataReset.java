@@ -51,6 +51,7 @@ public final class DataReset {
   private final DataAudience audience;
   private final boolean isDown;
   private final List<Task> tasks;
+  private final List<String> oldCopies;
 
   private DataReset(ClusterState state, String name) {
     data = KnownData.named(state, name);
@@ -58,6 +59,14 @@ public final class DataReset {
     KnownData.requireAtRest(state, data);
     audience = new DataAudience(state, data);
     isDown = NodeStanding.isLost(state, node.id());
+    oldCopies =
+        state.nodes().stream()
+            .filter(
+                one ->
+                    NodePins.note(one, data.key()).movedAway()
+                        && !NodeStanding.isLost(state, one.id()))
+            .map(Node::displayName)
+            .toList();
     VolumePins pins = VolumePins.of(state);
     // After a restore, a task of the machine's former node would pin the data again.
     tasks =
@@ -189,7 +198,8 @@ public final class DataReset {
         isDown,
         affected(audience.applications()),
         affected(audience.servers()),
-        affected(audience.jobs()));
+        affected(audience.jobs()),
+        oldCopies);
   }
 
   private static List<VolumeReset.Affected> affected(List<Service> services) {

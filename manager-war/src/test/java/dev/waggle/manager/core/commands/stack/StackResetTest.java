@@ -220,6 +220,17 @@ class StackResetTest extends MovedProject {
   }
 
   @Test
+  void the_old_copy_that_keeps_the_database_from_the_last_node_is_named() {
+    deployAndLose(DB);
+    world.set("n3", NodeState.DOWN);
+    disks.fill("shop_data", "n1");
+    Node marked = NodePins.withOldCopy(world.node("n1"), LocalData.volume("shop_data"));
+    world.change(draft -> draft.put(marked));
+    assertThat(reset("shop_data").oldCopies()).containsExactly("n1");
+    assertThat(nodesOf("db")).isEmpty();
+  }
+
+  @Test
   void a_database_with_two_pins_waits_for_both_resets() {
     String db = "db: {image: 'db:1', volumes: ['data:/db', 'media:/log']}";
     deployAndLose(db, WEB);
