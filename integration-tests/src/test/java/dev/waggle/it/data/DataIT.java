@@ -7,6 +7,7 @@ import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,7 +54,9 @@ class DataIT {
     checkWithBackup("stack rm");
     assertThat(manager.run("waggle volume ls").lines())
         .anySatisfy(line -> assertThat(line).contains("shop_data", boxName, "shop_db"));
-    moveTheData();
+    refuseASecondWriter();
+    moveThereAndBack();
+    leaveAndJoin();
   }
 
   @Test
@@ -158,16 +161,51 @@ class DataIT {
     manager.await("docker stack services wiki", "1/1");
   }
 
+  private void refuseASecondWriter() {
+    assertThat(manager.run(1, SHOP + DEPLOY + " staging"))
+        .contains("shop_uploads", "second writer");
+    assertThat(manager.run("docker service ls")).doesNotContain("staging_");
+  }
+
   /** {@link VolumeMoveIT} has the faults during a move. */
-  private void moveTheData() {
+  private void moveThereAndBack() {
     String anonymous =
         box.run("docker inspect -f '{{(index .Mounts 0).Name}}' $(docker ps -qf name=shop_notes)");
-    for (String item : List.of("shop_data", anonymous, "/srv/shop/uploads")) {
-      manager.run("waggle volume move " + item + " " + hosts.name(OTHER));
-    }
-    rows.moveTo(Terminal.ofEngine(hosts, OTHER));
-    rows.checkAndWrite("volume move");
+    List<String> items = List.of("shop_data", anonymous, "/srv/shop/uploads");
+    List<String> outdated = move(items, OTHER);
     assertThat(box.run("docker ps")).doesNotContain("shop_");
+
+    List<String> current = move(items, BOX);
+    outdated.forEach(removal -> manager.run(1, removal));
+    current.forEach(manager::run);
+    rows.checkAndWrite("the printed removals");
+    assertThat(Terminal.ofEngine(hosts, OTHER).run("docker volume ls; find /srv"))
+        .doesNotContain("shop_", anonymous, "uploads");
+  }
+
+  /** Returns the commands that the moves print for the old copies on their source. */
+  private List<String> move(List<String> items, int host) {
+    List<String> removals = new ArrayList<>();
+    for (String item : items) {
+      String said = manager.run("waggle volume move " + item + " " + hosts.name(host));
+      removals.add(
+          said.substring(said.lastIndexOf("waggle volume rm")).lines().findFirst().orElseThrow());
+    }
+    rows.moveTo(Terminal.ofEngine(hosts, host));
+    rows.checkAndWrite("volume move");
+    return removals;
+  }
+
+  private void leaveAndJoin() {
+    Terminal node = new Terminal(hosts, BOX, swarm.nodes().socket(BOX));
+    String former = node.run("docker info -f {{.Swarm.NodeID}}");
+    String invitation = manager.run("docker swarm join-token worker | grep 'swarm join'");
+    node.run("docker swarm leave");
+    manager.await("docker node ls", "Down");
+    assertThat(manager.run(1, "docker node rm " + former)).contains("shop_data", "volume reset");
+    node.run(invitation);
+    rows.checkAndWrite("leaving and joining");
+    manager.run("docker node rm " + former);
   }
 
   private void awaitWaiting(String why, String remedy) {

@@ -52,21 +52,27 @@ class BackupExampleIT {
     assertThat(snapshots).containsOnlyOnce("/postgres.dump");
 
     cutADump();
-    List<String> recovery = documented("docker node rm --force").lines().toList();
-    loseTheWorker(recovery.get(0));
+    removeTheWorkerByForce();
     refuseTheNewData();
     assertThat(snapshots()).isEqualTo(snapshots);
 
-    assertThat(manager.run(1, SHOP + recovery.get(1))).contains("clerk", "has changed nothing");
+    assertThat(manager.run(1, BACKUP + "restore --replace"))
+        .contains("clerk", "has changed nothing");
     assertThat(sql(ORDERS)).isEqualTo("1");
     sql("create role clerk");
     holdTheTable();
-    recovery.stream().skip(1).forEach(line -> manager.run(SHOP + line));
+    manager.run(BACKUP + "restore --replace");
+    manager.run(FILES + "restore --replace");
     assertRestored();
 
     manager.run("docker service update --quiet --force shop_backup");
     manager.run(FILES + "now");
     assertThat(snapshots()).as("two of each machine").hasLineCount(4);
+
+    sql("revoke all on orders from clerk"); // a new database lacks the role
+    manager.run(BACKUP + "now");
+    moveToTheReturnedWorker();
+    restoreAsDocumented();
     refuseWrongSettings();
   }
 
@@ -99,10 +105,48 @@ class BackupExampleIT {
     manager.await(PSQL + "-c 'select wait_event from pg_stat_activity'", "PgSleep");
   }
 
-  private void loseTheWorker(String removal) {
+  private void loseTheWorker() {
     example.swarm().nodes().powerOff(WORKER);
     manager.await("docker node ls", "Down");
-    manager.run(removal);
+  }
+
+  private void moveToTheReturnedWorker() {
+    String worker = example.hosts().name(WORKER);
+    assertThat(manager.run("docker info")).contains("shop_data started empty");
+    example.swarm().nodes().powerOn(WORKER);
+    String invitation = manager.run("docker swarm join-token worker | grep 'swarm join'");
+    example.node(WORKER).run("docker swarm leave --force; " + invitation);
+    manager.await("docker info", "shop_data has turned up", "shop_uploads has turned up");
+    for (String volume : List.of("shop_data", "shop_uploads")) {
+      manager.run("waggle volume rm --yes --node " + worker + " " + volume);
+      manager.run("waggle volume move " + volume + " " + worker);
+    }
+    assertThat(manager.run("docker info")).doesNotContain("shop_data", "shop_uploads");
+  }
+
+  private void restoreAsDocumented() throws IOException {
+    loseTheWorker();
+    for (String line : documented("waggle volume reset").lines().toList()) {
+      if (line.endsWith("deploy")) {
+        assertThat(manager.run("docker service ls -f name=shop_app")).contains("0/0");
+      }
+      String typed =
+          line.replace("reset", "reset --yes").replace("deploy", "deploy --resolve-image never");
+      // The only node that is left has the old copies of the moves.
+      manager
+          .run(SHOP + typed)
+          .lines()
+          .filter(advice -> advice.startsWith("  waggle volume rm"))
+          .forEach(removal -> manager.run(removal + " --yes"));
+    }
+    assertThat(sql(ORDERS)).isEqualTo("1000");
+    assertThat(manager.run(APP + "cat /uploads/photo")).isEqualTo("cat");
+  }
+
+  /** These were the manual's steps in 0.4, and users' scripts have them. */
+  private void removeTheWorkerByForce() {
+    loseTheWorker();
+    manager.run("docker node rm --force " + example.hosts().name(WORKER));
     manager.await(PSQL + "-c \"create table orders as select 0; select 'migrated'\"", "migrated");
     manager.await(APP + "sh -c 'echo dog | tee /uploads/photo'", "dog");
   }
