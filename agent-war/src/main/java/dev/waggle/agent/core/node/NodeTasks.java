@@ -30,6 +30,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The state of all tasks on this node. It turns events from the managers, the engine and the clock
@@ -182,9 +183,11 @@ public final class NodeTasks {
     TaskRunner runner = runners.get(task);
     if (runner != null && runner.onOutcome(action, outcome, now, effects, outbox)) {
       runners.remove(task);
-      ofEarlierEpoch.remove(task);
       outbox.forget(task);
       effects.add(new Effect.Forget(task));
+      if (ofEarlierEpoch.remove(task)) {
+        allowStarts(now, effects);
+      }
       AssignedTask reassigned = work.tasks().get(task);
       if (reassigned != null) {
         begin(reassigned, now, effects);
@@ -336,17 +339,37 @@ public final class NodeTasks {
         runner.assign(assigned, now, effects, outbox);
       }
     }
-    if (work.complete()) {
-      runners.values().forEach(runner -> runner.allowStart(now, effects, outbox));
-    }
+    allowStarts(now, effects);
     return effects;
+  }
+
+  private void allowStarts(Tick now, List<Effect> effects) {
+    if (work.complete()) {
+      runners.values().forEach(runner -> allowStart(runner, now, effects));
+    }
+  }
+
+  /** A restored swarm cannot wait for a writer that it does not know, so the node does. */
+  private void allowStart(TaskRunner runner, Tick now, List<Effect> effects) {
+    if (hasData(runner)
+        && ofEarlierEpoch.stream()
+            .flatMap(id -> Stream.ofNullable(runners.get(id)))
+            .anyMatch(NodeTasks::hasData)) {
+      runner.step(now, effects, outbox);
+    } else {
+      runner.allowStart(now, effects, outbox);
+    }
+  }
+
+  private static boolean hasData(TaskRunner runner) {
+    return runner.task().assigned().data().isPresent();
   }
 
   private void begin(AssignedTask assigned, Tick now, List<Effect> effects) {
     TaskRunner runner = TaskRunner.begin(assigned);
     runners.put(assigned.id(), runner);
     effects.add(new Effect.Store(runner.task()));
-    runner.allowStart(now, effects, outbox);
+    allowStart(runner, now, effects);
   }
 
   private List<Effect> removeStrays() {

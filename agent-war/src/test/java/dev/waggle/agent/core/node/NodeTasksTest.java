@@ -380,6 +380,24 @@ class NodeTasksTest {
   }
 
   @Test
+  void a_task_with_data_waits_for_the_writers_that_a_new_epoch_does_not_know() {
+    Optional<DataGuard> guard = Optional.of(new DataGuard(List.of("rows"), List.of(), false));
+    run();
+    set(assigned(1, TaskState.RUNNING).withData(guard));
+    Fence restored = new Fence(fence(1, 5).swarm(), 7, 1, 1);
+    List<AssignedTask> next =
+        List.of(assigned(2, TaskState.RUNNING).withData(guard), assigned(3, TaskState.RUNNING));
+    node.assign(new AssignmentSet(restored, 1, next, List.of(), List.of()), now());
+
+    assertThat(begun(node.onOutcome(id(2), new TaskAction.Accept(), StepOutcome.done(), now())))
+        .isEmpty();
+    assertThat(begun(node.onOutcome(id(3), new TaskAction.Accept(), StepOutcome.done(), now())))
+        .containsExactly(new TaskAction.Prepare());
+    assertThat(begun(finish(new TaskAction.Remove(), StepOutcome.done())))
+        .containsExactly(new TaskAction.Prepare());
+  }
+
+  @Test
   void after_a_restart_nothing_is_stopped_or_started_until_a_complete_set_has_come() {
     LocalTask running = local(1, TaskState.RUNNING, TaskState.RUNNING);
     LocalTask ready = local(2, TaskState.RUNNING, TaskState.READY);

@@ -10,15 +10,12 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
-import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
-import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.RaftSeat;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,11 +94,6 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
     // A backup has no image files. The manager records those that it finds.
     backup.images().forEach(image -> draft.put(image.withHolders(List.of())));
     CronRuns.afterRestore(draft, context);
-    // Its node would start it at once, while a container that is newer than the backup still stops.
-    backup.tasks().stream()
-        .filter(task -> task.nodeId().isPresent() && task.state().isBefore(TaskState.RUNNING))
-        .filter(task -> task.jobIteration().isEmpty() && new TaskData(backup, task).isSoleWriter())
-        .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context)));
     Cluster cluster = draft.state().cluster().orElseThrow();
     Cluster.Restoration restoration =
         new Cluster.Restoration(takenAt, Optional.empty(), true, Optional.empty(), false);

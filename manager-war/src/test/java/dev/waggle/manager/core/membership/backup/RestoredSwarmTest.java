@@ -10,7 +10,6 @@ import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
-import dev.waggle.manager.core.deciders.policy.Specs;
 import dev.waggle.manager.core.membership.cluster.Autolock;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.reading.history.HistoryLine;
@@ -22,7 +21,6 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Verdict;
-import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.api.BackupRequest;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
@@ -31,9 +29,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
-import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.Role;
-import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.Epoch;
 import dev.waggle.protocol.RaftSeat;
 import dev.waggle.protocol.RefusedRestores;
@@ -109,27 +105,6 @@ class RestoredSwarmTest {
     assertThat(RestoreHold.warning(swarm.state())).isEmpty();
     assertThat(List.of(state("n2"), state("n3"))).containsOnly(NodeState.READY);
     assertThat(swarm.tasks("web")).isEqualTo(before);
-  }
-
-  @Test
-  void a_task_with_data_that_had_not_started_is_replaced_once_newer_writers_have_stopped() {
-    Node n2 = swarm.state().nodes().get(Clusters.nodeId("n2")).orElseThrow();
-    swarm.write(draft -> draft.put(NodePins.withWritten(n2, LocalData.volume("rows"))));
-    swarm.create(Specs.spec(Specs.mounting(Clusters.service("db"), "rows"), "volumes=pinned"));
-    Task early = swarm.tasks("db").get(0);
-    assertThat(early.state()).isEqualTo(TaskState.ASSIGNED);
-
-    swarm.restore(swarm.state());
-    assertThat(swarm.state().tasks().get(early.id()).orElseThrow().desiredState())
-        .isEqualTo(TaskState.SHUTDOWN);
-    swarm.pass(6);
-    swarm.work();
-    swarm.pass(6);
-    swarm.work();
-    assertThat(swarm.tasks("db"))
-        .filteredOn(task -> task.state() == TaskState.RUNNING)
-        .singleElement()
-        .matches(task -> !task.id().equals(early.id()));
   }
 
   @Test
