@@ -6,8 +6,10 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.VolumeMovePlan;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Availability;
+import dev.waggle.sim.agent.SimEngine;
 import dev.waggle.sim.data.Machine.Standing;
 import dev.waggle.sim.data.Project.Release;
+import dev.waggle.sim.world.Budgets;
 import dev.waggle.sim.world.Dice;
 import dev.waggle.sim.world.Operator;
 import dev.waggle.sim.world.SimHost;
@@ -48,7 +50,7 @@ final class Changes {
     clients = new Clients(operator, fleet, met);
     successors = new SuccessorChecks(world, fleet.machines(), met);
     shop = new Project("shop", dice);
-    staging = shop.as("staging");
+    staging = shop.as("staging", dice);
     dice.oneOf(fleet.machines()).disk().fill(SETTINGS);
   }
 
@@ -119,6 +121,9 @@ final class Changes {
 
   /** Deploys what the nodes cannot start: they lack a directory, cannot pull, or are paused. */
   void deployInVain() {
+    // An update checks no image or directory for a slot that it is already replacing, and takes a
+    // silent node for one that will answer.
+    world.pass(SimEngine.SLOW_STOP_TAKES + Budgets.ATTEMPT);
     List<SimHost> hosts = fleet.all(Standing.IN).stream().map(Machine::host).toList();
     Release plain = release(shop.db(), false);
     switch ((int) dice.between(0, 2)) {
@@ -144,11 +149,7 @@ final class Changes {
     if (rows.sources().isEmpty()) {
       return;
     }
-    // Data that has moved before may return to its old copy.
-    String source =
-        !moves.isEmpty() && dice.chance(0.5)
-            ? dice.oneOf(moves).source()
-            : dice.oneOf(rows.sources());
+    String source = dice.oneOf(rows.sources());
     List<Machine> targets =
         fleet.all(Standing.IN).stream().filter(one -> !rows.hasNewest(one, source)).toList();
     SimHost target = dice.oneOf(targets.isEmpty() ? fleet.all(Standing.IN) : targets).host();
@@ -161,12 +162,23 @@ final class Changes {
     }
   }
 
+  void moveThereAndBack() {
+    int earlier = moves.size();
+    move();
+    if (moves.size() > earlier) {
+      Move there = moves.get(earlier);
+      world.pass(dice.between(0, 10_000));
+      perhapsWatched(() -> move(there.source(), there.from().host()));
+    }
+  }
+
   private void move(String source, SimHost target) {
     world.trace().line("operator", "moves " + source + " to " + target);
     Optional<Machine> from = rows.holders(source).findFirst();
     try {
       VolumeMovePlan done =
           new SimulatedMove(operator, fleet, new Copier(world, fleet)).run(source, target.id());
+      done.items().forEach(rows::moved);
       if (!done.items().isEmpty()) {
         met.add(source.startsWith("/") ? Met.MOVED_BIND : Met.MOVED_VOLUME);
         from.ifPresent(machine -> moves.add(new Move(source, machine)));

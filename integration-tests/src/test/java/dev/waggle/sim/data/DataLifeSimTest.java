@@ -22,11 +22,11 @@ class DataLifeSimTest {
   private static final int RUNS = 64;
   private static final List<Map.Entry<Bug, String>> PLANTED =
       List.of(
+          Map.entry(Bug.FORMER_NODES_FORGOTTEN, DataLifeWorkload.DOES_NOT_RUN),
           Map.entry(Bug.FAILED_PULL_CONFIRMED, SuccessorChecks.NO_SUCCESSOR),
-          Map.entry(Bug.TWIN_NOT_AWAITED, RowChecks.TWINS),
+          Map.entry(Bug.TWIN_NOT_AWAITED, TwinChecks.TWINS),
           Map.entry(Bug.PINS_NOT_KEPT, "empty and " + RowChecks.OLDER_DATA),
-          Map.entry(Bug.OLD_COPY_NOT_MARKED, "older and " + RowChecks.OLDER_DATA),
-          Map.entry(Bug.FORMER_NODES_FORGOTTEN, DataLifeWorkload.DOES_NOT_RUN));
+          Map.entry(Bug.OLD_COPY_NOT_MARKED, "older and " + RowChecks.OLDER_DATA));
 
   @Test
   void no_sequence_of_procedures_loses_rows() {

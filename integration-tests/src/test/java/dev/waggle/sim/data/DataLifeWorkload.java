@@ -45,6 +45,7 @@ final class DataLifeWorkload {
     operator = new Operator(world);
     fleet = new Fleet(operator, met);
     rows = new RowChecks(world, fleet.machines(), met);
+    world.invariants().add(new TwinChecks(world, met));
     changes = new Changes(operator, fleet, rows, met);
     remedies = new Remedies(operator, fleet, rows, met);
   }
@@ -79,6 +80,7 @@ final class DataLifeWorkload {
         changes::deployInVain,
         changes::move,
         changes::move,
+        changes::moveThereAndBack,
         this::lose,
         this::lose,
         this::lose,
@@ -91,9 +93,7 @@ final class DataLifeWorkload {
         this::loseManager,
         remedies::nameCopies,
         this::reset,
-        () ->
-            any(changes.moves())
-                .ifPresent(move -> remedies.removeOldCopy(move.source(), move.from())));
+        this::cleanUp);
   }
 
   /** Prefers a machine with data. */
@@ -156,6 +156,11 @@ final class DataLifeWorkload {
             .filter(source -> rows.holders(source).noneMatch(one -> one.is(Standing.IN)))
             .toList();
     any(lost.isEmpty() ? rows.sources() : lost).ifPresent(remedies::reset);
+  }
+
+  /** Runs the removals that all moves so far have printed. */
+  private void cleanUp() {
+    changes.moves().forEach(move -> remedies.removeOldCopy(move.source(), move.from()));
   }
 
   private void backUp() {

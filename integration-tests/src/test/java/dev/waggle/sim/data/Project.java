@@ -71,9 +71,9 @@ final class Project {
     return dice.oneOf(List.of("", "named-", "/srv/", "./")) + data;
   }
 
-  /** The same file under another stack's name. */
-  Project as(String other) {
-    return new Project(other, rows, uploads, buildsDb, buildsApp);
+  /** The same file under another stack's name. Its author may have thought of the uploads. */
+  Project as(String other, Dice dice) {
+    return new Project(other, rows, dice.chance(0.7) ? "uploads" : uploads, buildsDb, buildsApp);
   }
 
   String name() {

@@ -5,10 +5,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.image.StoredImageName;
-import dev.waggle.model.policy.WriterIdentity;
 import dev.waggle.model.task.TaskState;
-import dev.waggle.protocol.data.DataReport;
 import dev.waggle.protocol.data.DataReport.UsedMount;
 import dev.waggle.sim.check.PolicyCheck;
 import dev.waggle.sim.check.Step;
@@ -27,10 +24,10 @@ import java.util.stream.Stream;
 
 /**
  * Lets each container write a numbered row every second, and judges each start by the rows on the
- * disks. It reads no pin. Containers that mount the same data at the same target are twins.
+ * disks. It reads no pin.
  */
 final class RowChecks implements PolicyCheck {
-  static final String TWINS = "twins write";
+
   static final String OLDER_DATA = "lacks the newest rows";
 
   private final Simulation world;
@@ -63,12 +60,16 @@ final class RowChecks implements PolicyCheck {
     /** The node whose copy a reset has given up, until the data begins anew. */
     Optional<NodeId> resetOn = Optional.empty();
 
+    int moves;
+
     /** Counts the times that the data has begun anew. */
     int life;
   }
 
-  /** Where the data was when a backup was taken. */
-  record Whereabouts(Map<String, Machine> holders, Map<String, Integer> lives) {
+  /**
+   * What had happened to the data when a backup was taken. Forgotten data has no count of moves.
+   */
+  record Whereabouts(Map<String, Integer> moves, Map<String, Integer> lives) {
     static final Whereabouts UNKNOWN = new Whereabouts(Map.of(), Map.of());
   }
 
@@ -82,7 +83,7 @@ final class RowChecks implements PolicyCheck {
 
   private void writeRows() {
     excuseUnfindable(world.state());
-    newest.forEach((source, data) -> holders(source).forEach(data.places::add));
+
     for (Machine machine : machines) {
       for (TaskId task : machine.host().containers().running()) {
         machine.disk().written(task).forEach(mount -> write(machine, mount.source()));
@@ -112,7 +113,7 @@ final class RowChecks implements PolicyCheck {
   public void started(SimHost host, TaskId task) {
     Machine machine = machines.stream().filter(one -> one.host() == host).findFirst().orElseThrow();
     for (UsedMount mount : host.volumes().written(task)) {
-      requireNoTwin(machine, task, mount);
+
       // A node that is cut off may start what the swarm has given up since.
       if (machine.isToRun(world.state(), task)) {
         String service = host.volumes().writer(task).orElseThrow().service();
@@ -124,37 +125,6 @@ final class RowChecks implements PolicyCheck {
       }
       write(machine, mount.source());
     }
-  }
-
-  private void requireNoTwin(Machine machine, TaskId task, UsedMount mount) {
-    for (TaskId other : machine.writersOf(mount.source())) {
-      if (!other.equals(task)) {
-        world
-            .invariants()
-            .require(
-                !machine.disk().written(other).contains(mount)
-                    || areStrangers(machine, task, other),
-                () ->
-                    "%s %s on %s: %s"
-                        .formatted(
-                            TWINS,
-                            mount.source(),
-                            machine,
-                            machine.disk().users(List.of(other, task)).stream()
-                                .map(DataReport.DataUser::name)
-                                .toList()));
-        met.add(Met.SHARED_WITH_ANOTHER_SERVICE);
-      }
-    }
-  }
-
-  /** Nothing tells that two built services are one, if both their stacks and their names differ. */
-  private static boolean areStrangers(Machine machine, TaskId task, TaskId other) {
-    WriterIdentity one = machine.disk().identity(task, "");
-    WriterIdentity two = machine.disk().identity(other, "");
-    return !one.stack().equals(two.stack())
-        && !one.service().equals(two.service())
-        && StoredImageName.isReserved(one.image());
   }
 
   private void requireRows(Machine machine, String service, String mounted, String owed) {
@@ -187,7 +157,13 @@ final class RowChecks implements PolicyCheck {
                     + source
                     + " that a reset has given up on "
                     + machine);
+    world
+        .invariants()
+        .require(
+            !machine.disk().isOldCopy(source),
+            () -> "a task starts on the old copy of " + source + " on " + machine);
     data.resetOn = Optional.empty();
+    data.places.add(machine);
     if (data.row > 0 && !hasNewest(machine, source)) {
       data.life++;
       data.isForgotten = true;
@@ -260,6 +236,13 @@ final class RowChecks implements PolicyCheck {
     }
   }
 
+  void moved(String source) {
+    if (newest.containsKey(source)) {
+      newest.get(source).moves++;
+      holders(source).forEach(newest.get(source).places::add);
+    }
+  }
+
   void pinnedByHand(String source) {
     newest.get(source).isForgotten = false;
   }
@@ -297,7 +280,7 @@ final class RowChecks implements PolicyCheck {
     newest.forEach(
         (source, data) -> {
           if (!data.isForgotten && !data.isGivenUp) {
-            holders(source).findFirst().ifPresent(holder -> now.holders().put(source, holder));
+            now.moves().put(source, data.moves);
           }
           now.lives().put(source, data.life);
         });
@@ -309,12 +292,14 @@ final class RowChecks implements PolicyCheck {
     sources.keySet().removeIf(place -> !state.hasStack(place.stack()));
     newest.forEach(
         (source, data) -> {
-          data.isForgotten =
-              !holders(source).findFirst().equals(Optional.ofNullable(then.holders().get(source)));
+          data.isForgotten = then.moves().getOrDefault(source, -1) != data.moves;
 
           data.resetOn = Optional.empty();
           // The backup brings back the pin of a copy that was given up, and that has no mark.
-          data.isGivenUp |= then.lives().getOrDefault(source, 0) != data.life;
+          if (then.lives().getOrDefault(source, 0) != data.life) {
+            data.isForgotten = true;
+            data.isGivenUp = true;
+          }
         });
     excuseUnfindable(state);
   }
