@@ -59,12 +59,6 @@ class DataSimTest {
 
   @TestFactory
   Stream<DynamicTest> each_planted_bug_is_caught_by_some_seed() {
-    return DynamicTest.stream(
-        SeedShare.current().of(0, PLANTED.size()).mapToObj(index -> PLANTED.get((int) index)),
-        bug -> bug.getKey().name(),
-        bug ->
-            PlantedBugsSimTest.find(
-                bug.getValue(),
-                seed -> new DataWorkload(new Simulation(seed, bug.getKey())).run()));
+    return PlantedBugsSimTest.findEach(PLANTED, world -> new DataWorkload(world).run());
   }
 }

@@ -10,7 +10,9 @@ import dev.waggle.sim.world.Simulation;
 import dev.waggle.testing.SeedShare;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -79,7 +81,22 @@ public class PlantedBugsSimTest {
     return world;
   }
 
-  public static void find(String givenAwayBy, LongFunction<?> run) {
+  /** Returns this build's share of the searches for these bugs, each with its rule's words. */
+  public static Stream<DynamicTest> findEach(
+      List<Map.Entry<Bug, String>> planted, Consumer<Simulation> run) {
+    return DynamicTest.stream(
+        SeedShare.current().of(0, planted.size()).mapToObj(index -> planted.get((int) index)),
+        bug -> bug.getKey().name(),
+        bug ->
+            find(
+                bug.getValue(),
+                seed -> {
+                  run.accept(new Simulation(seed, bug.getKey()));
+                  return seed;
+                }));
+  }
+
+  static void find(String givenAwayBy, LongFunction<?> run) {
     List<String> seen = new ArrayList<>();
     for (long seed = 0; seed < SEEDS; seed++) {
       Optional<String> broken = brokenBy(run, seed);

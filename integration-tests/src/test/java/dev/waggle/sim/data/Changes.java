@@ -16,7 +16,6 @@ import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -174,14 +173,16 @@ final class Changes {
 
   private void move(String source, SimHost target) {
     world.trace().line("operator", "moves " + source + " to " + target);
-    Optional<Machine> from = rows.holders(source).findFirst();
+
     try {
       VolumeMovePlan done =
           new SimulatedMove(operator, fleet, new Copier(world, fleet)).run(source, target.id());
-      done.items().forEach(rows::moved);
+
       if (!done.items().isEmpty()) {
         met.add(source.startsWith("/") ? Met.MOVED_BIND : Met.MOVED_VOLUME);
-        from.ifPresent(machine -> moves.add(new Move(source, machine)));
+        Machine from = fleet.named(done.from());
+        done.items().forEach(item -> rows.moved(item, from, fleet.named(done.to())));
+        moves.add(new Move(source, from));
       }
     } catch (RejectedException refused) {
       world.trace().line("operator", "the move fails: " + refused.getMessage());

@@ -22,11 +22,11 @@ class DataLifeSimTest {
   private static final int RUNS = 64;
   private static final List<Map.Entry<Bug, String>> PLANTED =
       List.of(
-          Map.entry(Bug.FORMER_NODES_FORGOTTEN, DataLifeWorkload.DOES_NOT_RUN),
           Map.entry(Bug.FAILED_PULL_CONFIRMED, SuccessorChecks.NO_SUCCESSOR),
           Map.entry(Bug.TWIN_NOT_AWAITED, TwinChecks.TWINS),
-          Map.entry(Bug.PINS_NOT_KEPT, "empty and " + RowChecks.OLDER_DATA),
-          Map.entry(Bug.OLD_COPY_NOT_MARKED, "older and " + RowChecks.OLDER_DATA));
+          Map.entry(Bug.PINS_NOT_KEPT, RowChecks.OLDER_DATA),
+          Map.entry(Bug.OLD_COPY_NOT_MARKED, RowChecks.OLD_COPY),
+          Map.entry(Bug.FORMER_NODES_FORGOTTEN, DataLifeWorkload.DOES_NOT_RUN));
 
   @Test
   void no_sequence_of_procedures_loses_rows() {
@@ -45,12 +45,6 @@ class DataLifeSimTest {
 
   @TestFactory
   Stream<DynamicTest> each_planted_bug_is_caught_by_some_seed() {
-    return DynamicTest.stream(
-        SeedShare.current().of(0, PLANTED.size()).mapToObj(index -> PLANTED.get((int) index)),
-        bug -> bug.getKey().name(),
-        bug ->
-            PlantedBugsSimTest.find(
-                bug.getValue(),
-                seed -> new DataLifeWorkload(new Simulation(seed, bug.getKey())).run()));
+    return PlantedBugsSimTest.findEach(PLANTED, world -> new DataLifeWorkload(world).run());
   }
 }

@@ -76,6 +76,13 @@ final class Fleet implements NodeDisks {
     return machines.stream().filter(machine -> machine.is(standing)).toList();
   }
 
+  Machine named(String name) {
+    return machines.stream()
+        .filter(one -> one.host().name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
   Machine manager() {
     return manager;
   }

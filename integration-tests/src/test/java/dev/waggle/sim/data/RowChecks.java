@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  */
 final class RowChecks implements PolicyCheck {
 
+  static final String OLD_COPY = "starts on the copy that a move has left";
   static final String OLDER_DATA = "lacks the newest rows";
 
   private final Simulation world;
@@ -60,6 +61,7 @@ final class RowChecks implements PolicyCheck {
     /** The node whose copy a reset has given up, until the data begins anew. */
     Optional<NodeId> resetOn = Optional.empty();
 
+    final Set<Machine> movedFrom = new HashSet<>();
     int moves;
 
     /** Counts the times that the data has begun anew. */
@@ -117,6 +119,7 @@ final class RowChecks implements PolicyCheck {
       // A node that is cut off may start what the swarm has given up since.
       if (machine.isToRun(world.state(), task)) {
         String service = host.volumes().writer(task).orElseThrow().service();
+        requireNotLeft(machine, service, mount.source());
         Place place = new Place(service.substring(0, service.indexOf('_')), mount.target());
         requireRows(machine, service, mount.source(), sources.getOrDefault(place, mount.source()));
         requireRows(machine, service, mount.source(), mount.source());
@@ -125,6 +128,16 @@ final class RowChecks implements PolicyCheck {
       }
       write(machine, mount.source());
     }
+  }
+
+  /** Not even a person's consent to an empty start excuses that. */
+  private void requireNotLeft(Machine machine, String service, String source) {
+    boolean isLeft = newest.containsKey(source) && newest.get(source).movedFrom.remove(machine);
+    world
+        .invariants()
+        .require(
+            !isLeft || !machine.disk().hasData(source),
+            () -> "%s %s of %s on %s".formatted(service, OLD_COPY, source, machine));
   }
 
   private void requireRows(Machine machine, String service, String mounted, String owed) {
@@ -157,11 +170,6 @@ final class RowChecks implements PolicyCheck {
                     + source
                     + " that a reset has given up on "
                     + machine);
-    world
-        .invariants()
-        .require(
-            !machine.disk().isOldCopy(source),
-            () -> "a task starts on the old copy of " + source + " on " + machine);
     data.resetOn = Optional.empty();
     data.places.add(machine);
     if (data.row > 0 && !hasNewest(machine, source)) {
@@ -236,10 +244,13 @@ final class RowChecks implements PolicyCheck {
     }
   }
 
-  void moved(String source) {
-    if (newest.containsKey(source)) {
-      newest.get(source).moves++;
-      holders(source).forEach(newest.get(source).places::add);
+  void moved(String source, Machine from, Machine to) {
+    Newest data = newest.get(source);
+    if (data != null) {
+      data.moves++;
+      data.places.add(to);
+      data.movedFrom.add(from);
+      data.movedFrom.remove(to);
     }
   }
 
