@@ -30,7 +30,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The state of all tasks on this node. It turns events from the managers, the engine and the clock
@@ -351,18 +350,11 @@ public final class NodeTasks {
 
   /** A restored swarm cannot wait for a writer that it does not know, so the node does. */
   private void allowStart(TaskRunner runner, Tick now, List<Effect> effects) {
-    if (hasData(runner)
-        && ofEarlierEpoch.stream()
-            .flatMap(id -> Stream.ofNullable(runners.get(id)))
-            .anyMatch(NodeTasks::hasData)) {
+    if (runner.task().assigned().data().isPresent() && whyNotReady().isPresent()) {
       runner.step(now, effects, outbox);
     } else {
       runner.allowStart(now, effects, outbox);
     }
-  }
-
-  private static boolean hasData(TaskRunner runner) {
-    return runner.task().assigned().data().isPresent();
   }
 
   private void begin(AssignedTask assigned, Tick now, List<Effect> effects) {

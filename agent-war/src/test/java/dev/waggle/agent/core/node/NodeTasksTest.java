@@ -383,7 +383,6 @@ class NodeTasksTest {
   void a_task_with_data_waits_for_the_writers_that_a_new_epoch_does_not_know() {
     Optional<DataGuard> guard = Optional.of(new DataGuard(List.of("rows"), List.of(), false));
     run();
-    set(assigned(1, TaskState.RUNNING).withData(guard));
     Fence restored = new Fence(fence(1, 5).swarm(), 7, 1, 1);
     List<AssignedTask> next =
         List.of(assigned(2, TaskState.RUNNING).withData(guard), assigned(3, TaskState.RUNNING));
