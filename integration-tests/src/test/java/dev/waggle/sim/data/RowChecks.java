@@ -1,5 +1,6 @@
 package dev.waggle.sim.data;
 
+import dev.waggle.manager.core.membership.backup.RestoreHold;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
@@ -42,7 +43,7 @@ final class RowChecks implements PolicyCheck {
   private final Set<NodeId> forced = new HashSet<>();
   private long rows = 1;
 
-  private record Place(String stack, String target) {}
+  record Place(String stack, String target) {}
 
   /** The newest row of a volume or path. */
   private static final class Newest {
@@ -71,8 +72,9 @@ final class RowChecks implements PolicyCheck {
   /**
    * What had happened to the data when a backup was taken. Forgotten data has no count of moves.
    */
-  record Whereabouts(Map<String, Integer> moves, Map<String, Integer> lives) {
-    static final Whereabouts UNKNOWN = new Whereabouts(Map.of(), Map.of());
+  record Whereabouts(
+      Map<String, Integer> moves, Map<String, Integer> lives, Map<Place, String> sources) {
+    static final Whereabouts UNKNOWN = new Whereabouts(Map.of(), Map.of(), Map.of());
   }
 
   RowChecks(Simulation world, List<Machine> machines, Set<Met> met) {
@@ -275,19 +277,22 @@ final class RowChecks implements PolicyCheck {
     excuseUnfindable(state);
   }
 
+  /** A swarm that waits after a restore pins nothing. */
   private boolean isSeenInUse(ClusterState state, String source) {
-    return holders(source)
-        .anyMatch(
-            holder ->
-                holder.writersOf(source).stream()
-                    .filter(task -> holder.isToRun(state, task))
-                    .anyMatch(
-                        task ->
-                            state.tasks().get(task).orElseThrow().state() == TaskState.RUNNING));
+    return !RestoreHold.isActive(state)
+        && holders(source)
+            .anyMatch(
+                holder ->
+                    holder.writersOf(source).stream()
+                        .filter(task -> holder.isToRun(state, task))
+                        .anyMatch(
+                            task ->
+                                state.tasks().get(task).orElseThrow().state()
+                                    == TaskState.RUNNING));
   }
 
   Whereabouts whereabouts() {
-    Whereabouts now = new Whereabouts(new HashMap<>(), new HashMap<>());
+    Whereabouts now = new Whereabouts(new HashMap<>(), new HashMap<>(), Map.copyOf(sources));
     newest.forEach(
         (source, data) -> {
           if (!data.isForgotten && !data.isGivenUp) {
@@ -300,7 +305,8 @@ final class RowChecks implements PolicyCheck {
 
   /** The swarm begins again from this state, and knows only where the data was then. */
   void wentBack(ClusterState state, Whereabouts then) {
-    sources.keySet().removeIf(place -> !state.hasStack(place.stack()));
+    sources.clear();
+    sources.putAll(then.sources());
     newest.forEach(
         (source, data) -> {
           data.isForgotten = then.moves().getOrDefault(source, -1) != data.moves;

@@ -1,6 +1,7 @@
 package dev.waggle.sim.data;
 
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Task;
 import dev.waggle.protocol.data.DataReport.UsedMount;
 import dev.waggle.sim.agent.SimEngine;
 import dev.waggle.sim.check.PolicyCheck;
@@ -42,6 +43,17 @@ final class SuccessorChecks implements PolicyCheck {
    */
   boolean spares(String target, Runnable change) {
     watched.addAll(servers());
+    // After a restore, the tasks of a removed service stop late.
+    watched.removeIf(
+        server ->
+            world
+                .state()
+                .tasks()
+                .get(server.task())
+                .flatMap(Task::serviceId)
+                .flatMap(world.state().services()::get)
+                .filter(service -> service.spec().replicas() > 0)
+                .isEmpty());
     List<Server> before =
         watched.stream().filter(it -> it.mount().target().equals(target)).toList();
     change.run();
