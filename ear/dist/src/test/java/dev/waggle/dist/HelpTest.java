@@ -54,7 +54,7 @@ class HelpTest {
     "stack plan --e, --env-file --exit-code",
     "stack deploy --resolve-image n, never",
     "top web --, --data-dir --json --limit --node --sort --stack --watch",
-    "volume '', ls move",
+    "volume '', ls move rm reset reuse",
     "volume ls --, --data-dir --format",
     "stack plan --rules '', 1 2",
     "top --sort m, memory",
