@@ -8,19 +8,11 @@ import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.slot.LostData;
-import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.node.LeftData;
-import dev.waggle.node.NodeProof;
 import dev.waggle.node.Threads;
-import dev.waggle.protocol.data.DataReport;
-import dev.waggle.protocol.data.FormerNode;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -139,33 +131,9 @@ public final class DataSearcher implements AutoCloseable {
     if (!closed) {
       leaderState
           .get()
-          .flatMap(
-              latest ->
-                  search.resultCommand(latest, verified(latest, inventory), Successors::refusalOn))
+          .flatMap(latest -> search.resultCommand(latest, inventory, Successors::refusalOn))
           .ifPresent(submit);
     }
-  }
-
-  /** Drops unproven claims, or any worker could get a pin and its secrets by naming a node. */
-  private static Inventory verified(ClusterState state, Inventory inventory) {
-    Map<NodeId, DataReport> reports = new HashMap<>(inventory.reports());
-    reports.replaceAll(
-        (id, report) ->
-            report.withFormerNodes(
-                report.formerNodes().stream().filter(former -> isProven(state, former)).toList()));
-    return new Inventory(reports, inventory.silent());
-  }
-
-  private static boolean isProven(ClusterState state, FormerNode former) {
-    String certificates =
-        state
-            .nodes()
-            .get(former.id())
-            .flatMap(node -> node.bookkeeping().certificatePem())
-            .or(() -> LostData.of(state, former.id()).map(LeftData::certificatePem))
-            .orElse("");
-    return former.proofs().stream()
-        .anyMatch(proof -> NodeProof.holds(proof, former.id(), certificates));
   }
 
   @Override

@@ -1,7 +1,11 @@
 package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.LostData;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.node.LeftData;
+import dev.waggle.node.NodeProof;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
 import dev.waggle.protocol.data.DataReport.DataUser;
@@ -24,16 +28,40 @@ final class DataReports {
 
   private DataReports() {}
 
-  /** Returns the report; empty if it is malformed or does not answer the whole query. */
-  static Optional<DataReport> read(byte[] json, DataQuery query) {
+  /**
+   * Returns the report; empty if it is malformed or does not answer the whole query.
+   *
+   * @param state has the certificates of former nodes. Without it, none is proven
+   */
+  static Optional<DataReport> read(byte[] json, DataQuery query, Optional<ClusterState> state) {
     try {
       return Optional.of(EngineJson.log().fromJson(json, DataReport.class))
           .filter(raw -> !raw.storage().isEmpty())
           .filter(raw -> mapAll(raw.paths(), HostPath::path).equals(query.paths()))
-          .map(raw -> sanitized(raw, query));
+          .map(raw -> verified(sanitized(raw, query), state));
     } catch (RuntimeException malformed) {
       return Optional.empty();
     }
+  }
+
+  /** Drops unproven claims, or any worker could get a pin and its secrets by naming a node. */
+  private static DataReport verified(DataReport report, Optional<ClusterState> state) {
+    return report.withFormerNodes(
+        report.formerNodes().stream()
+            .filter(former -> state.isPresent() && isProven(state.get(), former))
+            .toList());
+  }
+
+  private static boolean isProven(ClusterState state, FormerNode former) {
+    String certificates =
+        state
+            .nodes()
+            .get(former.id())
+            .flatMap(node -> node.bookkeeping().certificatePem())
+            .or(() -> LostData.of(state, former.id()).map(LeftData::certificatePem))
+            .orElse("");
+    return former.proofs().stream()
+        .anyMatch(proof -> NodeProof.holds(proof, former.id(), certificates));
   }
 
   private static DataReport sanitized(DataReport raw, DataQuery query) {

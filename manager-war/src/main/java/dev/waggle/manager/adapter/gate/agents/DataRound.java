@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate.agents;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.agents.logs.Calls;
 import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
@@ -41,6 +42,7 @@ final class DataRound {
   private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
   private final Calls calls;
   private final DataQuery query;
+  private final Optional<ClusterState> state;
   private final byte[] queryFrame;
   private final Set<NodeId> pending = new LinkedHashSet<>();
   private final Set<NodeId> retried = new HashSet<>();
@@ -49,9 +51,10 @@ final class DataRound {
   private final Map<NodeId, String> failures = new HashMap<>();
   private int bytesLeft = MAX_BYTES;
 
-  DataRound(Function<Executor, Calls> calls, DataQuery query) {
+  DataRound(Function<Executor, Calls> calls, DataQuery query, Optional<ClusterState> state) {
     this.calls = calls.apply(events::add);
     this.query = query;
+    this.state = state;
     this.queryFrame = DataFrame.of(DataFrame.CALL_TYPE, EngineJson.log().toJsonBytes(query));
   }
 
@@ -127,7 +130,7 @@ final class DataRound {
     private void parseReply() {
       switch (header.get(0)) {
         case DataFrame.REPORT ->
-            DataReports.read(json.toByteArray(), query)
+            DataReports.read(json.toByteArray(), query, state)
                 .ifPresent(report -> reports.put(node, report));
         case DataFrame.NO_ENGINE -> failures.put(node, "cannot reach its engine");
         case DataFrame.NO_DISK -> failures.put(node, "cannot read its disk");

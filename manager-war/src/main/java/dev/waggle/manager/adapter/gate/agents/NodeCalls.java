@@ -50,7 +50,8 @@ public final class NodeCalls {
 
   public NodeDisks disks() {
     return (nodes, query) ->
-        new DataRound(loop -> forCaller(loop, THIS_MANAGER), query).collect(nodes, DATA_TIMEOUT);
+        new DataRound(loop -> forCaller(loop, THIS_MANAGER), query, state())
+            .collect(nodes, DATA_TIMEOUT);
   }
 
   public DataTransport transport() {

@@ -30,9 +30,6 @@ record Takeover(Draft draft, Instant now, VolumePins pins, NodeId successor, For
     return node.status().state() == NodeState.DOWN || NodeStanding.mustRejoin(node);
   }
 
-  /**
-   * @param inventory with only those former nodes whose proofs were verified
-   */
   static void apply(Draft draft, Instant now, DataQuery query, Inventory inventory) {
     inventory
         .reports()

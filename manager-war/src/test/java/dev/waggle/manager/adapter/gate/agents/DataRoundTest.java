@@ -4,21 +4,33 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.security.CertificateAuthority;
+import dev.waggle.manager.adapter.security.Identity;
+import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.agents.logs.Calls;
 import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.Role;
+import dev.waggle.node.NodeProof;
 import dev.waggle.protocol.data.DataFrame;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
 import dev.waggle.protocol.data.DataReport.Content;
 import dev.waggle.protocol.data.DataReport.HostPath;
 import dev.waggle.protocol.data.DataReport.VolumeCopy;
+import dev.waggle.protocol.data.FormerNode;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +39,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DataRoundTest {
@@ -40,6 +53,7 @@ class DataRoundTest {
   private final Set<NodeId> redialed = new HashSet<>();
   private final Set<NodeId> open = new HashSet<>();
   private int peak;
+  private Optional<ClusterState> state = Optional.empty();
 
   private static Node node(String name, long format) {
     Node node = Clusters.node(name).build();
@@ -65,7 +79,7 @@ class DataRoundTest {
 
   private Inventory ask(List<Node> nodes, byte[] answer, Duration timeout) {
     Inventory found =
-        new DataRound(loop -> new Agents(loop, answer), QUERY).collect(nodes, timeout);
+        new DataRound(loop -> new Agents(loop, answer), QUERY, state).collect(nodes, timeout);
     assertThat(open).isEmpty();
     assertThat(found.reports().size() + found.silent().size()).isEqualTo(nodes.size());
     return found;
@@ -78,8 +92,50 @@ class DataRoundTest {
   @Test
   void the_report_of_an_older_version_has_no_former_nodes() {
     byte[] json = "{\"Storage\":\"s\"}".getBytes(StandardCharsets.UTF_8);
-    assertThat(DataReports.read(json, new DataQuery(List.of(), List.of(), List.of(), List.of())))
+    assertThat(
+            DataReports.read(
+                json, new DataQuery(List.of(), List.of(), List.of(), List.of()), state))
         .hasValueSatisfying(report -> assertThat(report.formerNodes()).isEmpty());
+  }
+
+  @Test
+  void a_former_node_is_reported_only_with_a_proof_by_its_key() throws GeneralSecurityException {
+    Node lost = Clusters.node("lost").down().build();
+    NodeKey key = NodeKey.generate();
+    String certificate =
+        CertificateAuthority.create(InstantSource.system())
+            .sign(
+                key.request(),
+                new Identity(lost.id(), Role.WORKER, Clusters.cluster().build().id()),
+                Duration.ofDays(1));
+    Node known = lost.withBookkeeping(lost.bookkeeping().withCertificatePem(certificate));
+    state = Optional.of(Clusters.clusterWith(() -> Stream.of(known)));
+
+    assertThat(claim(lost.id(), "not base64!")).isEmpty();
+    assertThat(claim(lost.id(), proof(lost.id(), NodeKey.generate()))).isEmpty();
+    assertThat(claim(lost.id(), proof(Clusters.nodeId("n"), key))).isEmpty();
+    assertThat(claim(lost.id(), proof(lost.id(), key))).hasSize(1);
+
+    state = Optional.empty();
+    assertThat(claim(lost.id(), proof(lost.id(), key))).isEmpty();
+  }
+
+  private static String proof(NodeId node, NodeKey key) throws GeneralSecurityException {
+    byte[] encoded = Base64.getMimeDecoder().decode(key.pem().replaceAll("-----[A-Z ]+-----", ""));
+    return NodeProof.sign(
+        node, KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(encoded)));
+  }
+
+  private List<FormerNode> claim(NodeId node, String proof) {
+    FormerNode former =
+        new FormerNode(node, List.of(proof), Clusters.WALL_CLOCK, List.of("db"), List.of());
+    DataReport report =
+        new DataReport("s", List.of(), PATHS, List.of(), Map.of()).withFormerNodes(List.of(former));
+    byte[] answer = DataFrame.of(DataFrame.REPORT, EngineJson.log().toJsonBytes(report));
+    return ask(List.of(node("n")), answer, PATIENT)
+        .reports()
+        .get(Clusters.nodeId("n"))
+        .formerNodes();
   }
 
   @Test
