@@ -29,6 +29,7 @@ import dev.waggle.manager.app.manager.RegistryWatch;
 import dev.waggle.manager.app.membership.NodeAddresses;
 import dev.waggle.manager.app.membership.NodeMembership;
 import dev.waggle.manager.app.membership.Steps;
+import dev.waggle.manager.app.move.CopyMarker;
 import dev.waggle.manager.app.move.VolumeMover;
 import dev.waggle.manager.core.commands.session.ConsoleLogins;
 import dev.waggle.manager.core.commands.session.Requester;
@@ -135,7 +136,9 @@ final class ManagerNode implements AutoCloseable {
                 Optional.of(home.directory())),
             secret);
     gate.setStateSource(membership.current()::localState);
-    this.searchers = DataSearcher.of(current, gate.disks());
+    this.searchers =
+        DataSearcher.of(
+            current, gate.disks(), new CopyMarker(current::localState, gate.transport())::mark);
     this.registries = new RegistryWatch(current::localState, host.registries()::checkLogin);
     this.views = membership.newViews();
     gate.setViewSource(views, ViewStreams.PERIOD);

@@ -2,6 +2,7 @@ package dev.waggle.manager.app.manager;
 
 import dev.waggle.manager.core.deciders.data.AdoptedVolumes;
 import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.data.GivenUpCopies;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.update.Successors;
@@ -36,6 +37,7 @@ public final class DataSearcher implements AutoCloseable {
   private final NodeDisks disks;
   private final Function<ClusterState, Optional<DataSearch>> planner;
   private final Duration period;
+  private Consumer<Inventory> followUp = inventory -> {};
   private final BlockingQueue<Boolean> changes = new ArrayBlockingQueue<>(1);
   private final Thread thread = Threads.daemon("waggle-data-search", this::run);
   private volatile boolean closed;
@@ -60,7 +62,8 @@ public final class DataSearcher implements AutoCloseable {
   }
 
   /** Creates a searcher for each kind of search, so that none delays another. */
-  public static List<DataSearcher> of(CurrentManager manager, NodeDisks disks) {
+  public static List<DataSearcher> of(
+      CurrentManager manager, NodeDisks disks, Consumer<Inventory> marker) {
     Supplier<Optional<ClusterState>> leaderState =
         () -> manager.thisNodeLeads() ? manager.localState() : Optional.empty();
     DataSearcher taskSearcher =
@@ -70,11 +73,20 @@ public final class DataSearcher implements AutoCloseable {
     return List.of(
         taskSearcher,
         new DataSearcher(
+                leaderState, manager::submit, disks, GivenUpCopies::search, Duration.ofSeconds(15))
+            .then(marker),
+        new DataSearcher(
             leaderState, manager::submit, disks, AdoptedVolumes::search, Duration.ofSeconds(15)),
         new DataSearcher(
             leaderState, manager::submit, disks, DataSearch::ofLostNodes, Duration.ofSeconds(5)),
         new DataSearcher(
             leaderState, manager::submit, disks, DataSearch::ofUnusedPins, Duration.ofSeconds(30)));
+  }
+
+  /** Passes each answer on, after its result is stored. Call it before {@link #start}. */
+  DataSearcher then(Consumer<Inventory> step) {
+    followUp = step;
+    return this;
   }
 
   public void start() {
@@ -133,6 +145,7 @@ public final class DataSearcher implements AutoCloseable {
           .get()
           .flatMap(latest -> search.resultCommand(latest, inventory, Successors::refusalOn))
           .ifPresent(submit);
+      followUp.accept(inventory);
     }
   }
 

@@ -78,6 +78,13 @@ class DataSearcherTest {
   }
 
   @Test
+  void the_next_step_gets_the_answer_after_its_result_is_stored() {
+    List<Integer> stored = new CopyOnWriteArrayList<>();
+    searcher(NEVER, () -> {}).then(answer -> stored.add(submitted.size())).search();
+    assertThat(stored).containsExactly(1);
+  }
+
+  @Test
   void a_former_leader_neither_concludes_nor_asks() {
     DataSearcher searcher = searcher(Duration.ZERO, () -> leading = Optional.empty());
     searcher.search();

@@ -112,7 +112,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
             .toList());
   }
 
-  private static Optional<DataSearch> of(
+  static Optional<DataSearch> of(
       ClusterState state, Predicate<Node> isAsked, List<LocalData> data) {
     List<Node> nodes = nodesOf(state).stream().filter(isAsked).toList();
     return nodes.isEmpty()

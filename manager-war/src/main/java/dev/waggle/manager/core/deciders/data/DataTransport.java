@@ -21,7 +21,7 @@ public interface DataTransport {
    */
   StagedCopy copy(Node from, Node to, List<LocalData> items, Progress progress);
 
-  /** Lets the source remember that the items have moved, in case that the swarm forgets it. */
+  /** Lets the source remember that its copies are old, in case that the swarm forgets it. */
   void markOld(Node from, Node to, List<LocalData> items);
 
   /**
