@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  */
 public final class AnonymousVolumes {
   private static final Pattern NAME = Pattern.compile("([\\w-]+)\\.\\d+\\.[\\w-]*-\\p{XDigit}{12}");
+  private static final Pattern ENGINE_NAME = Pattern.compile("[0-9a-f]{64}");
 
   private AnonymousVolumes() {}
 
@@ -27,6 +28,11 @@ public final class AnonymousVolumes {
   public static Optional<String> serviceOf(String volume) {
     Matcher name = NAME.matcher(volume);
     return name.matches() ? Optional.of(name.group(1)) : Optional.empty();
+  }
+
+  /** Whether the name is one that an engine makes up for an anonymous volume. */
+  public static boolean isEngineName(String volume) {
+    return ENGINE_NAME.matcher(volume).matches();
   }
 
   public static boolean isOfSlot(String volume, String service, long slot) {

@@ -38,8 +38,6 @@ import java.util.stream.Stream;
 
 /** The volumes and paths of an engine, and the containers that use them. Thread-safe. */
 final class EngineDisks implements VolumeEngine {
-  private static final Predicate<String> IS_ANONYMOUS =
-      Pattern.compile("[0-9a-f]{64}").asMatchPredicate();
   private static final Pattern IMAGE = Pattern.compile("(?!.*(/\\.|//))[\\w\\[][\\w.:/@\\[\\]-]*");
   private static final String SERVICE = "com.docker.swarm.service.name";
   private static final int BAD_REQUEST = 400;
@@ -182,7 +180,9 @@ final class EngineDisks implements VolumeEngine {
       if (isQueried && isOnOwnDisk(volume)) {
         volumes.add(
             new VolumeCopy(
-                name, directory.filter(paths::isEmpty).isPresent(), IS_ANONYMOUS.test(name)));
+                name,
+                directory.filter(paths::isEmpty).isPresent(),
+                AnonymousVolumes.isEngineName(name)));
       }
     }
     volumes.sort(Comparator.comparing(VolumeCopy::name));
@@ -348,7 +348,7 @@ final class EngineDisks implements VolumeEngine {
                 source,
                 mount.path("Destination").asText(""),
                 mount.path("RW").asBoolean(true),
-                IS_ANONYMOUS.test(source)));
+                AnonymousVolumes.isEngineName(source)));
       }
     }
     mounts.sort(Comparator.comparing(UsedMount::target));

@@ -12,6 +12,7 @@ import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.Words;
+import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.validation.ImageReference;
 import dev.waggle.protocol.PullOrder;
 import dev.waggle.protocol.data.DataReport;
@@ -250,7 +251,7 @@ final class EngineImages implements ImageStore {
     return container
         .path("Mounts")
         .valueStream()
-        .anyMatch(mount -> mount.path("Name").asText("").matches("[0-9a-f]{64}"));
+        .anyMatch(mount -> AnonymousVolumes.isEngineName(mount.path("Name").asText("")));
   }
 
   private static void delete(SyncDockerCmd<?> command) {

@@ -11,6 +11,7 @@ import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.manager.core.reading.lists.PruneFilter;
 import dev.waggle.model.api.GoBoolean;
+import dev.waggle.model.policy.AnonymousVolumes;
 import io.netty.handler.codec.http.HttpMethod;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +36,6 @@ public final class VolumePrune {
   private static final byte[] NO_BODY = {};
   private static final String UNUSED =
       "/volumes?filters=" + URLEncoder.encode("{\"dangling\":[\"true\"]}", StandardCharsets.UTF_8);
-
-  /** Matches generated names, because an older engine does not label anonymous volumes. */
-  private static final Pattern ANONYMOUS = Pattern.compile("[0-9a-f]{64}");
 
   private final ApiRequest request;
   private final Upstreams upstreams;
@@ -122,7 +119,8 @@ public final class VolumePrune {
     Map<String, String> labels = new LinkedHashMap<>();
     JsonTree.object(JsonTree.at(volume, "Labels"))
         .forEach((key, value) -> labels.put(key, String.valueOf(value)));
-    return ANONYMOUS.matcher(JsonTree.text(volume, "Name")).matches()
+    // Matches generated names, because an older engine does not label anonymous volumes.
+    return AnonymousVolumes.isEngineName(JsonTree.text(volume, "Name"))
         && JsonTree.text(volume, "Driver").equals("local")
         && JsonTree.object(JsonTree.at(volume, "Options")).isEmpty()
         && filter.test(labels);

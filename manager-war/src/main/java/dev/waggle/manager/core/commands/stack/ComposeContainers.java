@@ -224,7 +224,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
                                     .filter(
                                         mount ->
                                             mount.anonymous()
-                                                && mount.source().matches("[0-9a-f]{64}")
+                                                && AnonymousVolumes.isEngineName(mount.source())
                                                 && isUnnamed(spec, mount.target()))
                                     .sorted(Comparator.comparing(UsedMount::target))
                                     .toList(),

@@ -5,26 +5,24 @@ import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.protocol.data.DataQuery;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The anonymous volumes that services have taken over from Compose. An engine prunes them once they
  * have no container, so their nodes are told again and again which ones a service still mounts.
  */
 public final class AdoptedVolumes {
-  private static final Pattern NAME = Pattern.compile("[0-9a-f]{64}");
-
   private AdoptedVolumes() {}
 
   /** A pin outlives its service, so its node also learns that the volume is free. */
   public static Optional<DataSearch> search(ClusterState state) {
     List<Node> nodes =
         DataSearch.nodesOf(state).stream()
-            .filter(node -> NodePins.knownKeys(node).anyMatch(NAME.asMatchPredicate()))
+            .filter(node -> NodePins.knownKeys(node).anyMatch(AnonymousVolumes::isEngineName))
             .toList();
     if (nodes.isEmpty()) {
       return Optional.empty();
@@ -33,7 +31,8 @@ public final class AdoptedVolumes {
     List<String> adopted =
         state.services().stream()
             .flatMap(service -> DataClaims.mounted(service.spec()).stream())
-            .filter(data -> NAME.matcher(data.key()).matches() && pins.holder(data).isPresent())
+            .filter(
+                data -> AnonymousVolumes.isEngineName(data.key()) && pins.holder(data).isPresent())
             .map(LocalData::key)
             .distinct()
             .toList();

@@ -6,6 +6,7 @@ import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.model.policy.AnonymousVolumes;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -18,7 +19,6 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +31,6 @@ public final class VolumeKeepers {
   private static final String PREFIX = "waggle-keep-";
   private static final String LABEL = "dev.waggle.keeps";
   private static final String IMAGE = "waggle-keep";
-  private static final Pattern ANONYMOUS = Pattern.compile("[0-9a-f]{64}");
   private static final byte[] EMPTY_TAR = new byte[1024];
   private static final byte[] NO_BODY = {};
   private static final int NOT_FOUND = 404;
@@ -107,7 +106,7 @@ public final class VolumeKeepers {
           try {
             if (!volumes.contains(volume)) {
               release(volume);
-            } else if (!runs && ANONYMOUS.matcher(volume).matches()) {
+            } else if (!runs && AnonymousVolumes.isEngineName(volume)) {
               start(volume);
             }
           } catch (EngineFailure e) {
@@ -122,7 +121,7 @@ public final class VolumeKeepers {
   }
 
   private void release(String volume) {
-    if (ANONYMOUS.matcher(volume).matches()
+    if (AnonymousVolumes.isEngineName(volume)
         && send(Request.Method.DELETE, "/containers/" + PREFIX + volume + "?force=true", NO_BODY)) {
       // The image goes with the last keeper. Until then the engine refuses.
       try {
