@@ -82,18 +82,20 @@ record Remedies(Operator operator, Fleet fleet, RowChecks rows, Set<Met> met) {
           && holder.is(Standing.IN)
           && rows.isAmbiguous(source)
           && !RestoreHold.isActive(world().state())) {
-        pin(LocalData.named(source), holder);
+        pin(LocalData.named(source));
       }
     }
   }
 
-  private void pin(LocalData data, Machine holder) {
+  private void pin(LocalData data) {
     for (Service service : world().state().services()) {
       if (DataClaims.mounted(service.spec()).stream().anyMatch(it -> it.key().equals(data.key()))) {
         operator.scale(service.name(), 0);
       }
     }
     world().pass(SimEngine.SLOW_STOP_TAKES + Budgets.SESSION);
+    // Until the stop, a task may have written to another copy.
+    Machine holder = rows.holders(data.source()).findFirst().orElseThrow();
     String pin = PinChecks.PIN + data.key();
     for (NodeId node : PinChecks.holders(world().state(), data.key())) {
       if (!node.equals(holder.host().id())) {
