@@ -6,10 +6,8 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.VolumeMovePlan;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.sim.agent.SimEngine;
 import dev.waggle.sim.data.Machine.Standing;
 import dev.waggle.sim.data.Project.Release;
-import dev.waggle.sim.world.Budgets;
 import dev.waggle.sim.world.Dice;
 import dev.waggle.sim.world.Operator;
 import dev.waggle.sim.world.SimHost;
@@ -120,9 +118,6 @@ final class Changes {
 
   /** Deploys what the nodes cannot start: they lack a directory, cannot pull, or are paused. */
   void deployInVain() {
-    // An update checks no image or directory for a slot that it is already replacing, and takes a
-    // silent node for one that will answer.
-    world.pass(SimEngine.SLOW_STOP_TAKES + Budgets.ATTEMPT);
     List<SimHost> hosts = fleet.all(Standing.IN).stream().map(Machine::host).toList();
     Release plain = release(shop.db(), false);
     switch ((int) dice.between(0, 2)) {

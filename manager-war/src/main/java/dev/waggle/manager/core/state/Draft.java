@@ -43,6 +43,7 @@ public final class Draft {
   private final Set<String> renewedMoves = new HashSet<>();
   private final List<ImageWish> imageWishes = new ArrayList<>();
   private final Map<ServiceId, DataHint> dataHints = new HashMap<>();
+  private final Map<String, DataHint> searchedAhead = new HashMap<>();
 
   /** The events since the last round. All forks share this list. */
   private final List<ClusterEvent> events;
@@ -238,6 +239,11 @@ public final class Draft {
     return dataHints.getOrDefault(service, DataHint.NONE);
   }
 
+  /** This round's answers about data that updates add, by key. Only a final one is "searched". */
+  public Map<String, DataHint> searchedAhead() {
+    return searchedAhead;
+  }
+
   public void markDirty(NodeId node) {
     marks.add(node);
   }
@@ -373,6 +379,7 @@ public final class Draft {
     copy.renewedMoves.addAll(renewedMoves);
     copy.imageWishes.addAll(imageWishes);
     copy.dataHints.putAll(dataHints);
+    copy.searchedAhead.putAll(searchedAhead);
     return copy;
   }
 

@@ -8,10 +8,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.commands.image.ImageCommands;
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.image.ImageAccess;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.ServiceRollout;
+import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
@@ -24,10 +29,12 @@ import dev.waggle.protocol.PullReport;
 import dev.waggle.testing.TestImages;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -209,6 +216,87 @@ class SuccessorTest {
     assertThat(world.running("db")).isEqualTo(before);
     world.deploy(pinned(using(db, "data", "/right")));
     assertCompletesOn("n1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"db:typo, /right", "db:3, /typo"})
+  void a_slot_that_is_being_replaced_is_checked_as_well(String image, String bind) {
+    swarm.run(pinned(db()));
+    swarm.missingImages.add("db:typo");
+    world.hang(task -> true);
+    world.deploy(pinned(db().image("db:2")));
+    List<TaskId> starting = wanted();
+    swarm.pullAhead();
+    world.deploy(pinned(using(db().image(image), "data", bind)));
+    swarm.pause();
+    swarm.pause();
+    assertThat(rollout()).isEqualTo(Rollout.FAILED);
+    assertThat(wanted()).hasSize(1).isEqualTo(starting);
+  }
+
+  private List<TaskId> wanted() {
+    return world.tasks("db").stream().filter(DesiredState::isWanted).map(Task::id).toList();
+  }
+
+  /** Begins an update that adds the volume "more", and lets the leader search for it. */
+  private void addVolume() {
+    swarm.run(pinned(db()));
+    swarm.pullAhead();
+    world.deploy(pinned(using(db(), "data", "more")));
+    swarm.pause();
+    swarm.run();
+  }
+
+  @Test
+  void an_update_waits_for_a_silent_node_and_needs_one_answer_only() {
+    swarm.disks.silent.add("n3");
+    world.label("n1", Map.of("dev.waggle.volume.data", "here"));
+    addVolume();
+    assertThat(world.running("db")).hasSize(1);
+    assertThat(world.status("db")).startsWith("updating");
+    swarm.disks.silent.clear();
+    DataSearch search = DataSearch.ofWaiting(world.state()).orElseThrow();
+    Inventory answers = swarm.disks.ask(search.nodes(), search.query());
+    swarm.disks.silent.add("n3");
+    world.submit(search.resultCommand(world.state(), answers, Successors::refusalOn).orElseThrow());
+    assertCompletesOn("n1");
+  }
+
+  @Test
+  void a_node_that_stays_silent_pauses_the_update() {
+    swarm.disks.silent.add("n3");
+    world.label("n1", Map.of("dev.waggle.volume.data", "here"));
+    addVolume();
+    for (int i = 0; i < 7; i++) {
+      swarm.run();
+      swarm.pause();
+    }
+    assertThat(world.starts()).containsExactly("db:1");
+    assertThat(world.nodesOf("db")).containsExactly("n1");
+    assertThat(world.status("db")).contains("paused", "volume more may be on", "n3");
+  }
+
+  @Test
+  void an_update_stops_nothing_for_a_volume_that_another_node_has() {
+    swarm.disks.fill("more", "n3");
+    addVolume();
+    assertThat(world.nodesOf("db")).containsExactly("n1");
+    assertThat(world.status("db")).contains("paused", "volume more is on n3");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/settings, n2 lacks", "more, another node may have"})
+  void a_move_stops_nothing_for_a_pending_mount_that_a_third_node_has(String source, String why) {
+    swarm.run(pinned(on("n1", db())));
+    List<Task> before = world.running("db");
+    swarm.disks.fill(source, "n3");
+    world.deploy(pinned(on("n2", using(db(), "data", source))));
+    assertThatThrownBy(() -> swarm.move("data", "n2")).hasMessageContainingAll(source, why);
+    assertThat(world.running("db")).isEqualTo(before);
+    swarm.disks.of("n3").remove(source);
+    swarm.disks.fill(source, "n2");
+    swarm.move("data", "n2");
+    assertCompletesOn("n2");
   }
 
   @Test

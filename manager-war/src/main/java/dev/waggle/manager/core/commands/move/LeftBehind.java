@@ -6,6 +6,8 @@ import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
+import dev.waggle.manager.core.deciders.update.Successors;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.slot.DataClaims;
@@ -78,6 +80,9 @@ public record LeftBehind(MovePlan plan) {
                 .formatted(service.name()));
       }
     }
+    plan.tasks().stream()
+        .filter(task -> plan.group().isFollowedBy(task) && task.nodeId().isPresent())
+        .forEach(task -> checkSuccessor(disks, task));
     plan.tasks().forEach(task -> checkTask(task).ifPresent(notes::add));
     if (plan.from().spec().availabilityOrDefault() == Availability.PAUSE) {
       notes.add(
@@ -85,6 +90,44 @@ public record LeftBehind(MovePlan plan) {
               + " is paused: if the move fails, no task starts there again until it is active");
     }
     return notes.stream().distinct().toList();
+  }
+
+  /** Refuses if the successor would lack a bind, or wait for data. Its spec may be a new one. */
+  private void checkSuccessor(NodeDisks disks, Task task) {
+    ClusterState state = plan.state();
+    Service next = plan.release(new TaskData(state, task).service().orElseThrow(), task);
+    VolumePins pins = VolumePins.of(state);
+    List<LocalData> unlocated = pins.withoutNode(pins.tiedData(next, task.slot()));
+    List<LocalData> binds =
+        Successors.neededBinds(next.spec().taskTemplateOrEmpty()).stream()
+            .map(LocalData::path)
+            .toList();
+    if (unlocated.isEmpty() && binds.isEmpty()) {
+      return;
+    }
+    Inventory nodes =
+        disks.ask(
+            unlocated.isEmpty() ? List.of(plan.from(), plan.to()) : DataSearch.nodesOf(state),
+            DataSearch.queryFor(Stream.concat(unlocated.stream(), binds.stream()).toList()));
+    for (LocalData bind : binds) {
+      boolean moves =
+          plan.outermost().stream()
+              .anyMatch(outer -> LocalData.isWithin(bind.location(), outer.location()));
+      Node node = moves ? plan.from() : plan.to();
+      if (DataCopies.lookUp(report(nodes, node), bind).content() == DataReport.Content.MISSING) {
+        throw refusal(
+            "%s binds %s, which %s lacks: create it there, or deploy without it"
+                .formatted(next.name(), bind.source(), node.displayName()));
+      }
+    }
+    for (LocalData data : unlocated) {
+      DataCopies seen = DataCopies.of(state, nodes, data);
+      if (!seen.silent().isEmpty() || seen.copies() > seen.copiesOn(List.of(plan.to().id()))) {
+        throw refusal(
+            "%s also mounts %s, which another node may have. Pin it first: \"%s\""
+                .formatted(next.name(), data.shown(), NodePins.command(List.of(data))));
+      }
+    }
   }
 
   /** Refuses if a service that does not follow the data could go on with the old copy. */

@@ -226,7 +226,7 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
    * Returns the service with the spec of the task's successor. A stalled update keeps the old spec,
    * unless its constraints exclude the target.
    */
-  private Service release(Service service, Task task) {
+  Service release(Service service, Task task) {
     Service kept = new ServingRelease(state, service).after(task);
     return allowsTarget(kept.spec().taskTemplateOrEmpty()) ? kept : TaskFactory.effective(service);
   }

@@ -59,6 +59,7 @@ public final class DataHints implements Decider {
             .map(old -> new TaskData(state, old))
             .toList();
     return deployHint
+        .withSearched(deployHint.searched() || task.dataHint().searched())
         .withLastNode(
             earlier.stream()
                 .flatMap(old -> nodeWithData(old).stream())

@@ -45,7 +45,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
 
   /** Returns the search for tasks whose data is neither located nor known to be new. */
   public static Optional<DataSearch> ofWaiting(ClusterState state) {
-    if (!state.hasUnassignedTasks()
+    if (!(state.hasUnassignedTasks() || state.services().stream().anyMatch(SearchAhead::isUpdating))
         || (state.nodes().stream().allMatch(node -> NodePins.oldCopies(node).isEmpty())
             && state.servicesWithPolicies().stream()
                 .noneMatch(
@@ -59,16 +59,20 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
             .filter(service -> service.dataPolicy().followsPins())
             .flatMap(service -> state.unassignedTasksOf(service.id()).stream())
             .filter(task -> DesiredState.isWanted(task) && whyWaits(state, pins, task).isPresent())
-            .toList();
-    List<LocalData> unlocated =
-        waiting.stream()
-            .flatMap(task -> pins.withoutNode(groupOf(state, pins, task).data()).stream())
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
+    List<LocalData> unlocated = new ArrayList<>();
+    waiting.forEach(task -> unlocated.addAll(pins.withoutNode(groupOf(state, pins, task).data())));
+    for (SearchAhead ahead : SearchAhead.all(state, pins)) {
+      waiting.add(ahead.old());
+      unlocated.addAll(ahead.unlocated());
+    }
     return waiting.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new DataSearch(
-                nodesOf(state), queryFor(unlocated), waiting.stream().map(Task::id).toList()));
+                nodesOf(state),
+                queryFor(unlocated),
+                waiting.stream().map(Task::id).distinct().toList()));
   }
 
   /** Returns the search for what is not urgent: unused pins, old copies, removed nodes' data. */
@@ -173,7 +177,9 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
           storeResult(draft, context.wallClock(), inventory, fit);
           return Verdict.accepted(true);
         };
-    return dryRun.isUnchanged() ? Optional.empty() : Optional.of(command);
+    return dryRun.isUnchanged() && dryRun.searchedAhead().isEmpty()
+        ? Optional.empty()
+        : Optional.of(command);
   }
 
   private void storeResult(Draft draft, Instant now, Inventory inventory, NodeFit fit) {
@@ -190,6 +196,9 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
     ClusterState state = draft.state();
     VolumePins pins = VolumePins.of(state);
     Function<DataGroup, Location> locator = Locator.caching(state, pins, inventory, fit);
+    SearchAhead.all(state, pins).stream()
+        .filter(ahead -> ahead.unlocated().stream().allMatch(data -> covers(query, data)))
+        .forEach(ahead -> ahead.answer(draft, now, pins, locator));
     for (Task task : tasks.stream().flatMap(id -> state.tasks().get(id).stream()).toList()) {
       DataGroup group = groupOf(state, pins, task);
       if (whyWaits(state, pins, task).isPresent()

@@ -49,7 +49,7 @@ final class CatchUp {
   /** Returns the status text, which may be "", if the slot must wait for its image. */
   private static Optional<String> imageWait(
       SlotUpdate slot, UpdatePulls pulls, DecisionContext context) {
-    NodeId node = slot.healthyOn().orElse(null);
+    NodeId node = slot.keptOn().orElse(null);
     if (node == null
         || !pulls.needsPull(slot.state(), node)
         || pulls

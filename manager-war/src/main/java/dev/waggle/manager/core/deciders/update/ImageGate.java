@@ -85,7 +85,7 @@ final class ImageGate {
     for (SlotUpdate slot : waiting) {
       // A start-first slot loses nothing by going, but would hold up the slots of quicker nodes.
       if (isPulling(slot) && !stopsFirst(slot) && waiting.size() > room) {
-        await(slot, slot.healthyOn().orElseThrow());
+        await(slot, slot.keptOn().orElseThrow());
       } else {
         candidates.add(slot);
       }
@@ -122,7 +122,7 @@ final class ImageGate {
 
   /** False on a node without disk space, whose pull may never end. */
   private boolean isPulling(SlotUpdate slot) {
-    return slot.healthyOn()
+    return slot.keptOn()
         .filter(node -> pulls.isPulling(draft.state(), node))
         .flatMap(draft.state().nodes()::get)
         .filter(node -> !Impairment.lacksRoom(node))
@@ -130,11 +130,12 @@ final class ImageGate {
   }
 
   private boolean stopsFirst(SlotUpdate slot) {
-    return slot.healthyTask().isPresent() && slot.overlapping(trials.rules()).isEmpty();
+    return (slot.healthyTask().isPresent() || slot.keptOn().isPresent())
+        && slot.overlapping(trials.rules()).isEmpty();
   }
 
   private boolean isOnTroubledNode(SlotUpdate slot) {
-    return slot.healthyOn().filter(node -> !pulls.takesTasks(node)).isPresent()
+    return slot.keptOn().filter(node -> !pulls.takesTasks(node)).isPresent()
         || slot.hasImageRejection(trials.run());
   }
 
@@ -153,7 +154,7 @@ final class ImageGate {
       List<NodeId> needed =
           Stream.concat(
                   Stream.ofNullable(targets.get(slot.place())),
-                  needsOldNodes ? slot.healthyOn().stream() : Stream.empty())
+                  needsOldNodes ? slot.keptOn().stream() : Stream.empty())
               .map(node -> pulls.standInFor(draft.state(), node))
               .toList();
       needed.stream()

@@ -19,6 +19,7 @@ import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.DataHint;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
@@ -28,6 +29,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
@@ -38,6 +40,9 @@ import java.util.stream.LongStream;
  * stop a task with data for such a one.
  */
 public final class RollingUpdater implements Decider {
+  /** How long a run waits for a node that is not Down, and does not answer a search. */
+  private static final long SILENCE_MILLIS = 60_000;
+
   private final ReplicatedOrchestrator replicated = new ReplicatedOrchestrator();
   private final GlobalOrchestrator global = new GlobalOrchestrator();
   private final Optional<ImagePulls> pulls;
@@ -47,7 +52,10 @@ public final class RollingUpdater implements Decider {
    */
   private Optional<DataOwners> owners = Optional.empty();
 
-  /** Creates an updater for which every node has every image, as in a forecast. */
+  /**
+   * Creates an updater for which every node has every image, and no search is awaited, as in a
+   * forecast.
+   */
   public RollingUpdater() {
     this.pulls = Optional.empty();
   }
@@ -209,8 +217,18 @@ public final class RollingUpdater implements Decider {
     if (gate.filter(ImageGate::hasRejected).isPresent()) {
       return; // the next round counts the failure
     }
+    Function<SlotUpdate, Optional<DataHint>> search =
+        slot -> pulls.flatMap(any -> Successors.search(draft, this::owners, slot, trials.rules()));
+    boolean isLate = now > run.begunAtMillis().orElse(0) + SILENCE_MILLIS;
     Optional<String> obstacle =
-        Successors.obstacle(draft.state(), this::owners, next, trials.rules());
+        Successors.obstacle(draft.state(), this::owners, next, trials.rules())
+            .or(
+                () ->
+                    next.stream()
+                        .flatMap(slot -> search.apply(slot).stream())
+                        .filter(answer -> answer.searched() || isLate)
+                        .flatMap(answer -> answer.obstacle().stream())
+                        .findFirst());
     if (obstacle.isPresent()) {
       // No failure action: the spec must stay, because a move of the data may be what it needs.
       String what = service.isRollingBack() ? "rollback paused" : "update paused";
@@ -218,7 +236,13 @@ public final class RollingUpdater implements Decider {
       end(draft, context, UpdateStatuses.paused(service, what + cause));
       return;
     }
-    next.forEach(slot -> slot.replace(draft, context, run, trials.rules()));
+    for (SlotUpdate slot : next) {
+      Optional<DataHint> answer = search.apply(slot);
+      if (answer.map(DataHint::isNew).orElse(true)) {
+        Task successor = slot.replace(draft, context, run, trials.rules());
+        answer.ifPresent(hint -> draft.put(successor.withDataHint(hint)));
+      }
+    }
     boolean isIdle = next.isEmpty() && inFlight == 0;
     Service explained =
         ImageWait.with(service, isIdle ? gate.flatMap(ImageGate::waitReason).orElse("") : "");

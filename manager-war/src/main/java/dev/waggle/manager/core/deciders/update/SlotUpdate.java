@@ -136,8 +136,9 @@ record SlotUpdate(
         .findFirst();
   }
 
-  Optional<NodeId> healthyOn() {
-    return healthyTask().flatMap(Task::nodeId);
+  /** Returns the node of the task that only a successor with an image may replace. */
+  Optional<NodeId> keptOn() {
+    return healthyTask().flatMap(Task::nodeId).or(() -> taskWithData().flatMap(Task::nodeId));
   }
 
   /**
@@ -222,13 +223,15 @@ record SlotUpdate(
   }
 
   /** Creates a task of the current spec in the slot, monitored by the run. */
-  void replace(Draft draft, DecisionContext context, UpdateRun run, UpdateRules rules) {
+  Task replace(Draft draft, DecisionContext context, UpdateRun run, UpdateRules rules) {
     Task created = replace(draft, context, overlapping(rules));
     Optional<TaskId> replaced = created.bookkeeping().awaits().or(this::stoppedBefore);
     Task.Bookkeeping kept =
         created.bookkeeping().withAwaits(replaced, created.bookkeeping().awaitUntilMillis());
     boolean mayComplete = service.isRollingBack() || wanted().stream().noneMatch(this::isServer);
-    draft.put(MonitoredTasks.startTrial(run, created.withBookkeeping(kept), mayComplete));
+    Task monitored = MonitoredTasks.startTrial(run, created.withBookkeeping(kept), mayComplete);
+    draft.put(monitored);
+    return monitored;
   }
 
   /** A task whose slot keeps exiting with 0 is a one-shot, even while it runs. */

@@ -15,8 +15,13 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.object.service.DataHint;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.MountKind;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.BindOptions;
 import dev.waggle.model.task.TaskState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,6 +46,33 @@ public final class Successors {
   /** Why the node cannot run one more task of the service. */
   public static Optional<String> refusalOn(ClusterState state, Service service, Node node) {
     return new Successors(state, List.of()).refusal(service, node);
+  }
+
+  /** The host paths that a task mounts, and does not create. */
+  public static List<String> neededBinds(TaskSpec spec) {
+    return spec.containerOrEmpty().mountsOrEmpty().stream()
+        .filter(mount -> MountKind.of(mount).isBind())
+        .filter(mount -> !mount.bindOptions().flatMap(BindOptions::createMountpoint).orElse(false))
+        .flatMap(mount -> mount.source().stream())
+        .filter(path -> !path.contains("{{"))
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Returns this round's answer about the data that the slot's successor would wait for. Empty if
+   * there is no such data.
+   */
+  static Optional<DataHint> search(
+      Draft draft, Function<ClusterState, DataOwners> owners, SlotUpdate slot, UpdateRules rules) {
+    Task old = slot.overlapping(rules).isEmpty() ? slot.taskWithData().orElse(null) : null;
+    if (old == null || DataSearch.nodesOf(slot.state()).isEmpty()) {
+      return Optional.empty();
+    }
+    VolumePins pins = owners.apply(slot.state()).pins();
+    return pins.withoutNode(pins.tiedData(slot.service(), old.slot())).stream()
+        .map(data -> draft.searchedAhead().getOrDefault(data.key(), DataHint.NONE))
+        .min(Comparator.comparing(DataHint::isNew));
   }
 
   /** Why an update must not replace these slots, with the way out. */

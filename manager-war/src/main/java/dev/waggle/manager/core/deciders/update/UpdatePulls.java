@@ -13,10 +13,7 @@ import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
-import dev.waggle.model.policy.MountKind;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.volume.BindOptions;
-import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.validation.ImageReference;
 import dev.waggle.protocol.PullOrder;
@@ -133,20 +130,24 @@ final class UpdatePulls {
 
   /** The paths that the successor of a task with data would mount anew, and would not create. */
   private List<String> newBinds(ClusterState state, NodeId node) {
-    List<Mount> mounts = service.spec().taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty();
-    return (mounts.isEmpty() ? List.<Task>of() : state.tasksOn(node))
-        .stream()
-            .filter(task -> task.serviceId().equals(Optional.of(service.id())))
-            .filter(task -> DesiredState.isWanted(task) && new TaskData(state, task).followsData())
-            .map(task -> state.templateOf(task).containerOrEmpty().mountsOrEmpty())
-            .flatMap(old -> mounts.stream().filter(mount -> !old.contains(mount)))
-            .filter(mount -> MountKind.of(mount).isBind())
-            .filter(
-                mount -> !mount.bindOptions().flatMap(BindOptions::createMountpoint).orElse(false))
-            .flatMap(mount -> mount.source().stream())
-            .filter(path -> !path.contains("{{"))
-            .distinct()
+    List<String> binds = Successors.neededBinds(service.spec().taskTemplateOrEmpty());
+    List<TaskData> old =
+        (binds.isEmpty() ? List.<Task>of() : state.tasksOn(node))
+            .stream()
+                .filter(task -> task.serviceId().equals(Optional.of(service.id())))
+                .filter(task -> !task.state().isTerminal())
+                .map(task -> new TaskData(state, task))
+                .filter(TaskData::followsData)
+                .toList();
+    // Only a task that has run shows that its paths exist.
+    List<String> proven =
+        old.stream()
+            .filter(TaskData::hasRun)
+            .flatMap(data -> Successors.neededBinds(state.templateOf(data.task())).stream())
             .toList();
+    return old.isEmpty()
+        ? List.of()
+        : binds.stream().filter(path -> !proven.contains(path)).toList();
   }
 
   /** Neither image nor login reaches a node that the service's constraints exclude. */
