@@ -5,10 +5,12 @@ import dev.waggle.node.HttpCalls;
 import dev.waggle.node.HttpCalls.Identified;
 import dev.waggle.node.host.Routing;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpTimeoutException;
+import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
@@ -95,6 +97,10 @@ final class ManagerCall {
     Throwable deepest = failure;
     while (deepest.getCause() != null && !(deepest instanceof CertificateException)) {
       deepest = deepest.getCause();
+    }
+    // The JDK's client retries a failed connection on the closed channel, and loses the cause.
+    if (failure instanceof ConnectException && deepest instanceof ClosedChannelException) {
+      return "cannot connect";
     }
     String message = deepest.getMessage();
     return message == null ? deepest.getClass().getSimpleName() : message;
