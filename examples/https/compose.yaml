@@ -67,6 +67,13 @@ services:
         traefik.http.routers.acme-ping.middlewares: retry@http
         traefik.http.routers.acme-ping.priority: 1000001
         traefik.http.routers.acme-ping.service: ping@internal
+        # Tells a manager's check a missing route from an application's 404.
+        traefik.http.routers.no-route.rule: Header(`Waggle-Check`, `1`)
+        traefik.http.routers.no-route.entrypoints: websecure
+        traefik.http.routers.no-route.priority: -1000000
+        traefik.http.routers.no-route.middlewares: no-route
+        traefik.http.routers.no-route.service: noop@internal
+        traefik.http.middlewares.no-route.headers.customresponseheaders.Waggle-Route: none
 
   api: # the only service with the socket
     image: haproxy:3.2.26-alpine

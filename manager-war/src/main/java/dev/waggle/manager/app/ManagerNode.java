@@ -31,6 +31,7 @@ import dev.waggle.manager.app.membership.NodeMembership;
 import dev.waggle.manager.app.membership.Steps;
 import dev.waggle.manager.app.move.CopyMarker;
 import dev.waggle.manager.app.move.VolumeMover;
+import dev.waggle.manager.app.site.SiteWatch;
 import dev.waggle.manager.core.commands.session.ConsoleLogins;
 import dev.waggle.manager.core.commands.session.Requester;
 import dev.waggle.manager.core.deciders.data.DataCleaner;
@@ -43,6 +44,7 @@ import dev.waggle.manager.core.membership.cluster.SwarmMembership;
 import dev.waggle.manager.core.reading.console.ViewSource;
 import dev.waggle.manager.core.reading.monitor.ManagerCondition;
 import dev.waggle.manager.core.reading.monitor.Metric;
+import dev.waggle.manager.core.reading.site.SiteSource;
 import dev.waggle.node.SharedSocket;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -75,6 +77,7 @@ final class ManagerNode implements AutoCloseable {
   private final Gate gate;
   private final List<DataSearcher> searchers;
   private final RegistryWatch registries;
+  private final SiteWatch sites;
   private final ImageStore images;
 
   /**
@@ -140,6 +143,7 @@ final class ManagerNode implements AutoCloseable {
         DataSearcher.of(
             current, gate.disks(), new CopyMarker(current::localState, gate.transport())::mark);
     this.registries = new RegistryWatch(current::localState, host.registries()::checkLogin);
+    this.sites = new SiteWatch(current::localState);
     this.views = membership.newViews();
     gate.setViewSource(views, ViewStreams.PERIOD);
     this.images =
@@ -194,6 +198,7 @@ final class ManagerNode implements AutoCloseable {
     membership.start();
     searchers.forEach(DataSearcher::start);
     registries.start();
+    sites.start();
     gate.openLocal(home.socket(), home.socketGroup())
         .whenComplete(
             (opened, failure) -> {
@@ -309,6 +314,10 @@ final class ManagerNode implements AutoCloseable {
     return registries;
   }
 
+  SiteSource sites() {
+    return sites;
+  }
+
   LocalHost host() {
     return host;
   }
@@ -322,6 +331,7 @@ final class ManagerNode implements AutoCloseable {
     try {
       searchers.forEach(DataSearcher::close);
       registries.close();
+      sites.close();
       images.close();
       console.port().close();
       gate.close();

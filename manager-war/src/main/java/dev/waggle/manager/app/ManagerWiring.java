@@ -26,6 +26,7 @@ import dev.waggle.manager.core.reading.console.ViewSource;
 import dev.waggle.manager.core.reading.forecast.Forecaster;
 import dev.waggle.manager.core.reading.history.HistoryReader;
 import dev.waggle.manager.core.reading.monitor.Monitor;
+import dev.waggle.manager.core.reading.site.SiteSource;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.protocol.Headers;
@@ -142,6 +143,12 @@ public class ManagerWiring {
   @Singleton
   DataCleaner dataCleaner() {
     return node().cleaner();
+  }
+
+  @Produces
+  @Singleton
+  SiteSource sites() {
+    return node().sites();
   }
 
   @Produces

@@ -11,6 +11,7 @@ import dev.waggle.manager.core.reading.monitor.ManagerCondition;
 import dev.waggle.manager.core.reading.monitor.Metric;
 import dev.waggle.manager.core.reading.monitor.Monitor;
 import dev.waggle.manager.core.reading.monitor.Validity;
+import dev.waggle.manager.core.reading.site.SiteMetrics;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.AgentSocket.Condition;
 import dev.waggle.node.DiskSpace;
@@ -88,6 +89,7 @@ final class NodeMonitor implements Monitor {
     metrics.addAll(parts.current().usageMetrics());
     parts.externalCa().metric().ifPresent(metrics::add);
     metrics.add(parts.registries().metric());
+    metrics.addAll(SiteMetrics.of(parts.sites().statuses()));
     metrics.addAll(parts.requestMetrics());
     metrics.add(
         gauge(

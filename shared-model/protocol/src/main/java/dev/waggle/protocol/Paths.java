@@ -88,6 +88,7 @@ public final class Paths {
 
   // Writes that Docker does not have.
   public static final String APPLY = V1 + "/apply";
+  public static final String SITES = V1 + "/sites";
   public static final String STACKS = V1 + "/stacks";
 
   /** The one-off jobs of {@code waggle stack run}, by name. */

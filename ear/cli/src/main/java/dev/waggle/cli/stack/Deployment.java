@@ -11,6 +11,7 @@ import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
+import dev.waggle.protocol.Paths;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -56,6 +57,14 @@ record Deployment(
             newest ->
                 newest.origin() == RevisionSummary.Origin.DEPLOY
                     && newest.state() != Rollout.CONVERGED);
+  }
+
+  /** Whether the command is run again to follow a rollout. */
+  private boolean isRollingOut() {
+    return api.tryGet(Paths.STACKS + "/" + stack + "/revisions").stream()
+        .flatMap(json -> EngineJson.api().listFromJson(json, RevisionSummary.class).stream())
+        .limit(1)
+        .anyMatch(newest -> newest.state() == Rollout.PROGRESSING);
   }
 
   int rollBack(Optional<Long> to) {
@@ -146,6 +155,7 @@ record Deployment(
     }
     return options.detach
         ? Exit.DONE
-        : new RolloutFollower(api, terminal, progress).follow(stack, deployed.revision());
+        : new RolloutFollower(api, terminal, progress)
+            .follow(stack, deployed.revision(), deployed.changed() || isRollingOut());
   }
 }

@@ -36,7 +36,10 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
     record Status(Optional<String> err) {}
   }
 
-  int follow(String stack, long revision) {
+  /**
+   * @param isFresh whether the revision was still rolling out when the command began
+   */
+  int follow(String stack, long revision, boolean isFresh) {
     Map<String, String> lastLines = new HashMap<>();
     List<StackStatus.Part> pending = List.of();
     Set<String> advised = new HashSet<>();
@@ -58,14 +61,16 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
         }
       }
       if (current.state() != Rollout.PROGRESSING) {
-        return current.state() == Rollout.FAILED ? reportFailure(current) : reportSuccess(current);
+        return current.state() == Rollout.FAILED
+            ? reportFailure(current)
+            : reportSuccess(current, isFresh);
       }
       pending = parts(current, Rollout.PROGRESSING);
       if (System.nanoTime() - began > PATIENCE.toNanos()) {
         advice(stack, pending).filter(advised::add).forEach(progress);
       }
       if (!pending.isEmpty() && pending.stream().allMatch(part -> part.has(Reason.RUNS_AGAIN))) {
-        return reportSuccess(current);
+        return reportSuccess(current, isFresh);
       }
     } while (api.awaitNextPoll());
     pending.forEach(part -> terminal.printErr(line(part)));
@@ -75,10 +80,11 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
         "timed out, and revision " + revision + " still rolls out: see docker stack ps " + stack);
   }
 
-  private int reportSuccess(StackStatus current) {
+  private int reportSuccess(StackStatus current, boolean isFresh) {
     progress.accept(
         "Revision " + current.revision() + " of " + current.stack() + " has converged.");
-    return Exit.DONE;
+    return new SiteFollower(api, terminal, progress)
+        .follow(current.stack(), current.revision(), isFresh);
   }
 
   private static Failure superseded(String stack, long revision, String by) {
@@ -123,15 +129,11 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
 
   private void printLog(StackStatus.Part part) {
     List<String> lines =
-        api.tryGet(
-                "/tasks/"
-                    + part.failedTask().orElseThrow()
-                    + "/logs?stdout=1&stderr=1&tail="
-                    + LOG_LINES)
-            .map(RolloutFollower::demultiplex)
-            .orElse("")
-            .lines()
-            .toList();
+        api.tryLog(
+            "/tasks/"
+                + part.failedTask().orElseThrow()
+                + "/logs?stdout=1&stderr=1&tail="
+                + LOG_LINES);
     lines.stream()
         .skip(Math.max(0, lines.size() - LOG_LINES))
         .forEach(
@@ -142,7 +144,7 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
   }
 
   /** Strips Docker's stream headers. The log of a task with a TTY has none. */
-  private static String demultiplex(byte[] log) {
+  static String demultiplex(byte[] log) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     ByteBuffer frames = ByteBuffer.wrap(log);
     int at = 0;

@@ -10,6 +10,7 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
@@ -145,6 +146,20 @@ final class StackApi {
     return Optional.of(EngineJson.api().fromJson(body(answer), StackDeployed.class));
   }
 
+  /** Managers up to 0.4 know no sites. The sites' grace limits this, not the rollout's timeout. */
+  SiteCheck checkSites(String stack, SiteCheck.Request request) {
+    deadline = polling.start(GET_TIMEOUT);
+    HttpAnswer answer =
+        send("POST", Paths.SITES + "/check/" + stack, EngineJson.api().toJson(request), false);
+    return answer.status() == 404 && ErrorResponse.of(answer).isUnknownRoute()
+        ? new SiteCheck(List.of(), 0)
+        : EngineJson.api().fromJson(body(answer), SiteCheck.class);
+  }
+
+  void pause() {
+    deadline.awaitNextPoll();
+  }
+
   /** Returns a client with a new deadline and no record of the failed deploy's write. */
   StackApi forRollback() {
     StackApi next = new StackApi(connection, terminal, polling, timeout);
@@ -171,6 +186,11 @@ final class StackApi {
   /** Sends one short GET for optional details. Returns empty on any failure. */
   Optional<byte[]> tryGet(String path) {
     return connection.tryGet(path, polling.minTimeout());
+  }
+
+  /** Returns the lines of a log, or none after any failure. */
+  List<String> tryLog(String path) {
+    return tryGet(path).map(RolloutFollower::demultiplex).orElse("").lines().toList();
   }
 
   private HttpAnswer read(String method, String stack, String route, String json) {

@@ -24,6 +24,7 @@ import dev.waggle.manager.adapter.rest.peer.AdmissionResource;
 import dev.waggle.manager.adapter.rest.peer.MoveChangesResource;
 import dev.waggle.manager.adapter.rest.peer.ProbeResource;
 import dev.waggle.manager.adapter.rest.peer.ShownResource;
+import dev.waggle.manager.adapter.rest.site.SitesResource;
 import dev.waggle.manager.adapter.rest.stack.RunsResource;
 import dev.waggle.manager.adapter.rest.stack.ServiceComposeResource;
 import dev.waggle.manager.adapter.rest.stack.StacksResource;
@@ -98,6 +99,7 @@ public class EngineApiApplication extends Application {
         BackupResource.class,
         ApplyResource.class,
         StacksResource.class,
+        SitesResource.class,
         PlanResource.class,
         WhatIfResource.class,
         ServiceUpdateResource.class,

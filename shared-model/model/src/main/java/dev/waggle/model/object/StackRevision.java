@@ -55,6 +55,15 @@ public record StackRevision(
     return summary.state() == Rollout.CONVERGED;
   }
 
+  /** The newest revision has this state only if its tasks have converged, and a site has failed. */
+  public boolean hasFailed() {
+    return summary.state() == Rollout.FAILED;
+  }
+
+  public boolean isRollingOut() {
+    return summary.state() == Rollout.PROGRESSING;
+  }
+
   public StackRevision withState(Rollout state) {
     return withSummary(summary.withState(state));
   }

@@ -23,6 +23,8 @@ public enum Label {
   VOLUMES_ANONYMOUS("volumes.anonymous", Owner.SERVICE, "keep"),
   CLIENT_ADDRESS("client-address", Owner.SERVICE, "node"),
   OWN_NAMES("own-names", Owner.SERVICE, "api"),
+  SITE_CHECK("site.check", Owner.SERVICE, "/health"),
+  SITE_GRACE("site.grace", Owner.SERVICE, "2m"),
   AUTOSCALE("autoscale", Owner.SERVICE, "2-10"),
   AUTOSCALE_CPU("autoscale.cpu", Owner.SERVICE, "70%"),
   AUTOSCALE_MEMORY("autoscale.memory", Owner.SERVICE, "70%"),

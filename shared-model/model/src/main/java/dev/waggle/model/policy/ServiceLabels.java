@@ -48,6 +48,7 @@ final class ServiceLabels {
 
   List<LabelFault> faults() {
     read();
+    SiteLabels.read(reader);
     reader.requireExact(Label.CLIENT_ADDRESS, "node");
     return reader.faults();
   }

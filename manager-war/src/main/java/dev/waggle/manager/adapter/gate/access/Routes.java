@@ -224,6 +224,7 @@ public final class Routes {
               Console.VIEWER),
           new Row(
               "*", Paths.STACKS + "/**", Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("GET", Paths.SITES, Allow.MANAGERS, Served.HERE, Console.VIEWER),
           // Lists all mount sources and containers. Viewers see only pins and what blocks a task.
           new Row(
               "GET", Paths.LOCAL_VOLUMES, Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),

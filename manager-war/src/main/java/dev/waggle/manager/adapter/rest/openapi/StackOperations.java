@@ -3,6 +3,8 @@ package dev.waggle.manager.adapter.rest.openapi;
 import dev.waggle.manager.adapter.rest.stack.RunsResource;
 import dev.waggle.manager.adapter.rest.stack.ServiceComposeResource;
 import dev.waggle.manager.adapter.rest.stack.StacksResource;
+import dev.waggle.model.site.SiteCheck;
+import dev.waggle.model.site.SiteStatus;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RevisionText;
@@ -68,6 +70,15 @@ final class StackOperations {
             "stackRevision",
             "Returns the Compose files of a revision. Of other files and of variables it has only the names.")
         .answers(RevisionText.class);
+    api.get(Paths.SITES, "listSites", "Says what each site has last answered to this manager.")
+        .lists(SiteStatus.class);
+    api.post(
+            Paths.SITES + "/check/{stack}",
+            "checkSites",
+            "Requests the stack's sites after a rollout. Repeat it with the same Id while one is pending. One that fails marks the revision as failed.")
+        .takes(SiteCheck.Request.class)
+        .mayAnswer(409, "The revision is not the newest.")
+        .answers(SiteCheck.class);
     api.get(STACK + "export", "exportStack", "Writes what runs as a Compose file.")
         .sends("text/plain", Shapes.TEXT, "YAML. Secrets and configs are external.");
     api.get(

@@ -32,7 +32,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
       return newest.number();
     }
     long number = before.newestNumber();
-    if (newest != null && !newest.hasConverged()) {
+    if (newest != null && newest.isRollingOut()) {
       recordFinalState(newest);
     }
     if (changed
@@ -63,13 +63,24 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
     return number;
   }
 
-  /** An update that is replaced before its spec has run is no target for a rollback. */
+  /**
+   * An update that is replaced before its spec has run is no target for a rollback. Nor is a
+   * revision whose site has failed, and which was only scaled since.
+   */
   private Rollout foundState() {
     boolean neverRan =
         before.newest().isPresent()
             && before.services().stream()
                 .anyMatch(service -> new ServingRelease(before.state(), service).isOld());
-    return neverRan ? Rollout.FAILED : StackReport.worst(StackReport.currentProgress(before));
+    boolean stillFails =
+        before
+            .newest()
+            .filter(StackRevision::hasFailed)
+            .filter(failed -> Drift.of(before, failed).stream().noneMatch(Drift::isBeyondScaling))
+            .isPresent();
+    return neverRan || stillFails
+        ? Rollout.FAILED
+        : StackReport.worst(StackReport.currentProgress(before));
   }
 
   /** Whether this deploy recreates a removed service. The state in between gets no revision. */

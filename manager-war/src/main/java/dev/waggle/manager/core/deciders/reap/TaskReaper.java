@@ -16,6 +16,7 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.stack.Rollout;
@@ -154,7 +155,7 @@ public final class TaskReaper implements Decider {
         .flatMap(state.services()::get)
         .flatMap(Service::stack)
         .flatMap(stack -> state.revisionsOf(stack).stream().findFirst())
-        .filter(newest -> !newest.hasConverged())
+        .filter(StackRevision::isRollingOut)
         .isPresent();
   }
 }

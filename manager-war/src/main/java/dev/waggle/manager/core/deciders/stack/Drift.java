@@ -48,7 +48,7 @@ public final class Drift {
     return of(stack, revision).stream()
         .filter(
             change ->
-                revision.hasConverged()
+                !revision.isRollingOut()
                     || stack.service(change.name()).filter(UpdateFailure::wasRolledBack).isEmpty())
         .toList();
   }

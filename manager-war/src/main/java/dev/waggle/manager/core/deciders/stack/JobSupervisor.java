@@ -18,6 +18,7 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.policy.Label;
@@ -218,7 +219,7 @@ public final class JobSupervisor implements Decider {
     private Optional<String> failedDeploy() {
       return job.stack()
           .flatMap(name -> new Stack(draft.state(), name).newest())
-          .filter(newest -> !newest.hasConverged())
+          .filter(StackRevision::isRollingOut)
           .map(
               newest ->
                   new ServiceRollout(

@@ -40,7 +40,7 @@ public final class StackKeeper implements Decider {
       if (!draft.state().hasStack(name) && !revisions.isEmpty()) {
         RemovedStacks.add(draft, new Stack(draft.state(), name));
         revisions.forEach(draft::remove);
-      } else if (!revisions.isEmpty() && !revisions.get(0).hasConverged()) {
+      } else if (!revisions.isEmpty() && revisions.get(0).isRollingOut()) {
         long tasks =
             draft.state().servicesOfStack(name).stream()
                 .mapToLong(service -> draft.state().taskCountOf(service.id()))
@@ -56,7 +56,10 @@ public final class StackKeeper implements Decider {
     for (String name : due) {
       dueMillis.remove(name);
       Stack stack = new Stack(draft.state(), name);
-      stack.newest().ifPresent(newest -> check(draft, stack, newest, now));
+      stack
+          .newest()
+          .filter(StackRevision::isRollingOut)
+          .ifPresent(newest -> check(draft, stack, newest, now));
     }
   }
 

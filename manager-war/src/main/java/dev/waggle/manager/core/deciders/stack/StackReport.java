@@ -34,7 +34,7 @@ public final class StackReport {
     Rollout state = worst(parts);
     boolean isUnconfirmed =
         state == Rollout.CONVERGED
-            && stack.newest().filter(newest -> !newest.hasConverged()).isPresent();
+            && stack.newest().filter(StackRevision::isRollingOut).isPresent();
     return new StackStatus(
         stack.name(),
         stack.newestNumber(),
@@ -51,7 +51,7 @@ public final class StackReport {
         .map(row -> row.withBy(Texts.withHostname(stack.state(), row.by())))
         .map(
             row ->
-                row.number() == stack.newestNumber() && row.state() != Rollout.CONVERGED
+                row.number() == stack.newestNumber() && row.state() == Rollout.PROGRESSING
                     ? row.withState(status(stack).state())
                     : row)
         .toList();
@@ -80,7 +80,7 @@ public final class StackReport {
   private static List<Part> parts(Stack stack, StackRevision revision, List<Change> drift) {
     Set<String> drifted =
         drift.stream()
-            .filter(change -> !revision.hasConverged() && Drift.isBeyondScaling(change))
+            .filter(change -> revision.isRollingOut() && Drift.isBeyondScaling(change))
             .map(Change::name)
             .collect(Collectors.toSet());
     return awaitedServices(revision)

@@ -1,0 +1,81 @@
+package dev.waggle.cli.stack;
+
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.site.SiteCheck;
+import dev.waggle.model.site.SiteCheck.Outcome;
+import dev.waggle.model.site.SiteStatus;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** After a rollout, has the leader request the stack's sites, and prints their answers. */
+record SiteFollower(StackApi api, Terminal terminal, Consumer<String> progress) {
+  private static final String CERTIFICATE_LOG = "/services/https_certs/logs?stdout=1&tail=200";
+  private static final int LONGEST_REASON = 500;
+
+  /**
+   * @param changed whether this command has stored or followed the rollout
+   */
+  int follow(String stack, long revision, boolean changed) {
+    var request = new SiteCheck.Request(revision, UUID.randomUUID().toString(), changed);
+    Set<String> said = new HashSet<>();
+    while (true) {
+      SiteCheck check = api.checkSites(stack, request);
+      List<SiteStatus> pending = check.with(Outcome.PENDING);
+      if (pending.isEmpty()) {
+        return report(check);
+      }
+      for (SiteStatus site : pending) {
+        boolean isDown = site.state() == SiteStatus.State.DOWN;
+        if (said.add(isDown ? line(site) : site.url())) {
+          progress.accept(
+              isDown
+                  ? "  %s: asking again for up to %s s".formatted(line(site), check.waitSeconds())
+                  : "  " + site.url() + " waits for the proxy");
+        }
+      }
+      api.pause();
+    }
+  }
+
+  private int report(SiteCheck check) {
+    List<SiteStatus> passed = check.with(Outcome.PASSED);
+    List<SiteStatus> uncertified =
+        passed.stream()
+            .filter(site -> site.certificate().filter(one -> !one.valid()).isPresent())
+            .toList();
+    List<String> log = uncertified.isEmpty() ? List.of() : api.tryLog(CERTIFICATE_LOG);
+    for (SiteStatus site : passed) {
+      progress.accept(
+          line(site) + (uncertified.contains(site) ? "  " + certificate(site, log) : ""));
+    }
+    check.with(Outcome.WARNING).forEach(site -> terminal.printErr("warning: " + problem(site)));
+    check.with(Outcome.FAILED).forEach(site -> terminal.printErr(problem(site)));
+    return check.with(Outcome.FAILED).isEmpty() ? Exit.DONE : Exit.FAILED;
+  }
+
+  /** Quotes what the recipe has last logged about the name. */
+  private static String certificate(SiteStatus site, List<String> log) {
+    String prefix = site.host() + ": ";
+    boolean hasExpired = site.certificate().flatMap(SiteStatus.Certificate::expiresAt).isPresent();
+    return (hasExpired ? "its certificate has expired" : "no certificate yet")
+        + log.stream()
+            .filter(line -> line.startsWith(prefix))
+            .map(line -> Printable.cut(line.substring(prefix.length()), LONGEST_REASON))
+            .distinct()
+            .reduce((earlier, later) -> later)
+            .map(reason -> "; https_certs says: " + reason)
+            .orElse(": it is being ordered, see docker service logs https_certs");
+  }
+
+  private static String line(SiteStatus site) {
+    return site.url() + "  " + site.answer();
+  }
+
+  private static String problem(SiteStatus site) {
+    return line(site) + site.cause().map(cause -> ": " + cause).orElse("");
+  }
+}

@@ -1,0 +1,194 @@
+package dev.waggle.manager.app.site;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.waggle.manager.core.reading.site.Answer;
+import dev.waggle.manager.core.reading.site.Answer.Kind;
+import dev.waggle.model.site.Site;
+import dev.waggle.model.site.SiteStatus;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SNIServerName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * One GET to a port of this machine. The site's name goes only into SNI and {@code Host}, so no
+ * label can make a manager resolve a name or call another address. It reads only the head.
+ */
+final class SiteRequest {
+  /** The recipe's proxy answers 504 after four attempts of 2 s. */
+  static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+  private static final int MAX_HEAD = 256 << 10;
+  private static final Pattern STATUS = Pattern.compile("http/1\\.\\d (\\d{3})( .*)?");
+  private static final int DNS_NAME = 2;
+
+  /** The recipe's router {@code no-route} matches the first header, and answers with the second. */
+  private static final String CHECK = "Waggle-Check: 1";
+
+  private static final String NO_ROUTE = "waggle-route: none";
+  private static final List<String> TRAEFIK_404 =
+      List.of(
+          "content-length: 19",
+          "content-type: text/plain; charset=utf-8",
+          "x-content-type-options: nosniff");
+
+  private final Site site;
+  private final Duration timeout;
+  private final long began = System.nanoTime();
+  private Optional<SiteStatus.Certificate> certificate = Optional.empty();
+  private int bytes;
+
+  private SiteRequest(Site site, Duration timeout) {
+    this.site = site;
+    this.timeout = timeout;
+  }
+
+  static Answer send(Site site, int port, Duration timeout) {
+    return new SiteRequest(site, timeout).send(port);
+  }
+
+  private Answer send(int port) {
+    try (Socket plain = new Socket(Proxy.NO_PROXY)) {
+      plain.connect(new InetSocketAddress("127.0.0.1", port), remainingMillis());
+      plain.setSoTimeout(remainingMillis());
+      return exchange(site.secure() ? handshake(plain) : plain);
+    } catch (SocketTimeoutException e) {
+      return answer(Kind.TIMEOUT, 0);
+    } catch (SSLException e) {
+      return answer(e.getCause() instanceof IOException ? Kind.NO_PROXY : Kind.TLS_FAILED, 0);
+    } catch (IOException e) {
+      return answer(Kind.NO_PROXY, 0);
+    } catch (GeneralSecurityException e) {
+      return answer(Kind.TLS_FAILED, 0);
+    }
+  }
+
+  /** A new context each time: a resumed session would hide a new certificate. */
+  private Socket handshake(Socket plain) throws IOException, GeneralSecurityException {
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(new KeyManager[0], new TrustManager[] {new AnyCertificate()}, null);
+    SSLSocket socket =
+        (SSLSocket)
+            context.getSocketFactory().createSocket(plain, "127.0.0.1", plain.getPort(), true);
+    SSLParameters parameters = socket.getSSLParameters();
+    parameters.setServerNames(List.of(new SNIServerName(0, site.host().getBytes(ISO_8859_1)) {}));
+    socket.setSSLParameters(parameters);
+    socket.startHandshake();
+    certificate =
+        Optional.of(describe((X509Certificate) socket.getSession().getPeerCertificates()[0]));
+    return socket;
+  }
+
+  private SiteStatus.Certificate describe(X509Certificate leaf) throws CertificateParsingException {
+    List<String> covering = List.of(site.host(), site.host().replaceFirst("^[^.]+", "*"));
+    boolean hasName =
+        Objects.requireNonNullElse(leaf.getSubjectAlternativeNames(), List.<List<?>>of()).stream()
+            .filter(name -> name.get(0).equals(DNS_NAME))
+            .anyMatch(name -> covering.contains(name.get(1).toString().toLowerCase(Locale.ROOT)));
+    Instant end = leaf.getNotAfter().toInstant();
+    return new SiteStatus.Certificate(
+        hasName && end.isAfter(Instant.now()), hasName ? Optional.of(end) : Optional.empty());
+  }
+
+  private Answer exchange(Socket socket) throws IOException {
+    socket
+        .getOutputStream()
+        .write(
+            "GET %s HTTP/1.1\r\nHost: %s\r\nUser-Agent: waggle-check\r\nAccept: */*\r\n%s\r\nConnection: close\r\n\r\n"
+                .formatted(site.path(), site.host(), CHECK)
+                .getBytes(ISO_8859_1));
+    InputStream in = new BufferedInputStream(socket.getInputStream());
+    while (true) {
+      Matcher first = STATUS.matcher(line(socket, in));
+      if (!first.matches()) {
+        throw new IOException("not HTTP");
+      }
+      List<String> headers = new ArrayList<>();
+      for (String line = line(socket, in); !line.isEmpty(); line = line(socket, in)) {
+        headers.add(line);
+      }
+      int status = Integer.parseInt(first.group(1));
+      if (headers.contains(NO_ROUTE)) {
+        return answer(Kind.NO_ROUTE, 404);
+      }
+      if (status >= 200) { // else early hints, which the answer follows
+        return answer(
+            status == 404 && headers.containsAll(TRAEFIK_404) ? Kind.BARE_404 : Kind.HTTP, status);
+      }
+    }
+  }
+
+  private String line(Socket socket, InputStream in) throws IOException {
+    StringBuilder line = new StringBuilder();
+    while (true) {
+      socket.setSoTimeout(remainingMillis());
+      int next = in.read();
+      if (next < 0 || ++bytes > MAX_HEAD) {
+        throw new IOException("no complete head");
+      }
+      if (next == '\n') {
+        return line.toString().strip().toLowerCase(Locale.ROOT);
+      }
+      line.append((char) next);
+    }
+  }
+
+  private int remainingMillis() throws SocketTimeoutException {
+    long left = timeout.toMillis() - elapsedMillis();
+    if (left <= 0) {
+      throw new SocketTimeoutException();
+    }
+    return (int) left;
+  }
+
+  private long elapsedMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+  }
+
+  private Answer answer(Kind kind, int status) {
+    return new Answer(kind, status, Instant.now(), elapsedMillis(), certificate);
+  }
+
+  /** The peer is on loopback and is sent no secret. Its certificate is reported, not trusted. */
+  private static final class AnyCertificate implements X509TrustManager {
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType)
+        throws CertificateException {
+      throw new CertificateException("not a server");
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType) {}
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
+    }
+  }
+}

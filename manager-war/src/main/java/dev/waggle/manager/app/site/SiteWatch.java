@@ -1,0 +1,132 @@
+package dev.waggle.manager.app.site;
+
+import dev.waggle.manager.core.reading.site.Answer;
+import dev.waggle.manager.core.reading.site.SiteBoard;
+import dev.waggle.manager.core.reading.site.SiteBoard.Probe;
+import dev.waggle.manager.core.reading.site.SiteSource;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.site.SiteCheck;
+import dev.waggle.model.site.SiteStatus;
+import dev.waggle.node.Threads;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Sends the requests that the {@link SiteBoard} asks for. It needs no leader. */
+public final class SiteWatch implements SiteSource, AutoCloseable {
+  private static final Logger LOG = System.getLogger(SiteWatch.class.getName());
+  private static final long TICK_MILLIS = 1_000;
+  private static final int THREADS = 16;
+
+  /** A check holds a server thread, so the client asks again for slower answers. */
+  private static final long CHECK_WAIT_MILLIS = 1_000;
+
+  private final Supplier<Optional<ClusterState>> state;
+  private final SiteBoard board = new SiteBoard();
+  private final Thread thread = Threads.daemon("waggle-site-watch", this::run);
+
+  /** Two pools, so that no deploy waits behind the regular requests to sites that hang. */
+  private final ThreadPoolExecutor regular = pool();
+
+  private final ThreadPoolExecutor urgent = pool();
+
+  /**
+   * @param state empty on a worker
+   */
+  public SiteWatch(Supplier<Optional<ClusterState>> state) {
+    this.state = state;
+  }
+
+  /** Its queue holds at most one request for each site. */
+  private static ThreadPoolExecutor pool() {
+    ThreadPoolExecutor pool =
+        new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            5,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            work -> Threads.daemon("waggle-site-request", work),
+            new ThreadPoolExecutor.DiscardPolicy());
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
+  }
+
+  public void start() {
+    thread.start();
+  }
+
+  private void run() {
+    while (!regular.isShutdown()) {
+      try {
+        TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);
+        tick();
+      } catch (InterruptedException e) {
+        return;
+      } catch (RuntimeException e) {
+        LOG.log(Level.WARNING, "cannot check the sites: retrying", e);
+      }
+    }
+  }
+
+  private synchronized void tick() {
+    update();
+    board.due(now()).forEach(probe -> regular.execute(() -> send(probe)));
+  }
+
+  private void update() {
+    board.update(state.get().orElseGet(ClusterState::empty), now());
+  }
+
+  private void send(Probe probe) {
+    long sent = now();
+    Answer answer = SiteRequest.send(probe.site(), probe.port(), SiteRequest.TIMEOUT);
+    synchronized (this) {
+      board.record(probe, sent, answer);
+      notifyAll();
+    }
+  }
+
+  @Override
+  public synchronized List<SiteStatus> statuses() {
+    update();
+    return board.statuses();
+  }
+
+  @Override
+  public synchronized SiteCheck check(String stack, SiteCheck.Request request) {
+    long end = now() + CHECK_WAIT_MILLIS;
+    while (true) {
+      update();
+      board.due(stack, request, now()).forEach(probe -> urgent.execute(() -> send(probe)));
+      SiteCheck check = board.check(stack, request, now());
+      long left = end - now();
+      if (left <= 0 || check.with(SiteCheck.Outcome.PENDING).isEmpty()) {
+        return check;
+      }
+      try {
+        wait(left);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return check;
+      }
+    }
+  }
+
+  private static long now() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  @Override
+  public void close() {
+    regular.shutdownNow();
+    urgent.shutdownNow();
+    Threads.end(Duration.ofSeconds(2), thread);
+  }
+}

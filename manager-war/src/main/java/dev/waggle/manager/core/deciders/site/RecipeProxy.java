@@ -1,0 +1,82 @@
+package dev.waggle.manager.core.deciders.site;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.lookup.NetworkTargets;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.site.Site;
+import dev.waggle.model.site.TraefikLabels;
+import dev.waggle.model.spec.network.PortProtocol;
+import dev.waggle.model.spec.network.PublishMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The Traefik of the stack {@code https}, as {@code examples/https/setup} deploys it. */
+public record RecipeProxy(ClusterState state, Service service) {
+  public static final String STACK = "https";
+  public static final String NETWORK = "web";
+
+  /** The router that marks the answer to a check which no other router takes. 0.4 has none. */
+  private static final String NO_ROUTE = "no-route";
+
+  public static Optional<RecipeProxy> of(ClusterState state) {
+    return state
+        .serviceNamed(STACK + "_proxy")
+        .filter(service -> service.stack().equals(Optional.of(STACK)))
+        .filter(service -> networks(state, service.spec()).contains(NETWORK))
+        .filter(any -> state.serviceNamed(STACK + "_certs").isPresent())
+        .map(service -> new RecipeProxy(state, service));
+  }
+
+  /** Returns the names of the service's networks. */
+  public static Set<String> networks(ClusterState state, ServiceSpec spec) {
+    return spec.taskNetworks().stream()
+        .flatMap(one -> NetworkTargets.find(state, one).map(Network::name).or(one::target).stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the port at which the routing mesh of every node leads to the proxy. */
+  public Optional<Integer> port(boolean secure) {
+    return service.endpoint().portsOrEmpty().stream()
+        .filter(port -> port.targetPortOrZero() == (secure ? 443 : 80))
+        .filter(port -> port.protocolOrDefault() == PortProtocol.TCP)
+        .filter(port -> port.publishModeOrDefault() == PublishMode.INGRESS)
+        .map(port -> (int) port.publishedPortOrZero())
+        .findFirst();
+  }
+
+  public boolean marksMissingRoutes() {
+    return state
+        .serviceNamed(STACK + "_certs")
+        .filter(certs -> TraefikLabels.of(certs.spec()).rules().containsKey(NO_ROUTE))
+        .isPresent();
+  }
+
+  /**
+   * Whether the service's labels are meant for this proxy. One that lacks its network has forgotten
+   * it, unless it is on a network with another Traefik.
+   */
+  public boolean serves(ServiceSpec spec) {
+    TraefikLabels labels = TraefikLabels.of(spec);
+    if (labels.labels().isEmpty() || !labels.isEnabled()) {
+      return false;
+    }
+    Set<String> own = networks(state, spec);
+    return own.contains(NETWORK)
+        || state.services().stream()
+            .filter(other -> !other.id().equals(service.id()))
+            .filter(other -> other.spec().imageOrEmpty().matches("(.*/)?traefik([:@].*)?"))
+            .allMatch(other -> Collections.disjoint(own, networks(state, other.spec())));
+  }
+
+  /** Returns the service's sites at this proxy. */
+  public List<Site> sitesOf(Service other) {
+    return serves(other.spec())
+        ? Site.of(other.spec()).stream().filter(site -> port(site.secure()).isPresent()).toList()
+        : List.of();
+  }
+}

@@ -1,0 +1,14 @@
+package dev.waggle.manager.core.reading.site;
+
+import dev.waggle.model.site.SiteCheck;
+import dev.waggle.model.site.SiteStatus;
+import java.util.List;
+
+/** The answers that this manager gets from the sites. */
+public interface SiteSource {
+  /** Returns the last answers, sorted by name. It sends no request. */
+  List<SiteStatus> statuses();
+
+  /** Requests the stack's sites, and waits a moment for their answers. */
+  SiteCheck check(String stack, SiteCheck.Request request);
+}

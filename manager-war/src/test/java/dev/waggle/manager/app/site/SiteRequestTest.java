@@ -1,0 +1,70 @@
+package dev.waggle.manager.app.site;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.manager.core.reading.site.Answer;
+import dev.waggle.manager.core.reading.site.Answer.Kind;
+import dev.waggle.model.site.Site;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SiteRequestTest {
+  /** The name resolves nowhere: the request must not depend on it. */
+  private static final Site SITE = new Site("web", false, "shop.invalid", "/up?x=1", "shop", true);
+
+  private final List<String> request = new CopyOnWriteArrayList<>();
+
+  /** The server keeps the connection open, as if an endless body followed. */
+  private Answer ask(String response, Duration timeout) throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      var answer =
+          CompletableFuture.supplyAsync(
+              () -> SiteRequest.send(SITE, server.getLocalPort(), timeout));
+      try (Socket client = server.accept()) {
+        new BufferedReader(new InputStreamReader(client.getInputStream(), ISO_8859_1))
+            .lines()
+            .takeWhile(line -> !line.isEmpty())
+            .forEach(request::add);
+        client.getOutputStream().write(response.replace("|", "\r\n").getBytes(ISO_8859_1));
+        return answer.get();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "HTTP/1.1 302 Found|Location: http://other.invalid/||, HTTP, 302",
+    "HTTP/1.1 103 Early Hints|Link: x||HTTP/1.1 500 Oops||body, HTTP, 500",
+    "HTTP/1.1 418 Teapot|Waggle-Route: none||, NO_ROUTE, 404",
+    "HTTP/1.1 404 Not Found|Content-Type: text/html||, HTTP, 404",
+    "HTTP/1.1 404|Content-Type: text/plain; charset=utf-8|X-Content-Type-Options: nosniff|Content-Length: 19||, BARE_404, 404",
+    "SSH-2.0|, NO_PROXY, 0"
+  })
+  void only_the_head_counts(String response, Kind kind, int status) throws Exception {
+    Answer answer = ask(response, Duration.ofMinutes(1));
+
+    assertThat(answer.kind()).isEqualTo(kind);
+    assertThat(answer.status()).isEqualTo(status);
+    assertThat(request).contains("GET /up?x=1 HTTP/1.1", "Host: shop.invalid", "Waggle-Check: 1");
+  }
+
+  @Test
+  void a_head_that_never_ends_times_out() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      assertThat(SiteRequest.send(SITE, silent.getLocalPort(), Duration.ofMillis(200)).kind())
+          .isEqualTo(Kind.TIMEOUT);
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package dev.waggle.model.site;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The rule of a Traefik router, as far as a plain GET can be derived from it. */
+public final class Rule {
+  private static final int MAX_LENGTH = 10_000;
+  private static final int MAX_DEPTH = 20;
+  private static final int MAX_PATHS = 20;
+
+  private static final Pattern TOKEN =
+      Pattern.compile("\\G\\s*(&&|\\|\\||[!(),]|\\w+|`[^`]*`|\"[^\"\\\\]*\")");
+  private static final Pattern HOST = Pattern.compile("[a-z0-9]([a-z0-9._-]{0,251}[a-z0-9])?");
+  private static final Pattern PATH = Pattern.compile("/[\\w.~!$&'()*+,;=:@/-]{0,500}");
+
+  /** Three-valued logic, ordered so that "and" is the minimum and "or" the maximum. */
+  private static final int NO = -1;
+
+  private static final int PERHAPS = 0;
+  private static final int YES = 1;
+
+  private interface Term {
+    int match(String host, String path);
+  }
+
+  private final Deque<String> tokens = new ArrayDeque<>();
+  private final Set<String> hosts = new LinkedHashSet<>();
+  private final Set<String> paths = new LinkedHashSet<>(List.of("/"));
+  private final Term root;
+  private boolean isValid;
+
+  public Rule(String text) {
+    Matcher token = TOKEN.matcher(text);
+    int end = 0;
+    while (text.length() <= MAX_LENGTH && token.find()) {
+      tokens.add(token.group(1));
+      end = token.end();
+    }
+    isValid = text.substring(end).isBlank();
+    root = or(0);
+    isValid &= tokens.isEmpty();
+  }
+
+  /** Returns the names in its {@code Host} matchers, in lower case. */
+  public List<String> hosts() {
+    return isValid ? List.copyOf(hosts) : List.of();
+  }
+
+  /** Whether a GET without further headers is certain to match. */
+  public boolean matches(String host, String path) {
+    return isValid && root.match(host, path) == YES;
+  }
+
+  /** Returns a path of this host that matches: the root, or else one that the rule names. */
+  public Optional<String> path(String host) {
+    return paths.stream().limit(MAX_PATHS).filter(path -> matches(host, path)).findFirst();
+  }
+
+  private Term or(int depth) {
+    List<Term> terms = new ArrayList<>();
+    do {
+      terms.add(and(depth));
+    } while (take("||"));
+    return (host, path) -> terms.stream().mapToInt(one -> one.match(host, path)).max().orElse(NO);
+  }
+
+  private Term and(int depth) {
+    List<Term> terms = new ArrayList<>();
+    do {
+      terms.add(single(depth));
+    } while (take("&&"));
+    return (host, path) -> terms.stream().mapToInt(one -> one.match(host, path)).min().orElse(NO);
+  }
+
+  private Term single(int depth) {
+    if (depth < MAX_DEPTH && take("!")) {
+      Term negated = single(depth + 1);
+      return (host, path) -> -negated.match(host, path);
+    }
+    if (depth < MAX_DEPTH && take("(")) {
+      Term inner = or(depth + 1);
+      isValid &= take(")");
+      return inner;
+    }
+    String name = next();
+    isValid &= name.matches("\\w+") && take("(");
+    List<String> arguments = new ArrayList<>();
+    do {
+      String quoted = next();
+      isValid &= quoted.startsWith("`") || quoted.startsWith("\"");
+      arguments.add(isValid ? quoted.substring(1, quoted.length() - 1) : "");
+    } while (take(","));
+    isValid &= take(")");
+    return matcher(name.toLowerCase(Locale.ROOT), arguments);
+  }
+
+  /** Traefik 3 takes one argument. With several it drops the router, which a request then shows. */
+  private Term matcher(String name, List<String> arguments) {
+    if (name.equals("host")) {
+      List<String> names = arguments.stream().map(one -> one.toLowerCase(Locale.ROOT)).toList();
+      names.stream().filter(HOST.asMatchPredicate()).forEach(hosts::add);
+      return (host, path) -> names.contains(host) ? YES : NO;
+    }
+    if (name.equals("path") || name.equals("pathprefix")) {
+      arguments.stream().filter(PATH.asMatchPredicate()).forEach(paths::add);
+      boolean isPrefix = !name.equals("path");
+      return (host, path) ->
+          arguments.stream().anyMatch(isPrefix ? path::startsWith : path::equals) ? YES : NO;
+    }
+    return (host, path) -> PERHAPS;
+  }
+
+  private String next() {
+    return tokens.isEmpty() ? "" : tokens.remove();
+  }
+
+  private boolean take(String token) {
+    return token.equals(tokens.peek()) && tokens.remove(token);
+  }
+}

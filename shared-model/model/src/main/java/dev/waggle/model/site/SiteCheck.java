@@ -1,0 +1,38 @@
+package dev.waggle.model.site;
+
+import dev.waggle.model.meta.OpenEnum;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What a stack's sites answer after a rollout.
+ *
+ * @param waitSeconds the longest that the client may still have to ask
+ */
+public record SiteCheck(List<Result> sites, long waitSeconds) {
+  /**
+   * @param id chosen by the client, and the same in each repeat: the grace period begins with it
+   * @param changed whether the client has stored or followed this rollout
+   */
+  public record Request(long revision, String id, boolean changed) {}
+
+  public record Result(SiteStatus site, Outcome outcome) {}
+
+  public enum Outcome implements OpenEnum {
+    /** It does not answer, but the deploy is not known to be the cause. */
+    WARNING,
+    PASSED,
+    /** Ask again. */
+    PENDING,
+    /** The revision has failed, and is no default target of a rollback. */
+    FAILED;
+
+    public String apiName() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public List<SiteStatus> with(Outcome outcome) {
+    return sites.stream().filter(one -> one.outcome() == outcome).map(Result::site).toList();
+  }
+}

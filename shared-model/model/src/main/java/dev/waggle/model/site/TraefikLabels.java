@@ -1,0 +1,86 @@
+package dev.waggle.model.site;
+
+import dev.waggle.model.meta.Spelling;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The labels of a service that are meant for Traefik, misspelt ones included. */
+public record TraefikLabels(SortedMap<String, String> labels) {
+  private static final String ROOT = "traefik";
+  private static final int MAX_EDITS = 2;
+  private static final Pattern RULE = Pattern.compile("traefik\\.http\\.routers\\.([^.]+)\\.rule");
+  private static final Pattern OTHER_PROTOCOL = Pattern.compile("traefik\\.(tcp|udp)\\..*");
+
+  /** Traefik ignores the case of keys, so they are in lower case here. */
+  public static TraefikLabels of(ServiceSpec spec) {
+    SortedMap<String, String> labels = new TreeMap<>();
+    spec.labelsOrEmpty()
+        .forEach(
+            (key, value) -> {
+              String lower = key.toLowerCase(Locale.ROOT);
+              int dot = lower.indexOf('.');
+              if (dot > 0
+                  && Math.abs(dot - ROOT.length()) <= MAX_EDITS
+                  && Spelling.distance(lower.substring(0, dot), ROOT) <= MAX_EDITS) {
+                labels.put(lower, value);
+              }
+            });
+    return new TraefikLabels(Collections.unmodifiableSortedMap(labels));
+  }
+
+  /** The name that {@code x-waggle-site} gives a router. Services differ in name, so these do. */
+  public static String declaredRouter(String service, int number) {
+    return "waggle-" + service.toLowerCase(Locale.ROOT) + "-" + number;
+  }
+
+  public boolean isEnabled() {
+    return labels.getOrDefault("traefik.enable", "true").equalsIgnoreCase("true");
+  }
+
+  /** Returns the rule of each HTTP router, by the router's name. */
+  public SortedMap<String, String> rules() {
+    SortedMap<String, String> rules = new TreeMap<>();
+    labels.forEach(
+        (key, value) -> {
+          Matcher rule = RULE.matcher(key);
+          if (rule.matches()) {
+            rules.put(rule.group(1), value);
+          }
+        });
+    return rules;
+  }
+
+  /** Returns the labels whose value is a {@code Host} rule, but whose key is no router's rule. */
+  public SortedMap<String, String> strayRules() {
+    SortedMap<String, String> stray = new TreeMap<>(labels);
+    stray.keySet().removeIf(RULE.asMatchPredicate().or(OTHER_PROTOCOL.asMatchPredicate()));
+    stray.values().removeIf(value -> new Rule(value).hosts().isEmpty());
+    return stray;
+  }
+
+  public Optional<String> ofRouter(String router, String option) {
+    return Optional.ofNullable(labels.get("traefik.http.routers." + router + "." + option));
+  }
+
+  /** Returns a router's entry points. The recipe's default is {@code websecure}. */
+  public List<String> entryPoints(String router) {
+    return List.of(ofRouter(router, "entrypoints").orElse("websecure").strip().split("\\s*,\\s*"));
+  }
+
+  /** Returns the port of the tasks that a router leads to. */
+  public Optional<String> port(String router) {
+    String service = ofRouter(router, "service").orElse("").toLowerCase(Locale.ROOT);
+    String prefix = "traefik.http.services." + (service.isEmpty() ? "" : service + ".");
+    return labels.keySet().stream()
+        .filter(key -> key.startsWith(prefix) && key.endsWith(".loadbalancer.server.port"))
+        .findFirst()
+        .map(labels::get);
+  }
+}
