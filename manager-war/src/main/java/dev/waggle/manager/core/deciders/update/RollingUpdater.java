@@ -228,6 +228,7 @@ public final class RollingUpdater implements Decider {
                         .flatMap(slot -> search.apply(slot).stream())
                         .filter(answer -> answer.searched() || isLate)
                         .flatMap(answer -> answer.obstacle().stream())
+                        .map(why -> "deploy again once this is settled: " + why)
                         .findFirst());
     if (obstacle.isPresent()) {
       // No failure action: the spec must stay, because a move of the data may be what it needs.
