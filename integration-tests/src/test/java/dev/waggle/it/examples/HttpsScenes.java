@@ -32,8 +32,11 @@ public abstract class HttpsScenes {
     try (Pebble ca = Pebble.start(example.hosts(), directory, Duration.ofDays(1))) {
       ca.pointOnlyForTheCa("shop.test", 1);
       assertThat(manager.run(ca.setup("me@shop.test"))).contains("HTTPS is ready");
-      manager.run(
-          "waggle stack deploy --yes --quiet --resolve-image never -c src/test/resources/examples/site.yaml s");
+      String deploy =
+          "waggle stack deploy --yes --resolve-image never -c src/test/resources/examples/";
+      assertThat(manager.run(deploy + "site.yaml s")).contains("\nhttps://shop.test  200");
+      assertThat(manager.run(3, "GRACE=1s PORT=80 " + deploy + "one-line.yaml blog"))
+          .contains("https://blog.test  ");
 
       Command.Answer page =
           eventually("a certificate for shop.test")

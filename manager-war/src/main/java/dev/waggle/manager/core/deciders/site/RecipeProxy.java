@@ -24,11 +24,13 @@ public record RecipeProxy(ClusterState state, Service service) {
   private static final String NO_ROUTE = "no-route";
 
   public static Optional<RecipeProxy> of(ClusterState state) {
+    if (state.serviceNamed(STACK + "_certs").isEmpty()) {
+      return Optional.empty();
+    }
     return state
         .serviceNamed(STACK + "_proxy")
         .filter(service -> service.stack().equals(Optional.of(STACK)))
         .filter(service -> networks(state, service.spec()).contains(NETWORK))
-        .filter(any -> state.serviceNamed(STACK + "_certs").isPresent())
         .map(service -> new RecipeProxy(state, service));
   }
 

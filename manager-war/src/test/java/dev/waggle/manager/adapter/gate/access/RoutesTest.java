@@ -45,6 +45,8 @@ class RoutesTest {
       GET    /waggle/v1/services/x/explain        viewer        L
       GET    /waggle/v1/settings                  viewer        L
       GET    /waggle/v1/local-volumes             administrator L
+      GET    /waggle/v1/sites                     viewer        H
+      POST   /waggle/v1/sites/check/shop          none          -
       GET    /waggle/v1/usage                     viewer        L
       GET    /waggle/v1/rebalance                 viewer        L
       POST   /waggle/v1/plan                      viewer        L
