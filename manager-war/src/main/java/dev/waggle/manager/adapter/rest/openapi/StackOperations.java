@@ -75,7 +75,7 @@ final class StackOperations {
     api.post(
             Paths.SITES + "/check/{stack}",
             "checkSites",
-            "Requests the stack's sites after a rollout. Repeat it with the same Id while one is pending. One that fails marks the revision as failed.")
+            "Requests the stack's sites after a rollout. Repeat it with the same ID while one is pending. One that fails marks the revision as failed.")
         .takes(SiteCheck.Request.class)
         .mayAnswer(409, "The revision is not the newest.")
         .answers(SiteCheck.class);

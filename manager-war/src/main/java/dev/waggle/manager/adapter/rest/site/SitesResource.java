@@ -43,7 +43,7 @@ public class SitesResource {
     SiteCheck.Request request = Fields.strict(body, SiteCheck.Request.class);
     if (!request.id().matches("[\\w-]{1,64}")) {
       throw new RejectedException(
-          Rejection.badParameter("Id must be 1 to 64 letters, digits, - and _"));
+          Rejection.badParameter("ID must be 1 to 64 letters, digits, - and _"));
     }
     Stack.existing(proposals.read(), name).orThrow();
     SiteCheck check = sites.check(name, request);
