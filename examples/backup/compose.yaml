@@ -12,6 +12,8 @@ services:
       mode: replicated-job
       labels:
         dev.waggle.timeout: 2h
+        # So `waggle stack run --rm SERVICE now` counts as a run of the job.
+        dev.waggle.cron.alias: now
 
   # The volume or bind at /data.
   files:

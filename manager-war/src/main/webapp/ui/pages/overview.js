@@ -12,6 +12,7 @@ import { since } from "../parts/time.js";
 import { href, listQuery, route, setQuery } from "../router.js";
 import { gaugeLegend, nodeGauges } from "../usage/node.js";
 import { usageOf } from "../usage/source.js";
+import { scheduledJobs } from "./jobs.js";
 
 /** @typedef {import("../types.js").View<"overview">} Overview */
 /** @typedef {Overview["Problems"][0]} Problem */
@@ -113,7 +114,7 @@ export function overviewPage(now) {
   const source = view("overview", listQuery(now, "service"));
   const used = usageOf("node", source.data?.Rows);
   const content = (/** @type {Overview} */ overview) =>
-    html`${headline(overview.Frame)} ${problems(overview)}
+    html`${headline(overview.Frame)} ${problems(overview)} ${scheduledJobs()}
       <section id="map" class="section">
         <div class="toolbar">
           <h2>Where it runs</h2>

@@ -6,7 +6,7 @@ import { icon } from "../parts/icons.js";
 import { mark } from "../parts/mark.js";
 import { refused, skeleton } from "../parts/states.js";
 import { text, titled } from "../parts/text.js";
-import { failingSince } from "../parts/time.js";
+import { ago, failingSince } from "../parts/time.js";
 import { href, listQuery } from "../router.js";
 import { may } from "../session.js";
 import { rangeTag, usageTab } from "../usage/service.js";
@@ -55,11 +55,12 @@ function actions(service) {
 
 /** One line of fixed height, so that nothing below moves. @param {Service} service @param {string} summary */
 function status(service, summary) {
-  const { Health, Update, Why, Failing } = service;
+  const { Health, Update, Why, Failing, LastSuccess } = service;
   return html`<p id="status" class="status">
     ${keyed(
       `${summary} ${Update?.Text}`,
       html`${mark(Health, html`<strong>${text(summary)}</strong>`)}
+      ${LastSuccess ? html`<span class="whole">Last success ${ago(LastSuccess)}</span>` : nothing}
       ${Update ? html`<span class="load busy"><meter aria-label="Update" max=${Update.Total} value=${Update.Done}></meter><span>${text(Update.Text)}</span></span>` : nothing}
       ${Why && !(Update && Why.endsWith(`${Update.Text}.`)) ? html`<span class="muted clip">${titled(failingSince(Failing) + Why)}</span>` : nothing}`,
     )}${rangeTag(service)}

@@ -47,7 +47,11 @@ abstract class PolicyScenes {
       browser.assertAccessible("policy-plan");
       browser.clickAt("#confirm:not([aria-disabled=true])");
       browser.shows(".policy", "Next run", "03:15 UTC", "completed");
+      browser.shows("#status", "Last success");
       browser.assertAccessible("policy-runs");
+      browser.visit("");
+      browser.shows("#jobs", "prices", "s ago", "No backup of the swarm's own state");
+      browser.assertAccessible("policy-overview");
       shop.awaitRunning("cart", 1);
       browser.visit("history");
       browser.shows(".history-text", "otto started a run of prices");

@@ -16,6 +16,7 @@ import dev.waggle.manager.core.deciders.policy.Autoscaler;
 import dev.waggle.manager.core.deciders.policy.CronClock;
 import dev.waggle.manager.core.deciders.policy.MoveSupervisor;
 import dev.waggle.manager.core.deciders.policy.Rebalancer;
+import dev.waggle.manager.core.deciders.policy.RunsByHand;
 import dev.waggle.manager.core.deciders.policy.StartGate;
 import dev.waggle.manager.core.deciders.policy.StartOrder;
 import dev.waggle.manager.core.deciders.policy.VolumePinner;
@@ -57,7 +58,8 @@ public final class Deciders {
       Dispatcher dispatcher, ControlLimits limits, Predicate<ClusterState> isSettled) {
     List<Decider> all = new ArrayList<>(List.of(dispatcher, new Promotion(), new RootRotator()));
     List<Decider> pausable =
-        new ArrayList<>(List.of(new Autoscaler(dispatcher.usage()), new OneOffReaper()));
+        new ArrayList<>(
+            List.of(new Autoscaler(dispatcher.usage()), new RunsByHand(), new OneOffReaper()));
     pausable.addAll(
         taskDeciders(
             new CronClock(true),

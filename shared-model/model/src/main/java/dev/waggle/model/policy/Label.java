@@ -17,6 +17,7 @@ public enum Label {
   CRON_ZONE("cron.zone", Owner.SERVICE, "Europe/Berlin"),
   CRON_OVERLAP("cron.overlap", Owner.SERVICE, "skip"),
   CRON_LATE("cron.late", Owner.SERVICE, "3h"),
+  CRON_ALIAS("cron.alias", Owner.SERVICE, "now"),
   TIMEOUT("timeout", Owner.SERVICE, "30m"),
   VOLUMES("volumes", Owner.SERVICE, "pinned"),
   VOLUMES_BINDS("volumes.binds", Owner.SERVICE, "/data"),

@@ -19,6 +19,9 @@ public final class OneOff {
   /** Present if the job runs the service's own command on writable data. */
   public static final String SERVER = SERVICE + ".server";
 
+  /** The id of the cron job whose work the run does, so that its success counts there. */
+  public static final String RUN_OF = SERVICE + ".run-of";
+
   /** The rows and columns that the terminal has at the start. */
   public static final String SIZE = SERVICE + ".size";
 

@@ -101,8 +101,28 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
     if (!servedData().isEmpty()) {
       labels.put(OneOff.SERVER, "true");
     }
+    if (isRunOfCronJob()) {
+      labels.put(OneOff.RUN_OF, service.key());
+    }
     request.size().ifPresent(size -> labels.put(OneOff.SIZE, size));
     return labels;
+  }
+
+  /** Whether it does all that a scheduled run does. Any override could make it do less. */
+  private boolean isRunOfCronJob() {
+    ServiceSpec spec = service.spec();
+    String alias = spec.labelsOrEmpty().getOrDefault(Label.CRON_ALIAS.key(), "").strip();
+    List<String> command = request.command();
+    return service.cron().isPresent()
+        && spec.modeOrDefault() instanceof ServiceMode.ReplicatedJob job
+        && job.wantedTasks() == 1
+        && request.entrypoint().isEmpty()
+        && request.env().isEmpty()
+        && request.user().isEmpty()
+        && request.dir().isEmpty()
+        && (command.isEmpty()
+            || spec.taskTemplateOrEmpty().containerOrEmpty().args().equals(Optional.of(command))
+            || (!alias.isEmpty() && command.equals(List.of(alias.split("\\s+")))));
   }
 
   private ContainerSpec container(ContainerSpec own) {

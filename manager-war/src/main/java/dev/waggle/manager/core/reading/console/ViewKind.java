@@ -9,6 +9,7 @@ public enum ViewKind {
   TOPOLOGY("topology", TopologyView.class, 60, "state", "name"),
   SERVICES("services", ServicesView.class, 100, "name", "state", "running", "image", "changed"),
   SERVICE("services/{id}", ServiceView.class, 100, "slot", "state", "node", "since"),
+  JOBS("jobs", JobsView.class, 100, "state", "name"),
   TASKS("tasks", TasksView.class, 100, "slot", "state", "node", "since"),
   NODES("nodes", NodesView.class, 100, "name", "state", "role", "cpu", "memory", "tasks"),
   STACKS("stacks", StacksView.class, 100, "name", "state"),

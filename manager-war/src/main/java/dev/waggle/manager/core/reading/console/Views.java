@@ -27,6 +27,7 @@ public final class Views {
       case TOPOLOGY -> TopologyView.of(survey, query);
       case SERVICES -> ServicesView.of(survey, query);
       case SERVICE -> ServiceView.of(survey, query);
+      case JOBS -> JobsView.of(survey, query);
       case TASKS -> TasksView.of(survey, query);
       case NODES -> NodesView.of(survey, query);
       case STACKS -> StacksView.of(survey, query);

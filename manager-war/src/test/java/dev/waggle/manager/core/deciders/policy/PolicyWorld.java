@@ -130,7 +130,7 @@ public final class PolicyWorld {
 
   private List<Decider> newDeciders(UsageBook figures) {
     return Stream.of(
-            Stream.of(new Autoscaler(figures), new OneOffReaper()),
+            Stream.of(new Autoscaler(figures), new RunsByHand(), new OneOffReaper()),
             Deciders.taskDeciders(
                 new CronClock(true),
                 pulls.map(RollingUpdater::new).orElseGet(RollingUpdater::new),

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param countedTo all scheduled times up to this one are handled, so no leader repeats them
  * @param next the next scheduled time
- * @param past the last finished, skipped or missed runs, oldest first
+ * @param past the last finished, skipped or missed runs, oldest first. The last success stays
  * @param clockWasWrongAt when {@code countedTo} was found far ahead of the clock, and set back
  */
 @RecordBuilder
@@ -48,7 +49,7 @@ public record CronState(
     }
   }
 
-  /** A past run. {@code why} explains the result, and is empty if the run completed. */
+  /** A past run. {@code why} explains the result, or is empty. */
   public record Past(Instant due, Instant endedAt, Result result, String why) {
     public String text(Schedule schedule) {
       boolean ran = result == Result.COMPLETED || result == Result.FAILED;
@@ -73,10 +74,21 @@ public record CronState(
   }
 
   public CronState plus(Past newest) {
+    List<Past> all = Stream.concat(past.stream(), Stream.of(newest)).toList();
+    int success = all.stream().map(Past::result).toList().lastIndexOf(Result.COMPLETED);
     return withPast(
-        Stream.concat(
-                past.stream().skip(Math.max(0, past.size() + 1 - MAX_PAST_RUNS)), Stream.of(newest))
+        IntStream.range(0, all.size())
+            .filter(index -> index == success || index >= all.size() - MAX_PAST_RUNS)
+            .mapToObj(all::get)
             .toList());
+  }
+
+  /** When the last kept run with this result ended. */
+  public Optional<Instant> lastEnd(Result result) {
+    return past.stream()
+        .filter(one -> one.result() == result)
+        .reduce((older, newer) -> newer)
+        .map(Past::endedAt);
   }
 
   public Optional<Past> last() {

@@ -1,0 +1,74 @@
+package dev.waggle.manager.core.reading.console;
+
+import dev.waggle.manager.core.reading.health.Frame;
+import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
+import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.model.object.service.CronState;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The cron jobs, such as backups, the worst first. A view of the past has none, because the history
+ * lacks their runs.
+ *
+ * @param swarmBackup when {@code waggle backup} last wrote the swarm's own state
+ */
+public record JobsView(
+    long index, Frame frame, Optional<Instant> swarmBackup, Window window, List<Row> rows)
+    implements ViewAnswer {
+  /**
+   * One cron job.
+   *
+   * @param lastFailure among its last ten runs
+   */
+  public record Row(
+      String id,
+      String name,
+      Health health,
+      boolean running,
+      Optional<Instant> lastSuccess,
+      Optional<Instant> lastFailure,
+      Optional<Instant> nextRun) {}
+
+  static JobsView of(HealthSurvey survey, ViewQuery query) {
+    boolean isPresent = survey.facts().managers().isPresent();
+    Window.Page<ServiceHealth> page =
+        Window.paginate(
+            query,
+            survey.services().stream()
+                .filter(job -> isPresent && job.service().cron().isPresent())
+                .toList(),
+            job ->
+                query.matchesHealth(job.health())
+                    && query.matchesStack(job.stack())
+                    && query.matchesText(job.service().key(), job.name()),
+            query.sort().equals("name")
+                ? Comparator.comparing(ServiceHealth::name)
+                : Comparator.comparing(ServiceHealth::health));
+    return new JobsView(
+        survey.index(),
+        survey.frame(),
+        survey
+            .state()
+            .cluster()
+            .map(cluster -> cluster.bookkeeping().lastBackup())
+            .filter(at -> isPresent && at.isAfter(Instant.EPOCH)),
+        page.window(),
+        page.rows(JobsView::row));
+  }
+
+  private static Row row(ServiceHealth job) {
+    CronState cron = job.service().cron().orElseThrow();
+    return new Row(
+        job.service().key(),
+        job.name(),
+        job.health(),
+        cron.run().isPresent(),
+        cron.lastEnd(CronState.Result.COMPLETED),
+        cron.lastEnd(CronState.Result.FAILED),
+        cron.next());
+  }
+}

@@ -1,0 +1,52 @@
+// The overview's list of scheduled jobs, such as backups, and the swarm's own last backup.
+import { html, nothing } from "../lit.js";
+import { view } from "../live.js";
+import { mark } from "../parts/mark.js";
+import { table } from "../parts/table.js";
+import { count, titled } from "../parts/text.js";
+import { ago, until } from "../parts/time.js";
+import { href, route } from "../router.js";
+
+const MAX_JOBS = 10;
+
+/** @type {import("../parts/table.js").Column<import("../types.js").Row<"jobs">>[]} */
+const COLUMNS = [
+  {
+    title: "Job",
+    cell: ({ Name, Health }) =>
+      mark(Health, html`<a href=${href(["services", Name])}>${titled(Name)}</a>`),
+  },
+  {
+    title: "Last success",
+    size: "m",
+    cell: ({ LastSuccess }) => (LastSuccess ? ago(LastSuccess) : "None known"),
+  },
+  { title: "Last failure", size: "m", cell: ({ LastFailure }) => ago(LastFailure) },
+  {
+    title: "Next run",
+    size: "m",
+    cell: ({ Running, NextRun }) =>
+      Running ? "Runs now" : NextRun ? until(NextRun) : "Only by hand",
+  },
+];
+
+export function scheduledJobs() {
+  if (route().query.at) return nothing;
+  const source = view("jobs", { limit: String(MAX_JOBS) });
+  if (!source.data?.Frame.Counts.Services) return nothing;
+  const { Rows, Window, SwarmBackup } = source.data;
+  const more = Window.Total - Rows.length;
+  return html`<section id="jobs" class="section">
+    <h2>Backups and scheduled jobs</h2>
+    ${Rows.length ? table({ label: "Scheduled jobs", source, columns: COLUMNS, empty: { icon: "clock", title: "No jobs" } }) : nothing}
+    <p class="more muted">
+      ${more ? html`<a href=${href(["services"])}>${count(more, "more job")}</a>.` : nothing}
+      ${Rows.length ? nothing : "No job has a schedule."}
+      ${
+        SwarmBackup
+          ? html`The swarm's own state was backed up ${ago(SwarmBackup)}.`
+          : html`No backup of the swarm's own state is known: run <code>waggle backup FILE</code>.`
+      }
+    </p>
+  </section>`;
+}
