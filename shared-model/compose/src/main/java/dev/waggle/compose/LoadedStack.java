@@ -13,7 +13,8 @@ import java.util.Map;
  * The result of loading a stack. With an error among the notes, the specs are incomplete.
  *
  * @param missing files and required variables that were not there; each has an error, too
- * @param places where each service is defined, by its name in the swarm, as a note without text
+ * @param places where each service is defined, by its name in the swarm, as a note without text. It
+ *     also has the labels, by {@code TraefikLabels.place}
  * @param mountedConfigs the names of the configs that replace binds
  * @param inactive the services that have no active profile, by their names in the swarm
  * @param builds by the services' names in the swarm, in the order in which they must run

@@ -38,6 +38,8 @@ public final class Converter {
   private final Payloads payloads;
   private final Dependencies dependencies;
   private final Binds binds;
+  private final Sites sites;
+  private final Map<String, Note> places = new TreeMap<>();
 
   private Converter(Project project, Set<String> priorBinds, BuiltImages images, int rules) {
     stack = new Conversion(project, rules);
@@ -48,6 +50,7 @@ public final class Converter {
     payloads = new Payloads(stack, builds.secrets());
     dependencies = new Dependencies(stack, links);
     binds = new Binds(stack, priorBinds);
+    sites = new Sites(stack, places);
   }
 
   /** Converts without changing the tree. Errors become notes; only an exceeded limit throws. */
@@ -58,7 +61,6 @@ public final class Converter {
 
   private Converted convertAll() {
     List<ServiceSpec> services = new ArrayList<>();
-    Map<String, Note> places = new TreeMap<>();
     for (var entry : stack.root.get("services").entries().entrySet()) {
       ServiceSpec spec = service(entry.getKey(), entry.getValue()).as(ServiceSpec.class);
       new Refusals(stack).checkService(entry.getValue(), spec);
@@ -90,6 +92,7 @@ public final class Converter {
     labels.put(Labels.STACK_IMAGE, service.text("image").isEmpty() ? image : service.text("image"));
     dependencies.addLabel(key, labels);
     networks.addOwnNames(key, service, labels);
+    sites.addLabels(key, service, dependencies.mustComplete(key), labels);
     new RunLabel(stack).addLabel(service, labels);
     List<Body> files = new ArrayList<>();
     Body container =

@@ -34,7 +34,7 @@ final class Keys {
         command,entrypoint command; environment,labels pairs; cap_add,cap_drop text*
         extra_hosts hosts; ulimits integer/ulimit#; healthcheck health; deploy deploy
         restart text; scale count; cpus cpus; mem_limit,mem_reservation memory; pids_limit integer
-        ports port*; expose text*; links any
+        ports port*; expose text*; links any; x-waggle-site site+
         networks attachment#; ~network_mode,~container_name name
         volumes mount*; ~tmpfs text+; secrets,configs reference*; depends_on dependency#
         ~privileged flag; ~devices text/device*; device_cgroup_rules,~security_opt text*
@@ -49,6 +49,7 @@ final class Keys {
         args,labels,ssh,additional_contexts pairs; secrets reference*; pull,no_cache,privileged flag
         cache_from,cache_to,no_cache_filter,entitlements,platforms text+; extra_hosts hosts
         ulimits integer/ulimit#; tags,provenance,sbom idle
+      site: host,check,grace text; port count; middlewares text+
       credentials: file,registry text =; config refused
       logging: driver text Name; options pairs =
       ulimit: soft,hard integer =

@@ -2,6 +2,8 @@ package dev.waggle.compose.convert;
 
 import dev.waggle.model.api.NetworkCreateRequest;
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.site.Site;
+import dev.waggle.model.site.TraefikLabels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -90,14 +92,22 @@ final class Networks {
     if (alias.isPresent()) {
       stack.info(alias, "becomes a network alias; the swarm names the containers");
     }
+    // An export has the labels of a site in place of its line, and must not gain the alias.
+    String rule = TraefikLabels.ruleKey(TraefikLabels.declaredRouter(stack.scoped(key), 1));
+    boolean isExport = service.get("deploy.labels").entries().containsKey(rule);
     List<Body> attachments = new ArrayList<>();
     (networks.isEmpty() ? Map.of("default", Value.absent(service.node())) : networks)
-        .forEach((network, use) -> attachments.add(attachment(network, use, key, alias)));
+        .forEach((network, use) -> attachments.add(attachment(network, use, key, alias, isExport)));
+    if (!service.get(Site.KEY).items().isEmpty()
+        && attachments.stream().noneMatch(one -> one.text("Target").equals(Site.NETWORK))) {
+      // Without an alias: other stacks on this network may have a service of the same name.
+      attachments.add(Body.of("Target", Site.NETWORK));
+    }
     attachments.sort(Comparator.comparing(one -> one.text("Target")));
     return attachments;
   }
 
-  private Body attachment(String key, Value use, String service, Value alias) {
+  private Body attachment(String key, Value use, String service, Value alias, boolean isExport) {
     Value network =
         key.equals("default")
             ? stack.root.get("networks.default")
@@ -110,7 +120,9 @@ final class Networks {
     }
     List<String> aliases = new ArrayList<>(use.get("aliases").texts());
     stack.countSize(use.node(), service + alias.text());
-    if (!PREDEFINED.contains(name) && !name.equals("default")) {
+    if (!PREDEFINED.contains(name)
+        && !name.equals("default")
+        && !(isExport && name.equals(Site.NETWORK))) {
       for (String linked : links.aliases(service, key)) {
         stack.countSize(use.node(), linked);
         if (!aliases.contains(linked) && !alias.is(linked)) {

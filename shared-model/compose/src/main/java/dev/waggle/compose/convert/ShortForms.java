@@ -19,6 +19,7 @@ final class ShortForms {
   private static final String PATH = "((?:\\p{L}:)?+[^:]++)";
 
   private static final Pattern MOUNT = Pattern.compile(PATH + "(?::" + PATH + "(?::([^:]+))?)?");
+  private static final Pattern SITE = Pattern.compile("([^:]+):(\\d{1,9})");
 
   private ShortForms() {}
 
@@ -26,6 +27,8 @@ final class ShortForms {
     return switch (section) {
       case "port" -> "[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL], such as 8080:80";
       case "mount" -> "[SOURCE:]TARGET[:OPTIONS] without an empty part, such as data:/data:ro";
+      case "site" ->
+          "HOST:PORT, such as shop.example.com:8000, with the port that the container listens on and without https://";
       default -> "a mapping: write each key on its own line, with a space after the colon";
     };
   }
@@ -36,6 +39,7 @@ final class ShortForms {
       case "port" -> port(text);
       case "mount" -> mount(text, reader);
       case "reference" -> set(text.empty(Node.Kind.MAP), "source", text.raw());
+      case "site" -> site(text);
       default -> text;
     };
   }
@@ -50,6 +54,13 @@ final class ShortForms {
     set(port, "published", parts.group(2));
     set(port, "target", parts.group(3));
     return set(port, "protocol", Objects.requireNonNullElse(parts.group(4), "tcp"));
+  }
+
+  private static Node site(Node text) {
+    Matcher parts = SITE.matcher(text.raw());
+    return parts.matches()
+        ? set(set(text.empty(Node.Kind.MAP), "host", parts.group(1)), "port", parts.group(2))
+        : text;
   }
 
   private static Node mount(Node text, ValueReader reader) {

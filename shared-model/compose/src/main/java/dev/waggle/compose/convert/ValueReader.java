@@ -2,8 +2,10 @@ package dev.waggle.compose.convert;
 
 import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.Notes;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Spelling;
 import dev.waggle.model.meta.Words;
+import dev.waggle.model.site.Site;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import java.util.HashMap;
@@ -24,6 +26,7 @@ record ValueReader(Notes notes, Dialect dialect, boolean hasNewRules) {
           "port", List.of("target"),
           "mount", List.of("type", "target"),
           "reference", List.of("source"),
+          "site", List.of("host", "port"),
           "device", List.of("source"),
           "ulimit", List.of("soft", "hard"),
           "generic", List.of("discrete_resource_spec"),
@@ -130,6 +133,10 @@ record ValueReader(Notes notes, Dialect dialect, boolean hasNewRules) {
   }
 
   private void reportUnknownKey(Node entry, String type) {
+    if (entry.name().startsWith("x-")
+        && Spelling.distance(Printable.cut(entry.name(), 20), Site.KEY) <= 2) {
+      notes.advice(entry, "has no effect: write " + Site.KEY + " in the service, beside image");
+    }
     if (entry.name().startsWith("x-") || notes.isFull(Note.Level.ERROR)) {
       return;
     }

@@ -3,6 +3,7 @@ package dev.waggle.compose.project;
 import dev.waggle.compose.tree.LoadException;
 import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.YamlText;
+import dev.waggle.model.site.Site;
 import dev.waggle.model.stack.Dialect;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,7 +37,7 @@ final class Merger {
   private static final Pattern LISTS =
       servicePath("dns|dns_opt|dns_search|env_file|label_file|tmpfs");
   private static final Pattern REPLACED =
-      servicePath("command|entrypoint|healthcheck/test|ulimits/\\*");
+      servicePath("command|entrypoint|healthcheck/test|ulimits/\\*|" + Site.KEY);
 
   /** Docker merges Go structs, in which a zero means "not set", except at these paths. */
   private static final Pattern ZERO_OVERRIDES =

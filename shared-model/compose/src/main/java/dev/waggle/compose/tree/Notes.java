@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Collects one load's distinct notes. A note must not quote a value: it may be a password. */
@@ -40,10 +41,20 @@ public final class Notes {
     add(Level.INFO, at, text);
   }
 
+  /** A warning that {@code --strict} lets pass. */
+  public void advice(Node at, String text) {
+    add(Level.WARNING, at, text, Note::asAdvice);
+  }
+
   public void add(Level level, Node at, String text) {
+    add(level, at, text, UnaryOperator.identity());
+  }
+
+  private void add(Level level, Node at, String text, UnaryOperator<Note> mark) {
     Set<Note> notes = byLevel.computeIfAbsent(level, unused -> new LinkedHashSet<>());
     if (notes.size() < MAX_PER_LEVEL) {
-      notes.add(new Note(level, clean(at.file()), at.line(), clean(at.key()), clean(text)));
+      notes.add(
+          mark.apply(new Note(level, clean(at.file()), at.line(), clean(at.key()), clean(text))));
     } else if (notes.size() == MAX_PER_LEVEL) {
       notes.add(
           new Note(level, "", 0, "", "only " + MAX_PER_LEVEL + " notes of this level are shown"));

@@ -26,6 +26,7 @@ public enum Label {
   OWN_NAMES("own-names", Owner.SERVICE, "api"),
   SITE_CHECK("site.check", Owner.SERVICE, "/health"),
   SITE_GRACE("site.grace", Owner.SERVICE, "2m"),
+  SITE_SHARED("site.shared", Owner.SERVICE, "true"),
   AUTOSCALE("autoscale", Owner.SERVICE, "2-10"),
   AUTOSCALE_CPU("autoscale.cpu", Owner.SERVICE, "70%"),
   AUTOSCALE_MEMORY("autoscale.memory", Owner.SERVICE, "70%"),

@@ -49,6 +49,7 @@ final class ServiceLabels {
   List<LabelFault> faults() {
     read();
     SiteLabels.read(reader);
+    reader.read(Label.SITE_SHARED, value -> LabelReader.oneOf(value, "true", "false"));
     reader.requireExact(Label.CLIENT_ADDRESS, "node");
     return reader.faults();
   }

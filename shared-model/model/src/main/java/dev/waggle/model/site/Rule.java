@@ -8,6 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.function.ToIntBiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,6 +19,8 @@ public final class Rule {
   private static final int MAX_LENGTH = 10_000;
   private static final int MAX_DEPTH = 20;
   private static final int MAX_PATHS = 20;
+  private static final int MAX_PRODUCT = 256;
+  private static final int MAX_MATCHERS = 20;
 
   private static final Pattern TOKEN =
       Pattern.compile("\\G\\s*(&&|\\|\\||[!(),]|\\w+|`[^`]*`|\"[^\"\\\\]*\")");
@@ -28,8 +33,11 @@ public final class Rule {
   private static final int PERHAPS = 0;
   private static final int YES = 1;
 
-  private interface Term {
-    int match(String host, String path);
+  private record Term(
+      ToIntBiFunction<String, String> test, Supplier<List<Set<String>>> alternatives) {
+    int match(String host, String path) {
+      return test.applyAsInt(host, path);
+    }
   }
 
   private final Deque<String> tokens = new ArrayDeque<>();
@@ -65,12 +73,30 @@ public final class Rule {
     return paths.stream().limit(MAX_PATHS).filter(path -> matches(host, path)).findFirst();
   }
 
+  /**
+   * Returns the rule as an "or" of sets of matchers, in one spelling. Two rules that have a set in
+   * common compete for the same requests. Those of a huge rule may be incomplete.
+   */
+  public List<Set<String>> alternatives() {
+    return isValid ? root.alternatives.get() : List.of();
+  }
+
+  /** Returns the host that one of the {@link #alternatives} requires. */
+  public static Optional<String> hostOf(Set<String> matchers) {
+    return matchers.stream()
+        .filter(one -> one.startsWith("host "))
+        .map(one -> one.substring("host ".length()))
+        .findFirst();
+  }
+
   private Term or(int depth) {
     List<Term> terms = new ArrayList<>();
     do {
       terms.add(and(depth));
     } while (take("||"));
-    return (host, path) -> terms.stream().mapToInt(one -> one.match(host, path)).max().orElse(NO);
+    return new Term(
+        (host, path) -> terms.stream().mapToInt(one -> one.match(host, path)).max().orElse(NO),
+        () -> terms.stream().flatMap(one -> one.alternatives.get().stream()).distinct().toList());
   }
 
   private Term and(int depth) {
@@ -78,13 +104,39 @@ public final class Rule {
     do {
       terms.add(single(depth));
     } while (take("&&"));
-    return (host, path) -> terms.stream().mapToInt(one -> one.match(host, path)).min().orElse(NO);
+    return new Term(
+        (host, path) -> terms.stream().mapToInt(one -> one.match(host, path)).min().orElse(NO),
+        () ->
+            terms.stream().map(one -> one.alternatives.get()).reduce(Rule::product).orElseThrow());
+  }
+
+  private static List<Set<String>> product(List<Set<String>> left, List<Set<String>> right) {
+    List<Set<String>> product = new ArrayList<>();
+    for (Set<String> one : left) {
+      for (Set<String> other : right) {
+        if (product.size() < MAX_PRODUCT && one.size() + other.size() <= MAX_MATCHERS) {
+          Set<String> both = new TreeSet<>(one);
+          both.addAll(other);
+          product.add(both);
+        }
+      }
+    }
+    return product;
   }
 
   private Term single(int depth) {
     if (depth < MAX_DEPTH && take("!")) {
       Term negated = single(depth + 1);
-      return (host, path) -> -negated.match(host, path);
+      return new Term(
+          (host, path) -> -negated.match(host, path),
+          () ->
+              List.of(
+                  Set.of(
+                      "not "
+                          + Set.copyOf(negated.alternatives.get()).stream()
+                              .map(Set::toString)
+                              .sorted()
+                              .toList())));
     }
     if (depth < MAX_DEPTH && take("(")) {
       Term inner = or(depth + 1);
@@ -100,11 +152,23 @@ public final class Rule {
       arguments.add(isValid ? quoted.substring(1, quoted.length() - 1) : "");
     } while (take(","));
     isValid &= take(")");
-    return matcher(name.toLowerCase(Locale.ROOT), arguments);
+    String lower = name.toLowerCase(Locale.ROOT);
+    return new Term(matcher(lower, arguments), () -> List.of(spelling(lower, arguments)));
+  }
+
+  private static Set<String> spelling(String name, List<String> arguments) {
+    String first = arguments.get(0);
+    if (name.matches("host|method|header(regexp)?")) {
+      first = first.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+    }
+    String rest = arguments.size() > 1 ? arguments.subList(1, arguments.size()).toString() : "";
+    return name.equals("pathprefix") && first.equals("/")
+        ? Set.of()
+        : Set.of(name + " " + first + rest);
   }
 
   /** Traefik 3 takes one argument. With several it drops the router, which a request then shows. */
-  private Term matcher(String name, List<String> arguments) {
+  private ToIntBiFunction<String, String> matcher(String name, List<String> arguments) {
     if (name.equals("host")) {
       List<String> names = arguments.stream().map(one -> one.toLowerCase(Locale.ROOT)).toList();
       names.stream().filter(HOST.asMatchPredicate()).forEach(hosts::add);

@@ -16,6 +16,12 @@ import java.util.stream.Stream;
  */
 public record Site(
     String service, boolean secure, String host, String path, String router, boolean checked) {
+  /** The key of a service in a Compose file. */
+  public static final String KEY = "x-waggle-site";
+
+  /** The network on which the proxy reaches sites. */
+  public static final String NETWORK = "web";
+
   public static final int MAX_PER_SERVICE = 100;
 
   /** Returns one site for each name and path of the service's routers. */

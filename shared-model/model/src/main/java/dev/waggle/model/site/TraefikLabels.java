@@ -25,14 +25,31 @@ public record TraefikLabels(SortedMap<String, String> labels) {
         .forEach(
             (key, value) -> {
               String lower = key.toLowerCase(Locale.ROOT);
-              int dot = lower.indexOf('.');
-              if (dot > 0
-                  && Math.abs(dot - ROOT.length()) <= MAX_EDITS
-                  && Spelling.distance(lower.substring(0, dot), ROOT) <= MAX_EDITS) {
+              if (isForTraefik(lower)) {
                 labels.put(lower, value);
               }
             });
     return new TraefikLabels(Collections.unmodifiableSortedMap(labels));
+  }
+
+  static boolean isForTraefik(String key) {
+    int dot = key.indexOf('.');
+    return Math.abs(dot - ROOT.length()) <= MAX_EDITS
+        && Spelling.distance(key.substring(0, dot), ROOT) <= MAX_EDITS;
+  }
+
+  /** The key of a label's position among the places of a loaded stack. */
+  public static String place(String service, String label) {
+    return service + " " + label.toLowerCase(Locale.ROOT);
+  }
+
+  public static String ruleKey(String router) {
+    return "traefik.http.routers." + router + ".rule";
+  }
+
+  /** Named after the host, so that Traefik balances between the services that share it. */
+  public static String declaredService(String host) {
+    return "waggle_" + host.replace('.', '_');
   }
 
   /** The name that {@code x-waggle-site} gives a router. Services differ in name, so these do. */
@@ -72,6 +89,20 @@ public record TraefikLabels(SortedMap<String, String> labels) {
   /** Returns a router's entry points. The recipe's default is {@code websecure}. */
   public List<String> entryPoints(String router) {
     return List.of(ofRouter(router, "entrypoints").orElse("websecure").strip().split("\\s*,\\s*"));
+  }
+
+  /** Returns the Traefik service that a router names, or else the first that is defined. */
+  public String service(String router) {
+    String prefix = "traefik.http.services.";
+    return ofRouter(router, "service")
+        .or(
+            () ->
+                labels.tailMap(prefix).keySet().stream()
+                    .findFirst()
+                    .filter(key -> key.startsWith(prefix))
+                    .map(key -> key.split("\\.", -1)[3]))
+        .orElse("")
+        .toLowerCase(Locale.ROOT);
   }
 
   /** Returns the port of the tasks that a router leads to. */

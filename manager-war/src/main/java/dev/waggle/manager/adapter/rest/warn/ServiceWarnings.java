@@ -3,6 +3,8 @@ package dev.waggle.manager.adapter.rest.warn;
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.image.ImageAdmission;
 import dev.waggle.manager.core.deciders.schedule.SpreadRanker;
+import dev.waggle.manager.core.deciders.site.RecipeProxy;
+import dev.waggle.manager.core.deciders.site.SiteClash;
 import dev.waggle.manager.core.reading.policy.AutoscaleReport;
 import dev.waggle.manager.core.reading.policy.PolicyWarnings;
 import dev.waggle.manager.core.state.ClusterState;
@@ -76,6 +78,11 @@ public final class ServiceWarnings {
     AutoscaleReport.ignoredCountWarning(updated, sent).ifPresent(ignored::add);
     PolicyWarnings.ofLabels(updated).forEach(ignored::add);
     ImageAdmission.warnings(state, updated.spec()).forEach(ignored::add);
+    RecipeProxy.of(state).stream()
+        .flatMap(proxy -> SiteClash.of(proxy, List.of(updated)).stream())
+        .filter(clash -> !clash.isWanted())
+        .findFirst()
+        .ifPresent(clash -> ignored.add(clash.text()));
     if (updated.policies().volumes().isPresent()
         || Stream.concat(Stream.of(updated.spec()), updated.previousSpec().stream())
             .anyMatch(spec -> !DataClaims.mounted(spec, 1).isEmpty())) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.manager.core.deciders.site.RecipeProxy;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
@@ -47,6 +48,10 @@ record MissingExternal(String type, String name) {
   }
 
   private String reason() {
+    if (type.equals("network") && name.equals(RecipeProxy.NETWORK)) {
+      return "network web not found. For a proxy of your own, run \"docker network create -d overlay --opt encrypted web\". Otherwise it comes with the HTTPS stack. "
+          + RecipeProxy.SET_UP;
+    }
     return type.equals("network")
         ? "network " + name + " not found. Create it with \"docker network create -d overlay\""
         : type + " not found: " + name + ". Create what is external before you deploy";

@@ -50,6 +50,8 @@ record StackWriter(
     StackWriter writer =
         new StackWriter(
             draft, context, before, wanted, new ArrayList<>(), new ArrayList<>(wanted.notes()));
+    SiteOwners sites = new SiteOwners(before, wanted);
+    sites.requireProxy();
     wanted.networks().forEach(writer::writeNetwork);
     wanted.payloads().forEach(writer::writePayload);
     ServicesWriter services =
@@ -58,6 +60,7 @@ record StackWriter(
     data.prepare();
     List<String> leftOver = services.prune();
     int unchanged = services.writeAll();
+    writer.notes.addAll(sites.check(new Stack(draft.state(), before.name())));
     Map<String, String> obstacles = data.pin(writer.changes);
     DataLines lines =
         new DataLines(before, new Stack(draft.state(), before.name()), wanted, obstacles);

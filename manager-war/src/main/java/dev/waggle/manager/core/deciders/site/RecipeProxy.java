@@ -18,7 +18,9 @@ import java.util.stream.Collectors;
 /** The Traefik of the stack {@code https}, as {@code examples/https/setup} deploys it. */
 public record RecipeProxy(ClusterState state, Service service) {
   public static final String STACK = "https";
-  public static final String NETWORK = "web";
+  public static final String NETWORK = Site.NETWORK;
+  public static final String SET_UP =
+      "Set it up with \"examples/https/setup YOUR_EMAIL\"; the examples are in share/waggle of the client or the package";
 
   /** The router that marks the answer to a check which no other router takes. 0.4 has none. */
   private static final String NO_ROUTE = "no-route";

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.deciders.site.RecipeProxy;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.site.Site;
+import dev.waggle.model.site.TraefikKeys;
 import dev.waggle.model.site.TraefikLabels;
 import dev.waggle.model.task.TaskState;
 import java.util.Optional;
@@ -43,6 +44,12 @@ final class LikelyCause {
   private static Optional<String> missingRoute(RecipeProxy proxy, Watched watched) {
     Site site = watched.site();
     TraefikLabels labels = watched.routing().labels();
+    for (String key : labels.labels().keySet()) {
+      Optional<String> meant = TraefikKeys.meant(key);
+      if (meant.isPresent()) {
+        return Optional.of("the label %s is misspelt: write %s".formatted(key, meant.get()));
+      }
+    }
     if (!labels.strayRules().isEmpty()) {
       return Optional.of(
           "the label %s is misspelt: write traefik.http.routers.NAME.rule"

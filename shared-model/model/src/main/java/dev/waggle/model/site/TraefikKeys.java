@@ -1,0 +1,85 @@
+package dev.waggle.model.site;
+
+import dev.waggle.model.meta.Spelling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds misspelt keys among Traefik's labels. It knows only the structure that is stable. */
+public final class TraefikKeys {
+  private static final int MAX_LENGTH = 300;
+
+  /** The words that may follow a word. Whatever follows another is accepted. */
+  private static final Map<String, List<String>> NEXT =
+      """
+      traefik: enable http tcp udp tls swarm docker
+      http: routers services middlewares serverstransports
+      tcp: routers services middlewares serverstransports
+      udp: routers services
+      swarm: network lbswarm
+      docker: network lbswarm allownonrunning
+      routers: rule entrypoints middlewares service priority tls observability rulesyntax parentrefs
+      services: loadbalancer weighted mirroring failover highestrandomweight middlewares
+      loadbalancer: server servers sticky healthcheck passhostheader serverstransport strategy
+      server: port scheme url weight
+      tls: certresolver domains options passthrough stores
+      """
+          .lines()
+          .map(row -> row.split(": "))
+          .collect(Collectors.toMap(row -> row[0], row -> List.of(row[1].split(" "))));
+
+  /** After these the list is complete. After the others only a near miss is a mistake. */
+  private static final Set<String> CLOSED = Set.of("http", "tcp", "udp", "routers", "services");
+
+  private TraefikKeys() {}
+
+  /** Returns the key that was probably meant, if this one is wrong. */
+  public static Optional<String> meant(String key) {
+    String lower = key.toLowerCase(Locale.ROOT);
+    if (key.length() > MAX_LENGTH || !TraefikLabels.isForTraefik(lower)) {
+      return Optional.empty();
+    }
+    List<String> words = new ArrayList<>(List.of(lower.split("\\.", -1)));
+    // A word such as "traffic" may be meant as it is.
+    if (!words.set(0, "traefik").equals("traefik") && !next("traefik").contains(words.get(1))) {
+      return Optional.empty();
+    }
+    String parent = "traefik";
+    for (int i = 1; i < words.size() && NEXT.containsKey(parent); i++) {
+      if (parent.equals("routers") || parent.equals("services")) {
+        if (i == words.size() - 1) {
+          words.add(i, "NAME");
+        }
+        i++;
+      }
+      correct(words, i, parent);
+      parent = words.get(i);
+    }
+    return Optional.of(String.join(".", words)).filter(meant -> !meant.equals(lower));
+  }
+
+  private static void correct(List<String> words, int index, String parent) {
+    String word = words.get(index);
+    String bare = word.replaceFirst("\\[\\d+]$", "");
+    List<String> known = next(parent);
+    if (known.contains(bare)) {
+      return;
+    }
+    String nearest = Spelling.nearest(bare, known);
+    Optional<String> skipped = known.stream().filter(one -> next(one).contains(bare)).findFirst();
+    boolean isNear = Spelling.distance(bare, nearest) <= (nearest.length() > 4 ? 2 : 1);
+    if (skipped.isPresent() && !isNear && !skipped.get().matches("routers|services")) {
+      words.add(index, skipped.get());
+    } else if (isNear || CLOSED.contains(parent)) {
+      words.set(index, nearest);
+    }
+  }
+
+  private static List<String> next(String word) {
+    return NEXT.getOrDefault(word, List.of());
+  }
+}
