@@ -1,10 +1,11 @@
-// The overview page: the swarm's health, its current problems, and the services on each node.
+// The overview page: the swarm's health, its sites and current problems, and the services on each node.
 import { html, nothing, repeat } from "../lit.js";
 import { view } from "../live.js";
 import { choice } from "../parts/controls.js";
 import { icon } from "../parts/icons.js";
 import { mark, toneClass } from "../parts/mark.js";
 import { nodeHref } from "../parts/names.js";
+import { sites } from "../parts/sites.js";
 import { emptyState, loaded } from "../parts/states.js";
 import { pager } from "../parts/table.js";
 import { count, number, sentence, text, visible } from "../parts/text.js";
@@ -89,9 +90,18 @@ function chip({ Name, Count, Health, Chosen = false }) {
   </button>`;
 }
 
+/** The tasks of a recipe that is well. @param {Chip} chip */
+const recipe = ({ Name, Count }) =>
+  html`<a
+    class="chip recipe"
+    href=${href(["stacks", Name])}
+    title="${count(Count, "task")} of the stack ${Name}"
+    >${icon("layers")}${Name}<span class="count">×${number(Count)}</span></a
+  >`;
+
 /** @param {Overview["Rows"][0]} node @param {import("../usage/source.js").Reading} used */
 function box(node, used) {
-  const { Name, Health, Role, State, Tasks, Chips, MoreChips } = node;
+  const { Name, Health, Role, State, Tasks, Chips, MoreChips, Recipes } = node;
   // Sort by name: the manager lists the selected service first, so a click would move its chip.
   const byName = Chips.toSorted((a, b) => a.Name.localeCompare(b.Name));
   return html`<li class="node card">
@@ -103,8 +113,9 @@ function box(node, used) {
     </div>
     ${nodeGauges(node, used)}
     <div class="chips">
-      ${Chips.length ? repeat(byName, (service) => service.Name, chip) : html`<span class="muted small">No tasks</span>`}
+      ${Tasks ? repeat(byName, (service) => service.Name, chip) : html`<span class="muted small">No tasks</span>`}
       ${MoreChips ? html`<a class="chip" href=${href(["services"], { node: Name })}>${number(MoreChips)} more</a>` : nothing}
+      ${Recipes.map(recipe)}
     </div>
   </li>`;
 }
@@ -114,7 +125,8 @@ export function overviewPage(now) {
   const source = view("overview", listQuery(now, "service"));
   const used = usageOf("node", source.data?.Rows);
   const content = (/** @type {Overview} */ overview) =>
-    html`${headline(overview.Frame)} ${problems(overview)} ${scheduledJobs()}
+    html`${headline(overview.Frame)} ${sites(overview.Sites)} ${problems(overview)}
+      ${scheduledJobs()}
       <section id="map" class="section">
         <div class="toolbar">
           <h2>Where it runs</h2>

@@ -4,6 +4,7 @@ import { view } from "../live.js";
 import { action, pageHead } from "../parts/controls.js";
 import { icon } from "../parts/icons.js";
 import { mark } from "../parts/mark.js";
+import { sites } from "../parts/sites.js";
 import { refused, skeleton } from "../parts/states.js";
 import { text, titled } from "../parts/text.js";
 import { ago, failingSince } from "../parts/time.js";
@@ -95,5 +96,5 @@ export function servicePage(route) {
     <nav class="tabs" aria-label="Service">
       ${[{ path: "", title: "Tasks" }, ...tabs].map(link)}
     </nav>
-    ${!data ? skeleton() : tab ? tab.draw(route, data.Service) : tasksTab(source, data)}`;
+    ${!data ? skeleton() : tab ? tab.draw(route, data.Service) : [sites(data.Sites), tasksTab(source, data)]}`;
 }

@@ -4,6 +4,7 @@ import { read, view } from "../live.js";
 import { action, button, notice } from "../parts/controls.js";
 import { mark } from "../parts/mark.js";
 import { figures, objectHead } from "../parts/names.js";
+import { sites } from "../parts/sites.js";
 import { loaded } from "../parts/states.js";
 import { table } from "../parts/table.js";
 import { count, number, text, titled, visible } from "../parts/text.js";
@@ -163,7 +164,8 @@ function actions(stack, status) {
 
 /** @param {import("../router.js").Route} route */
 export function stackPage({ id, query }) {
-  const stack = view("stacks", { stack: id }).data?.Rows.find(({ Name }) => Name === id);
+  const listed = view("stacks", { stack: id }).data;
+  const stack = listed?.Rows.find(({ Name }) => Name === id);
   const Resources = stack && resources(stack);
   if (query.at)
     return html`${objectHead("stacks", "Stacks", id)}
@@ -182,5 +184,5 @@ export function stackPage({ id, query }) {
     Dialect: status?.Dialect,
     Resources,
   })}
-  ${loaded(source, (data) => details(data, revisions))}`;
+  ${sites(listed?.Sites)} ${loaded(source, (data) => details(data, revisions))}`;
 }

@@ -15,6 +15,7 @@ import dev.waggle.cli.image.ImageCommands;
 import dev.waggle.cli.migrate.ImportCommand;
 import dev.waggle.cli.policy.ExplainCommand;
 import dev.waggle.cli.policy.SettingsCommand;
+import dev.waggle.cli.site.SiteCommand;
 import dev.waggle.cli.stack.ConfigCommand;
 import dev.waggle.cli.stack.DeployCommand;
 import dev.waggle.cli.stack.DockerStackCommand;
@@ -64,6 +65,7 @@ public final class Waggle {
           DockerStackCommand.Ps.class,
           DockerStackCommand.Services.class,
           DockerStackCommand.Rm.class,
+          SiteCommand.class,
           TopCommand.class,
           VolumeCommand.class,
           MoveCommand.class,
@@ -123,7 +125,7 @@ public final class Waggle {
         rest.size() < 2
             ? oneWord
             : (oneWord + " " + rest.get(1))
-                .replaceFirst("^(stack|volume|image) list$", "$1 ls")
+                .replaceFirst("^(stack|site|volume|image) list$", "$1 ls")
                 .replaceFirst("^(stack|volume) remove$", "$1 rm");
     String name = commands.containsKey(twoWords) ? twoWords : oneWord;
     boolean known = commands.containsKey(name) || !commandsIn(name).isEmpty();

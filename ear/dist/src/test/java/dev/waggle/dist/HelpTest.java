@@ -54,6 +54,8 @@ class HelpTest {
     "stack plan --e, --env-file --exit-code",
     "stack deploy --resolve-image n, never",
     "top web --, --data-dir --json --limit --node --sort --stack --watch",
+    "site '', ls",
+    "site ls --, --data-dir --format",
     "volume '', ls move rm reset reuse",
     "volume ls --, --data-dir --format",
     "stack plan --rules '', 1 2",

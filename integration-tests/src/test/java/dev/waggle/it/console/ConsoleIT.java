@@ -108,6 +108,14 @@ class ConsoleIT {
   }
 
   @Nested
+  @Order(4)
+  class Sites extends SiteScenes {
+    Sites() {
+      super(shop());
+    }
+  }
+
+  @Nested
   @Order(5)
   class Stacks extends StackScenes {
     Stacks() {

@@ -144,7 +144,7 @@ final class ManagerNode implements AutoCloseable {
             current, gate.disks(), new CopyMarker(current::localState, gate.transport())::mark);
     this.registries = new RegistryWatch(current::localState, host.registries()::checkLogin);
     this.sites = new SiteWatch(current::localState);
-    this.views = membership.newViews();
+    this.views = membership.newViews(sites);
     gate.setViewSource(views, ViewStreams.PERIOD);
     this.images =
         new ImageStore(

@@ -9,12 +9,16 @@ import dev.waggle.manager.core.reading.console.ViewSource;
 import dev.waggle.manager.core.reading.console.Views;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
+import dev.waggle.manager.core.reading.site.SiteSource;
+import dev.waggle.manager.core.reading.site.SteadySites;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.site.SiteStatus;
 import java.lang.ref.WeakReference;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,11 +26,14 @@ import java.util.Optional;
 public final class LiveViews implements ViewSource {
   private final CurrentManager current;
   private final LeaderStatusCache leaderStatuses;
+  private final SiteSource sites;
+  private final SteadySites steady = new SteadySites();
 
   /** Weak, so that no old state stays in memory for a console that was closed. */
   private WeakReference<Shared> last = new WeakReference<>(null);
 
-  public LiveViews(CurrentManager current, PeerHttp peers) {
+  public LiveViews(CurrentManager current, PeerHttp peers, SiteSource sites) {
+    this.sites = sites;
     this.current = current;
     this.leaderStatuses =
         new LeaderStatusCache(LeaderStatusCache.httpFetcher(peers), System::nanoTime);
@@ -54,7 +61,15 @@ public final class LiveViews implements ViewSource {
       throw new RejectedException(Rejection.unavailable(LocalSwarm.MANAGER_NOT_READY));
     }
     return cachedViews(
-        state, new RuntimeFacts(Optional.of(manager.managers()), statuses, manager.authors()));
+        state,
+        new RuntimeFacts(Optional.of(manager.managers()), statuses, manager.authors(), sites()));
+  }
+
+  /** Locks apart from the views, because the watch may be busy. */
+  private List<SiteStatus> sites() {
+    synchronized (steady) {
+      return steady.of(sites.statuses());
+    }
   }
 
   private synchronized Moment cachedViews(ClusterState state, RuntimeFacts facts) {

@@ -24,6 +24,7 @@ import dev.waggle.manager.core.membership.lifecycle.LocalNodeState;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
 import dev.waggle.manager.core.membership.lifecycle.NodeEvent;
 import dev.waggle.manager.core.reading.console.ViewSource;
+import dev.waggle.manager.core.reading.site.SiteSource;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.node.Threads;
@@ -164,8 +165,8 @@ public final class NodeMembership implements AutoCloseable {
     return runtime.current();
   }
 
-  public ViewSource newViews() {
-    return new LiveViews(runtime.current(), runtime.peers());
+  public ViewSource newViews(SiteSource sites) {
+    return new LiveViews(runtime.current(), runtime.peers(), sites);
   }
 
   /** The swarm's events that this node has seen. */

@@ -112,8 +112,11 @@ final class SiteRequest {
             .filter(name -> name.get(0).equals(DNS_NAME))
             .anyMatch(name -> covering.contains(name.get(1).toString().toLowerCase(Locale.ROOT)));
     Instant end = leaf.getNotAfter().toInstant();
+    Duration sixth = Duration.between(leaf.getNotBefore().toInstant(), end).dividedBy(6);
     return new SiteStatus.Certificate(
-        hasName && end.isAfter(Instant.now()), hasName ? Optional.of(end) : Optional.empty());
+        hasName && end.isAfter(Instant.now()),
+        hasName ? Optional.of(end) : Optional.empty(),
+        hasName && end.minus(sixth).isBefore(Instant.now()));
   }
 
   private Answer exchange(Socket socket) throws IOException {

@@ -44,6 +44,13 @@ public record SiteStatus(
    *
    * @param valid whether it has the site's name and has not expired
    * @param expiresAt absent if it lacks the name, as the proxy's self-signed one does
+   * @param expiresSoon whether less than a sixth of its lifetime is left, so that renewal is
+   *     overdue
    */
-  public record Certificate(boolean valid, Optional<Instant> expiresAt) {}
+  public record Certificate(boolean valid, Optional<Instant> expiresAt, boolean expiresSoon) {
+    /** Whether the site needs a new one. */
+    public boolean needsIssuing() {
+      return !valid || expiresSoon;
+    }
+  }
 }

@@ -5,10 +5,13 @@ import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.Problem;
 import java.util.List;
 
-/** The console's overview: current problems, worst first, and the {@link TopologyView} rows. */
+/**
+ * The console's overview: sites, current problems, worst first, and the {@link TopologyView} rows.
+ */
 public record OverviewView(
     long index,
     Frame frame,
+    SiteList sites,
     List<Problem> problems,
     int moreProblems,
     List<String> services,
@@ -25,6 +28,7 @@ public record OverviewView(
     return new OverviewView(
         survey.index(),
         survey.frame(),
+        SiteList.of(survey.sites()),
         shown,
         all.size() - shown.size(),
         topology.services(),

@@ -32,7 +32,7 @@ public record SearchView(long index, Frame frame, Window window, List<Row> rows)
                                 one.service().key(),
                                 "service",
                                 one.name(),
-                                one.health(),
+                                one.withSites(),
                                 one.summary())),
                 survey.nodes().stream()
                     .map(

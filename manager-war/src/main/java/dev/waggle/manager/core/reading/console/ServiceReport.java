@@ -59,9 +59,9 @@ public record ServiceReport(
     return new ServiceReport(
         survey.index(),
         new Ref(service.service().key(), service.name()),
-        service.health(),
+        service.withSites(),
         service.summary(),
-        service.why(),
+        service.whyWithSites(),
         service.failing(),
         service.remedies(),
         nodes,

@@ -11,6 +11,7 @@ public record ServiceView(
     Frame frame,
     ServicesView.Row service,
     ServiceDetail detail,
+    SiteList sites,
     Window window,
     List<TasksView.Row> rows)
     implements ViewAnswer {
@@ -22,6 +23,7 @@ public record ServiceView(
         survey.frame(),
         ServicesView.row(survey, service),
         ServiceDetail.of(survey, service),
+        SiteList.of(service.sites()),
         tasks.window(),
         tasks.rows());
   }

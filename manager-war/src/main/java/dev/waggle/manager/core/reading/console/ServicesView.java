@@ -66,7 +66,7 @@ public record ServicesView(
             query,
             survey.services(),
             service ->
-                query.matchesHealth(service.health())
+                query.matchesHealth(service.withSites())
                     && query.matchesStack(service.stack())
                     && query.matchesText(service.service().key(), service.name(), service.image())
                     && node.map(id -> survey.runsOn(service, id)).orElse(true),
@@ -81,12 +81,12 @@ public record ServicesView(
 
   private static Comparator<ServiceHealth> order(String key) {
     return switch (key) {
-      case "state" -> Comparator.comparing(ServiceHealth::health);
+      case "state" -> Comparator.comparing(ServiceHealth::withSites);
       case "running" -> Comparator.comparingLong(ServiceHealth::running).reversed();
       case "image" -> Comparator.comparing(ServiceHealth::image);
       case "changed" ->
           Comparator.<ServiceHealth, Instant>comparing(one -> one.service().updatedAt()).reversed();
-      default -> Comparator.comparing(ServiceHealth::name);
+      default -> ServiceHealth.BY_NAME;
     };
   }
 
@@ -99,13 +99,13 @@ public record ServicesView(
         service.version().index(),
         status.stack(),
         (Place.isGlobal(service) ? "global" : "replicated") + (spec.isJob() ? "-job" : ""),
-        status.health(),
+        status.withSites(),
         status.running(),
         status.wanted(),
         spec.isReplicated() ? Optional.of(spec.replicas()) : Optional.empty(),
         status.countText(),
         status.image(),
-        status.why(),
+        status.whyWithSites(),
         status.failing(),
         UpdateProgress.of(survey.state(), status),
         service.cron().flatMap(CronState::next),

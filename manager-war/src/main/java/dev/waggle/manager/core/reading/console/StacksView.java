@@ -15,8 +15,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The console's list of stacks, found by the label that {@code docker stack deploy} sets. */
-public record StacksView(long index, Frame frame, Window window, List<Row> rows)
+/**
+ * The console's list of stacks, found by the label that {@code docker stack deploy} sets.
+ *
+ * @param sites those of the stack that the query names
+ */
+public record StacksView(long index, Frame frame, SiteList sites, Window window, List<Row> rows)
     implements ViewAnswer {
   /**
    * One stack.
@@ -49,9 +53,14 @@ public record StacksView(long index, Frame frame, Window window, List<Row> rows)
                     && query.matchesText("", stack.name()),
             query.sort().equals("state")
                 ? Comparator.comparing(StackHealth::health)
-                : Comparator.comparing(StackHealth::name));
+                : StackHealth.BY_NAME);
+    boolean isOne = query.stack().isPresent() && page.elements().size() == 1;
     return new StacksView(
-        survey.index(), survey.frame(), page.window(), page.rows(StacksView::row));
+        survey.index(),
+        survey.frame(),
+        SiteList.of(isOne ? page.elements().get(0).sites() : List.of()),
+        page.window(),
+        page.rows(StacksView::row));
   }
 
   private static Row row(StackHealth stack) {

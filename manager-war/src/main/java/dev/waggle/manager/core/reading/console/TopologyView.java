@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -29,6 +30,11 @@ public record TopologyView(
   private static final int MIN_CHIPS = 3;
   private static final int MAX_CHIPS = 40;
 
+  /**
+   * One node.
+   *
+   * @param recipes a chip for each recipe's stack, instead of those of its services that are well
+   */
   public record Row(
       String id,
       String name,
@@ -39,7 +45,8 @@ public record TopologyView(
       Amount memory,
       int tasks,
       List<Chip> chips,
-      int moreChips) {}
+      int moreChips,
+      List<Chip> recipes) {}
 
   /**
    * The tasks of one service on a node.
@@ -73,10 +80,19 @@ public record TopologyView(
         survey.frame(),
         survey.services().stream().limit(MAX_CHOICES).map(ServiceHealth::name).toList(),
         page.window(),
-        page.rows(node -> row(survey, node, chips(survey, node, chosen), max)));
+        page.rows(node -> row(survey, node, chosen, max)));
   }
 
-  private static Row row(HealthSurvey survey, NodeHealth node, List<Chip> chips, int max) {
+  private static Row row(
+      HealthSurvey survey, NodeHealth node, Predicate<ServiceHealth> chosen, int max) {
+    List<HealthSurvey.Placed> all = survey.placedOn(node.node().id());
+    Predicate<HealthSurvey.Placed> folded =
+        one ->
+            one.service().isRecipe()
+                && one.service().withSites().isAsWanted()
+                && !chosen.test(one.service());
+    List<Chip> chips =
+        chips(all.stream().filter(folded.negate()).toList(), ServiceHealth::name, chosen);
     return new Row(
         node.node().key(),
         node.name(),
@@ -85,20 +101,23 @@ public record TopologyView(
         node.state(),
         Amount.cpu(node, survey.checks()),
         Amount.memory(node, survey.checks()),
-        chips.stream().mapToInt(Chip::count).sum(),
+        all.size(),
         chips.stream().limit(max).toList(),
-        Math.max(0, chips.size() - max));
+        Math.max(0, chips.size() - max),
+        chips(all.stream().filter(folded).toList(), one -> one.stack().orElseThrow(), chosen));
   }
 
   private static List<Chip> chips(
-      HealthSurvey survey, NodeHealth node, Predicate<ServiceHealth> chosen) {
+      List<HealthSurvey.Placed> tasks,
+      Function<ServiceHealth, String> name,
+      Predicate<ServiceHealth> chosen) {
     Map<String, Chip> chips = new TreeMap<>();
-    for (HealthSurvey.Placed placed : survey.placedOn(node.node().id())) {
+    for (HealthSurvey.Placed placed : tasks) {
       ServiceHealth service = placed.service();
       chips.merge(
-          service.name(),
+          name.apply(service),
           new Chip(
-              service.name(),
+              name.apply(service),
               1,
               placed.attempt().health(),
               chosen.test(service) ? Optional.of(true) : Optional.empty()),

@@ -54,14 +54,14 @@ public record Frame(
     Optional<NoLeader> leaderless =
         managers.filter(all -> all.leader().isEmpty()).map(all -> noLeader(survey, all));
     List<Problem.Deferred> problems = Problem.all(survey);
+    Health ofRest = problems.stream().map(Problem.Deferred::health).findFirst().orElse(Health.OK);
+    Health health = ofRest.orWorse(SiteHealth.worst(survey.sites()));
     return new Frame(
         survey.state().cluster().flatMap(swarm -> swarm.spec().name()).orElse(""),
         managers.map(all -> survey.nameOf(all.self())),
         managers.flatMap(RuntimeFacts.Managers::leader).map(survey::nameOf),
-        leaderless.isPresent()
-            ? Health.BAD
-            : problems.stream().map(Problem.Deferred::health).findFirst().orElse(Health.OK),
-        headline(survey, leaderless.isPresent()),
+        leaderless.isPresent() ? Health.BAD : health,
+        headline(survey, leaderless.isPresent(), health),
         new Counts(
             survey.services().size(),
             survey.services().stream()
@@ -105,13 +105,16 @@ public record Frame(
             : Words.of(troubled.size(), all, "node", "needs attention.", "need attention."));
   }
 
-  /** The page shows the first sentence large, and a missing leader matters most. */
-  private static String headline(HealthSurvey survey, boolean leaderless) {
+  /** The page shows the first sentence large, so the worst comes first. */
+  private static String headline(HealthSurvey survey, boolean leaderless, Health health) {
     Optional<String> services = Optional.of(services(survey));
     Optional<String> managers = survey.facts().managers().map(Frame::managers);
+    Optional<String> sites = SiteHealth.summary(survey.sites()).map(text -> text + ".");
     return (leaderless
-            ? Stream.of(managers, services, nodes(survey))
-            : Stream.of(services, nodes(survey), managers))
+            ? Stream.of(managers, sites, services, nodes(survey))
+            : SiteHealth.worst(survey.sites()) == health
+                ? Stream.of(sites, services, nodes(survey), managers)
+                : Stream.of(services, sites, nodes(survey), managers))
         .flatMap(Optional::stream)
         .collect(Collectors.joining(" "));
   }

@@ -16,8 +16,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Caches the health of all objects in one state. Lists are sorted by name, then id. */
+/**
+ * Caches the health of all objects in one state. Lists are sorted by name, then id, with the
+ * recipes last.
+ */
 public final class HealthSurvey {
   private final ClusterState state;
   private final RuntimeFacts facts;
@@ -33,6 +37,10 @@ public final class HealthSurvey {
   private final Memo<Map<NodeId, List<Placed>>> placed = new Memo<>(this::groupByNode);
   private final Memo<Some> meshNodes = new Memo<>(this::findMeshNodes);
 
+  private final Memo<List<SiteHealth>> sites = new Memo<>(() -> SiteHealth.all(facts().sites()));
+  private final Memo<Map<String, List<SiteHealth>>> sitesByService =
+      new Memo<>(
+          () -> sites().stream().collect(Collectors.groupingBy(one -> one.status().service())));
   private final Memo<VolumePins> pins = new Memo<>(() -> VolumePins.of(state()));
 
   /** A task with its service. */
@@ -92,6 +100,14 @@ public final class HealthSurvey {
     return stacks.get();
   }
 
+  public List<SiteHealth> sites() {
+    return sites.get();
+  }
+
+  List<SiteHealth> sitesOf(Service service) {
+    return sitesByService.get().getOrDefault(service.name(), List.of());
+  }
+
   /** The tasks that are assigned to the node and have not ended; none on a node that is Down. */
   public List<Placed> placedOn(NodeId node) {
     return placed.get().getOrDefault(node, List.of());
@@ -131,10 +147,7 @@ public final class HealthSurvey {
   }
 
   private List<ServiceHealth> computeServices() {
-    return state.services().stream()
-        .sorted(Comparator.comparing(Service::name))
-        .map(this::of)
-        .toList();
+    return state.services().stream().map(this::of).sorted(ServiceHealth.BY_NAME).toList();
   }
 
   private Map<NodeId, List<Placed>> groupByNode() {

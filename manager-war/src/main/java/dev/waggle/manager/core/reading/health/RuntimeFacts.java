@@ -2,7 +2,9 @@ package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.site.SiteStatus;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,11 +14,20 @@ import java.util.Set;
  *
  * @param managers empty for a view of the past
  * @param shown the leader's live node statuses, where they differ from the stored ones
+ * @param sites their last answers to this manager
  */
 public record RuntimeFacts(
-    Optional<Managers> managers, Map<NodeId, ShownStatus> shown, Authors authors) {
+    Optional<Managers> managers,
+    Map<NodeId, ShownStatus> shown,
+    Authors authors,
+    List<SiteStatus> sites) {
   public static final RuntimeFacts NONE =
       new RuntimeFacts(Optional.empty(), Map.of(), Authors.NONE);
+
+  public RuntimeFacts(
+      Optional<Managers> managers, Map<NodeId, ShownStatus> shown, Authors authors) {
+    this(managers, shown, authors, List.of());
+  }
 
   /**
    * The managers as one of them sees them.

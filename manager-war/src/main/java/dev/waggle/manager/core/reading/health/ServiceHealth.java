@@ -34,6 +34,9 @@ import java.util.stream.Stream;
 
 /** The health of one service, from one pass over its tasks. Explanations are built on demand. */
 public final class ServiceHealth {
+  public static final Comparator<ServiceHealth> BY_NAME =
+      Comparator.comparing(ServiceHealth::isRecipe).thenComparing(ServiceHealth::name);
+
   private final HealthSurvey survey;
   private final Service service;
   private final List<Attempt> attempts = new ArrayList<>();
@@ -154,6 +157,19 @@ public final class ServiceHealth {
 
   public Health health() {
     return health;
+  }
+
+  /** Returns the health that a user sees: the tasks may run while a site is down. */
+  public Health withSites() {
+    return health.orWorse(SiteHealth.worst(sites()));
+  }
+
+  public List<SiteHealth> sites() {
+    return survey.sitesOf(service);
+  }
+
+  public boolean isRecipe() {
+    return stack().filter(StackHealth.RECIPES::contains).isPresent();
   }
 
   public Optional<Failing> failing() {
@@ -372,5 +388,11 @@ public final class ServiceHealth {
   /** Explains the service's health, if there is anything to explain. */
   public Optional<String> why() {
     return ServiceReasons.of(survey, this);
+  }
+
+  /** Explains {@link #withSites}. Tasks in trouble come first, as they are the deeper cause. */
+  public Optional<String> whyWithSites() {
+    Optional<String> ofSite = sites().stream().findFirst().flatMap(SiteHealth::why);
+    return health.isProblem() ? why() : ofSite.or(this::why);
   }
 }

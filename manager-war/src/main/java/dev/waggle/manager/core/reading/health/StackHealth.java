@@ -2,8 +2,10 @@ package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.model.meta.Words;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -14,7 +16,14 @@ public record StackHealth(
     List<NetworkUse> networks,
     List<PayloadUse> secrets,
     List<PayloadUse> configs) {
-  /** Returns the stacks sorted by name. A stack is listed while any object has its label. */
+  /** The stacks that the examples' {@code setup} scripts deploy. */
+  static final Set<String> RECIPES = Set.of("https", "alerts");
+
+  public static final Comparator<StackHealth> BY_NAME =
+      Comparator.comparing((StackHealth stack) -> RECIPES.contains(stack.name))
+          .thenComparing(StackHealth::name);
+
+  /** Returns the stacks {@link #BY_NAME}. A stack is listed while any object has its label. */
   static List<StackHealth> all(HealthSurvey survey) {
     Map<String, StackHealth> stacks = new TreeMap<>();
     Function<String, StackHealth> stackOf =
@@ -31,7 +40,7 @@ public record StackHealth(
     survey
         .configs()
         .forEach(one -> one.stack().map(stackOf).ifPresent(stack -> stack.configs.add(one)));
-    return List.copyOf(stacks.values());
+    return stacks.values().stream().sorted(BY_NAME).toList();
   }
 
   private static StackHealth empty(String name) {
@@ -40,13 +49,21 @@ public record StackHealth(
   }
 
   public Health health() {
-    return services.stream().map(ServiceHealth::health).reduce(Health.IDLE, Health::orWorse);
+    return services.stream().map(ServiceHealth::withSites).reduce(Health.IDLE, Health::orWorse);
+  }
+
+  public List<SiteHealth> sites() {
+    return services.stream()
+        .flatMap(one -> one.sites().stream())
+        .sorted(SiteHealth.PROBLEMS_FIRST)
+        .toList();
   }
 
   public String text() {
     long healthy = services.stream().filter(service -> service.health().isAsWanted()).count();
     return services.isEmpty()
         ? "No services"
-        : Words.of(healthy, services.size(), "service", "runs as wanted", "run as wanted");
+        : SiteHealth.summary(sites()).map(text -> text + "; ").orElse("")
+            + Words.of(healthy, services.size(), "service", "runs as wanted", "run as wanted");
   }
 }

@@ -1,0 +1,3 @@
+/** {@code waggle site}: lists what the sites answer. */
+@org.jspecify.annotations.NullMarked
+package dev.waggle.cli.site;
