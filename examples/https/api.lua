@@ -91,6 +91,19 @@ local function names()
   return table.concat(lines)
 end
 
+-- A metric that tells which service of the swarm is behind each service in Traefik's metrics.
+local function routes()
+  local lines = {}
+  for _, json in ipairs(services()) do
+    local bare, seen = without(json, "TaskTemplate"), {}
+    for route in bare:gmatch('"traefik%.http%.services%.([%w_-]+)%.') do
+      if not seen[route] then lines[#lines + 1] = ('https_route{route="%s@swarm",service="%s"} 1\n'):format(route, field(bare, "Name")) end
+      seen[route] = true
+    end
+  end
+  return table.concat(lines)
+end
+
 -- Traefik's configuration with all certificates. It is read once: a new secret replaces this task.
 local function read_certificates()
   local tar = io.popen('f=/run/secrets/https_state; [ "$(head -c 5 $f)" = empty ] || tar -xzOf $f pem')
@@ -104,7 +117,7 @@ local function read_certificates()
 end
 
 local certificates = read_certificates()
-for name, answer in pairs { list = list, names = names, certificates = function() return certificates end } do
+for name, answer in pairs { list = list, names = names, routes = routes, certificates = function() return certificates end } do
   core.register_service(name, "http", function(request)
     local ok, body = pcall(answer, request)
     request:set_status(ok and 200 or 503) -- after an error Traefik keeps what it has

@@ -36,11 +36,20 @@ prune() {
   done
 }
 
-# Waits 30 s, then four times as long, up to an hour. Let's Encrypt allows a name five failures an hour.
+# A load balancer may redirect to HTTPS, where the name has no certificate yet.
+leads_here() { [ "$(timeout 3 wget -qO- --no-check-certificate "http://$1/.well-known/acme-challenge/ping" 2>/dev/null)" = OK ]; }
+ASTRAY="port 80 of this name does not lead to the proxies; check its A and AAAA records"
+REFUSED="no new certificate could be ordered"
+
+# Waits 30 s, then four times as long: up to an hour, or a day if the name does not lead here.
+# Let's Encrypt allows a name five failures an hour, and in the long run one a day.
 postpone() {
   pause=30
   [ ! -e "retry/$1" ] || pause=$(($(cut -d ' ' -f 2 "retry/$1") * 4))
-  [ $pause -le 3600 ] || pause=3600
+  if [ $pause -gt 3600 ]; then
+    if leads_here "$1"; then pause=3600; else rm -f "reached/$1"; fi
+  fi
+  [ $pause -le 86400 ] || pause=86400
   echo "$(($(now) + pause)) $pause" >"retry/$1"
   echo "$1: $2 (next try in $pause s)"
 }
@@ -48,25 +57,28 @@ postpone() {
 # A name that begins to lead here is ordered at once. The others wait their turn, and are not left out:
 # behind a NAT only the CA may reach them.
 probe() {
-  if [ "$(timeout 3 wget -qO- "http://$1/.well-known/acme-challenge/ping" 2>/dev/null)" = OK ]; then
+  if leads_here "$1"; then
     touch "reached/$1"; rm -f "retry/$1"
+    echo "$1: it leads here, and a certificate is being ordered"
   elif [ ! -e "retry/$1" ]; then
-    postpone "$1" "port 80 of this name does not lead to the proxies; check its A and AAAA records"
+    postpone "$1" "$ASTRAY"
   fi
 }
 
 order() {
   [ -e "pem/$1" ] || has_room || { report "$1" "the secret https_state is full, so remove other names"; return; }
+  astray=$ASTRAY
+  [ ! -e "reached/$1" ] || astray=
   if [ ! -e "retry/$1" ] || [ "$(now)" -ge "$(cut -d ' ' -f 1 "retry/$1")" ]; then
     if timeout 120 /lego --path . --accept-tos --http --pem --domains "$1" run >log 2>&1 </dev/null && mv certificates/*.pem "pem/$1"; then
       echo "$LEGO_SERVER" >"ca/$1"; rm -f "retry/$1"
-      echo "$1: issued"
+      echo "$1: issued; the proxies load it in a moment"
       return
     fi
     ! grep -q accountDoesNotExist log || rm -rf accounts/*
-    postpone "$1" "$(grep . log | tail -n 2 | tr -s '\n\t' ' ')"
+    postpone "$1" "${astray:+$astray. }$(grep . log | tail -n 2 | sed -E 's|^[0-9/]+ [0-9:]+ ||' | tr -s '\n\t' ' ' | sed 's/ $//')"
   fi
-  report "$1" "no new certificate could be ordered"
+  report "$1" "${astray:-$REFUSED}"
 }
 
 # The same bytes restart nothing, except a service that a rollback has left with older ones.
@@ -88,6 +100,7 @@ measure() {
     fi
   done
   sed -E 's/([^ ]+) (.*)/https_name_failing{name="\1",reason="\2"} 1/' problems
+  api /routes
   echo "https_last_check_seconds $(now)"
 }
 
@@ -107,7 +120,8 @@ check() {
     report https_state "new certificates are not stored yet"
   fi
   measure >metrics.new && mv metrics.new metrics
-  cmp -s problems logged || sed 's/ /: /' problems
+  # A deploy quotes a name's last line, and that of postpone says more.
+  cmp -s problems logged || grep -vF -e "$ASTRAY" -e "$REFUSED" problems | sed 's/ /: /'
   cp problems logged
 }
 

@@ -17,6 +17,19 @@ services:
       - --entrypoints.websecure.asdefault=true
       - --entrypoints.websecure.http.tls=true
       - --entrypoints.websecure.http.middlewares=retry@http
+      # It covers a request's whole body, so the default would end each upload after a minute.
+      - --entrypoints.web.transport.respondingtimeouts.readtimeout=1h
+      - --entrypoints.websecure.transport.respondingtimeouts.readtimeout=1h
+      # Only these may name the client. Traefik refuses an empty list, and nobody has the address 0.0.0.0.
+      - --entrypoints.web.forwardedheaders.trustedips=${TRUSTED_IPS:-0.0.0.0}
+      - --entrypoints.web.proxyprotocol.trustedips=${TRUSTED_IPS:-0.0.0.0}
+      - --entrypoints.websecure.forwardedheaders.trustedips=${TRUSTED_IPS:-0.0.0.0}
+      - --entrypoints.websecure.proxyprotocol.trustedips=${TRUSTED_IPS:-0.0.0.0}
+      - --entrypoints.metrics.address=:9100 # not published
+      - --metrics.prometheus.entrypoint=metrics
+      # A router counts the answers that clients get. A service would count each retry.
+      - --metrics.prometheus.addrouterslabels=true
+      - --metrics.prometheus.addserviceslabels=false
       - --ping.manualrouting=true
       - --providers.http.endpoint=http://https_api:2375/certificates
       - --providers.http.pollinterval=2s
@@ -29,7 +42,7 @@ services:
       - --serverstransport.maxidleconnsperhost=-1
     sysctls: {net.ipv4.tcp_tw_reuse: 1} # or those many connections would use up the ports
     ports: ["80:80", "443:443"]
-    networks: [web, control]
+    networks: [web, control, metrics]
     healthcheck: # this route answers only when both labels and certificates are loaded
       test: wget -qO- http://127.0.0.1/.well-known/acme-challenge/ping
       interval: 5s
@@ -59,7 +72,7 @@ services:
         traefik.swarm.network: https_control
         traefik.http.services.acme-challenge.loadbalancer.server.port: 80
         traefik.http.routers.acme-challenge.rule: PathPrefix(`/.well-known/acme-challenge/`)
-        traefik.http.routers.acme-challenge.entrypoints: web
+        traefik.http.routers.acme-challenge.entrypoints: web,websecure # a CDN may redirect the CA
         traefik.http.routers.acme-challenge.middlewares: retry@http
         traefik.http.routers.acme-challenge.priority: 1000000
         traefik.http.routers.acme-ping.rule: Path(`/.well-known/acme-challenge/ping`)

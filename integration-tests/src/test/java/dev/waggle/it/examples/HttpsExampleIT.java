@@ -137,6 +137,51 @@ class HttpsExampleIT {
 
   @Test
   @Order(6)
+  void only_a_trusted_front_names_the_client_and_it_may_send_the_ca_to_443() throws IOException {
+    ca.point("talk.test", 1);
+    first.run(DEPLOY + "talk.yaml talk");
+    awaitTrusted("talk.test", 1);
+    String front = example.hosts().address(Pebble.OUTSIDE);
+    String forwarded = curl("/ -H 'X-Forwarded-For: 192.0.2.9'");
+    assertThat(outside(forwarded)).endsWith("from " + front);
+    assertThat(first.run(1, "TRUSTED_IPS=10.0.0.256 " + ca.setup(""))).contains("has 10.0.0.256");
+
+    first.run("TRUSTED_IPS=%s %s; %s".formatted(front, ca.setup(""), ca.setup("")));
+    assertThat(outside(forwarded)).endsWith("from 192.0.2.9");
+    assertThat(outside(forwarded + " --haproxy-protocol")).endsWith("from 192.0.2.9");
+    assertThat(example.node(2).run(forwarded)).contains("bytes from").doesNotContain("192.0.2.9");
+    assertThat(outside(curl("/.well-known/acme-challenge/token"))).doesNotContain("bytes from");
+
+    first.run("TRUSTED_IPS=off " + ca.setup(""));
+    assertThat(outside(forwarded)).endsWith("from " + front);
+  }
+
+  @Test
+  @Order(7)
+  void an_upload_and_an_idle_websocket_outlast_a_minute_and_a_new_certificate() throws IOException {
+    CompletableFuture<String> socket = webSocket("sleep 75; echo late; echo bye");
+    ca.point("new.test", 1);
+    first.run(
+        "docker service update -d --label-add 'traefik.http.routers.new.rule=Host(`new.test`)' talk_web");
+
+    String upload = curl("/ -H Expect: --limit-rate 100k --data-binary @-");
+    assertThat(outside("head -c 7500000 /dev/zero | " + upload)).startsWith("7500000 bytes");
+    awaitTrusted("new.test", 1);
+    assertThat(socket.join()).contains("release 1 heard late");
+  }
+
+  @Test
+  @Order(8)
+  void a_release_closes_a_websocket_and_the_next_one_reaches_the_new_task() {
+    CompletableFuture<String> socket = webSocket("sleep 2; echo early");
+    first.run("RELEASE=2 " + DEPLOY + "talk.yaml talk");
+
+    assertThat(socket.join()).contains("release 1 heard early");
+    assertThat(webSocket("sleep 2; echo again; echo bye").join()).contains("release 2 heard again");
+  }
+
+  @Test
+  @Order(10)
   void renewal_goes_on_without_its_machine_whose_proxy_comes_back() throws IOException {
     String running = "docker service ps -f desired-state=running --format {{.Node}} https_certs";
     String node =
@@ -158,7 +203,7 @@ class HttpsExampleIT {
   }
 
   @Test
-  @Order(7)
+  @Order(11)
   void each_failing_name_and_a_certificate_near_its_end_reach_a_person() {
     eventually("the alerts")
         .atMost(Duration.ofMinutes(10))
@@ -171,6 +216,30 @@ class HttpsExampleIT {
                         "HTTPS for *.shop.test",
                         "HTTPS for www.shop.test",
                         "The certificate of www.shop.test expires"));
+  }
+
+  private static String curl(String pathAndOptions) {
+    return "curl -ksS --noproxy '*' --connect-to ::%s: https://talk.test%s"
+        .formatted(example.hosts().address(1), pathAndOptions);
+  }
+
+  /** Sends what the commands print, and returns all answers once the other side has closed. */
+  private static CompletableFuture<String> webSocket(String commands) {
+    String line =
+        """
+        { printf 'GET / HTTP/1.1\\r\\nHost: talk.test\\r\\nConnection: Upgrade\\r\\nUpgrade: websocket\\r\\n\\r\\n'; %s; } |
+          openssl s_client -quiet -servername talk.test -connect %s || true"""
+            .formatted(commands, example.hosts().address(1, 443));
+    return CompletableFuture.supplyAsync(() -> outside(line));
+  }
+
+  private static String outside(String line) {
+    Hosts hosts = example.hosts();
+    Command.Answer answer =
+        new Command(hosts.outside(List.of("sh", "-c", line)), hosts.environment())
+            .run(Duration.ofMinutes(3));
+    answer.required();
+    return answer.output().strip();
   }
 
   private static String awaitTrusted(String name, int host) {
