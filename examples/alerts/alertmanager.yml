@@ -17,9 +17,12 @@ inhibit_rules:
   - source_matchers: [alertname=WaggleServiceDown]
     target_matchers: [alertname=WaggleServiceNotAsWanted]
     equal: [service]
+  - source_matchers: [alertname=WaggleSiteDown]
+    target_matchers: [alertname=HttpsServerErrors]
+    equal: [service]
   # These alerts end without a leader, though nothing is resolved.
   - source_matchers: [alertname=WaggleStateUnknown]
-    target_matchers: ['alertname=~"Waggle(Service|Job|Update|Quorum).*"']
+    target_matchers: ['alertname=~"Waggle(Service|Site|Job|Update|Quorum).*"']
 
 receivers: # setup adds heartbeat and people
   - name: nobody

@@ -22,3 +22,7 @@ scrape_configs:
   - job_name: https
     dns_sd_configs: [{names: [tasks.https_certs.], type: A, port: 9100}]
     relabel_configs: [{target_label: instance, replacement: https_certs}]
+
+  # The proxies of 0.4 are not on the network metrics, so they are no targets either.
+  - job_name: traefik
+    dns_sd_configs: [{names: [tasks.https_proxy.], type: A, port: 9100}]

@@ -48,6 +48,30 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.name }} expires soon, or has expired"
           description: "See docker service logs https_certs."
+      # Traefik's label "service" has its own name for one. https_route translates it.
+      - record: service_code:https_requests:increase2m
+        expr: |
+          sum by (service, code) (
+            sum by (route, code) (label_replace(increase(traefik_router_requests_total[2m]), "route", "$1", "service", "(.*)"))
+            * on (route) group_left (service) topk by (route) (1, max by (route, service) (max_over_time(https_route[5m])))
+          )
+      # A manager asks a failing site every 5 s, which is 24 times in 2 minutes. Those requests do not count.
+      - record: service:https_visitor_errors:increase2m
+        expr: |
+          sum by (service) (service_code:https_requests:increase2m{code=~"5.."})
+          - (
+            24 * sum by (service) (1 - avg_over_time(waggle_site_up[2m]))
+            or 0 * sum by (service) (service_code:https_requests:increase2m)
+          )
+      - alert: HttpsServerErrors
+        expr: |
+          (service:https_visitor_errors:increase2m >= 10) / sum by (service) (service_code:https_requests:increase2m) > 0.05
+        for: 5m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.service }} answers {{ $value | humanizePercentage }} of its requests with 5xx"
+          description: "See docker service logs {{ $labels.service }}, and waggle site ls."
       - alert: HttpsNotChecked
         expr: time() - max(https_last_check_seconds) > 900 or max(up{job="https"}) == 0
         for: 15m

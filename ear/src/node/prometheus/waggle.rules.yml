@@ -148,18 +148,19 @@ groups:
         annotations:
           summary: "Managers of {{ $labels.job }} that do not count for the quorum: {{ $value }}"
           description: "See docker node ls, and run waggle doctor on the leader."
+      # Removing the lost one of three managers mends nothing, and neither does an election.
       - alert: WaggleQuorumAtRisk
         expr: |
-          min by (job) (
+          min by (job) (last_over_time((
             waggle_quorum_margin <= 0
-            and waggle_managers_reachable < waggle_managers
+            and waggle_managers > 1
             and on (job, instance) (waggle_manager_leader == 1)
-          )
+          )[90s:15s]))
         for: 5m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.job }} loses its quorum if one more manager fails"
-          description: "Start the missing managers, or demote and replace them."
+          description: "Start the missing managers, or demote and replace them. With only two, add a third."
       - alert: WaggleFrequentElections
         expr: max by (job) (changes((waggle_manager_term > 0)[30m:30s])) > 5
         for: 5m
@@ -221,6 +222,17 @@ groups:
         annotations:
           summary: "No task of {{ $labels.service }} runs"
           description: "See docker service ps --no-trunc {{ $labels.service }}."
+      # Each manager asks through its own machine, so most of them must agree.
+      - alert: WaggleSiteDown
+        expr: |
+          avg by (job, site, service) (
+            waggle_site_up and on (job, instance) (waggle_manager_has_leader == 1)
+          ) < 0.5
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.site }} is down"
+          description: "waggle site ls says why. See also docker service logs {{ $labels.service }}."
       - alert: WaggleServiceNotAsWanted
         expr: |
           max by (job, service) (
@@ -238,6 +250,7 @@ groups:
           description: "See docker service ps --no-trunc {{ $labels.service }}."
       # Such a service runs between its failures, so the first rule may miss it. No slot counts
       # failures beside a manager of 0.2, or those of replicas that last over ten minutes each.
+      # Past failures that a slot has counted, or that belong to an update, tell nothing of the present.
       # A job whose run has failed has its own alert.
       - alert: WaggleServiceKeepsFailing
         expr: |
@@ -245,6 +258,8 @@ groups:
             waggle_service_repeated_failures > 0
             and on (job, instance) (waggle_manager_has_leader == 1)
             or changes(waggle_service_last_failure_timestamp_seconds[15m]) >= 3
+            unless on (job, service) (max_over_time(waggle_service_repeated_failures[15m]) > 0)
+            unless on (job, service) (max_over_time(waggle_service_updating[15m]) > 0)
           )
           unless on (job, service) (max_over_time(waggle_job_unsuccessful_runs[15m]) > 0)
         for: 2m

@@ -68,3 +68,53 @@ tests:
         exp_samples:
           - {labels: '{alertname="HttpsCertificateExpiring",name="old.test"}', value: 1}
           - {labels: '{alertname="HttpsNotChecked"}', value: 1}
+
+  - name: a tenth of 5xx over all proxies is an alert, across a new task of https_certs
+    interval: 15s
+    input_series:
+      - series: 'https_route{route="waggle-shop_web-1@swarm",service="shop_web"}'
+        values: 1x30 stale _ _ 1x10
+      - series: 'traefik_router_requests_total{instance="a",service="waggle-shop_web-1@swarm",code="200"}'
+        values: 0+90x45
+      - series: 'traefik_router_requests_total{instance="b",service="waggle-shop_web-1@swarm",code="500"}'
+        values: 0+10x45
+    alert_rule_test:
+      - alertname: HttpsServerErrors
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {service: shop_web, severity: warning}
+            exp_annotations:
+              summary: shop_web answers 10% of its requests with 5xx
+              description: See docker service logs shop_web, and waggle site ls.
+
+  - name: the managers' checks, a handful of requests, a small share, a burst and a proxy that is off are none
+    interval: 15s
+    input_series:
+      - series: 'https_route{route="checked@swarm",service="checked"}'
+        values: 1x80
+      - series: 'waggle_site_up{instance="a",site="https://a.test",service="checked"}'
+        values: 0x80
+      - series: 'waggle_site_up{instance="b",site="https://a.test",service="checked"}'
+        values: 0x80
+      - series: 'traefik_router_requests_total{service="checked@swarm",code="502"}'
+        values: 0+6x80
+      - series: 'https_route{route="quiet@swarm",service="quiet"}'
+        values: 1x80
+      - series: 'traefik_router_requests_total{service="quiet@swarm",code="500"}'
+        values: 0+1x80
+      - series: 'https_route{route="busy@swarm",service="busy"}'
+        values: 1x80
+      - series: 'traefik_router_requests_total{service="busy@swarm",code="404"}'
+        values: 0+1000x80
+      - series: 'traefik_router_requests_total{service="busy@swarm",code="500"}'
+        values: 0+10x80
+      - series: 'https_route{route="burst@swarm",service="burst"}'
+        values: 1x80
+      - series: 'traefik_router_requests_total{service="burst@swarm",code="502"}'
+        values: 0x10 0+100x4 400x65
+      - series: 'up{job="traefik"}'
+        values: 0x80
+    promql_expr_test:
+      - expr: count by (alertname, service) (max_over_time(ALERTS{alertstate="firing",alertname=~"Https.*"}[20m]))
+        eval_time: 20m
+        exp_samples: []

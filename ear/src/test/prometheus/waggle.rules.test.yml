@@ -401,3 +401,70 @@ tests:
         exp_samples:
           - {labels: '{alertname="WaggleBackupOld",job="waggle-old"}', value: 1}
           - {labels: '{alertname="WaggleNoBackup",job="waggle-never"}', value: 1}
+
+  - name: a rollback has ended a crash loop, or an update whose tasks failed once each
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_service_last_failure_timestamp_seconds{job="waggle",instance="a",service="loop"}'
+        values: 0 50 110 170x30
+      - series: 'waggle_service_repeated_failures{job="waggle",instance="a",service="loop"}'
+        values: 0 0 2 3 0x30
+      - series: 'waggle_service_last_failure_timestamp_seconds{job="waggle",instance="a",service="update"}'
+        values: 0 50 110 170x30
+      - series: 'waggle_service_updating{job="waggle",instance="a",service="update"}'
+        values: 0 1 1 1 0x30
+    promql_expr_test:
+      - expr: count by (alertname, service) (max_over_time(ALERTS{alertstate="firing"}[30m]))
+        eval_time: 30m
+        exp_samples: []
+
+  - name: the quorum stays at risk through an election, and when the lost third manager is removed
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_leader{job="waggle",instance="a"}'
+        values: 1x9 0 1x30
+      - series: 'waggle_managers{job="waggle",instance="a"}'
+        values: 3x14 2x9 3x15
+      - series: 'waggle_managers_reachable{job="waggle",instance="a"}'
+        values: 2x24 3x15
+      - series: 'waggle_quorum_margin{job="waggle",instance="a"}'
+        values: 0x24 1x15
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing",alertname="WaggleQuorumAtRisk"}[15m30s]) > bool 15
+        eval_time: 24m
+        exp_samples:
+          - {labels: '{alertname="WaggleQuorumAtRisk",alertstate="firing",job="waggle",severity="critical"}', value: 1}
+      - expr: ALERTS
+        eval_time: 30m
+        exp_samples: []
+
+  - name: a site that is down is one alert; a release, one manager's trouble and a cut-off manager are none
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
+        values: 1x20
+      - series: 'waggle_manager_has_leader{job="waggle",instance="b"}'
+        values: 1x20
+      - series: 'waggle_manager_has_leader{job="waggle",instance="c"}'
+        values: 0x20
+      - series: 'waggle_site_up{job="waggle",instance="a",site="https://down.test",service="shop_web"}'
+        values: 0x20
+      - series: 'waggle_site_up{job="waggle",instance="b",site="https://down.test",service="shop_web"}'
+        values: 0x20
+      - series: 'waggle_site_up{job="waggle",instance="a",site="https://release.test",service="blog_web"}'
+        values: 1x7 0 0 1x10
+      - series: 'waggle_site_up{job="waggle",instance="b",site="https://release.test",service="blog_web"}'
+        values: 1x7 0 0 1x10
+      - series: 'waggle_site_up{job="waggle",instance="a",site="https://fine.test",service="blog_web"}'
+        values: 0x20
+      - series: 'waggle_site_up{job="waggle",instance="b",site="https://fine.test",service="blog_web"}'
+        values: 1x20
+      - series: 'waggle_site_up{job="waggle",instance="c",site="https://fine.test",service="blog_web"}'
+        values: 0x20
+    promql_expr_test:
+      - expr: count by (alertname, site, service) (max_over_time(ALERTS{alertstate="firing"}[20m]))
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="WaggleSiteDown",site="https://down.test",service="shop_web"}', value: 1}
