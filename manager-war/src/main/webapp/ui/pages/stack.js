@@ -10,7 +10,9 @@ import { table } from "../parts/table.js";
 import { count, number, text, titled, visible } from "../parts/text.js";
 import { ago } from "../parts/time.js";
 import { go, href } from "../router.js";
+import { may } from "../session.js";
 import { remove, rollBack, saveExport, stackPath } from "../stacks/changes.js";
+import { changesOf, siteFailed } from "../stacks/revisions.js";
 import { changeRows } from "../stacks/rows.js";
 
 /** @typedef {import("../types.js").Row<"stacks">} Stack */
@@ -23,6 +25,7 @@ const WORDS = { converged: "Converged", progressing: "In progress", failed: "Fai
 
 /** @param {Status["State"]} state */
 const rollout = (state) => mark(TONES[state], WORDS[state]);
+const SITE_FAILED = mark("bad", "Site failed");
 
 /** @param {Stack} stack */
 export function resources({ ID, Services, Networks, Secrets, Configs }) {
@@ -74,7 +77,7 @@ function whatOf({ Origin, Target, Message }) {
 }
 
 /** @param {Status} status @returns {import("../parts/table.js").Column<Revision>[]} */
-const revisionColumns = ({ Stack, Revision, Drift }) => [
+const revisionColumns = (status, { Stack, Revision, Drift } = status) => [
   {
     title: "Revision",
     size: "s",
@@ -86,7 +89,11 @@ const revisionColumns = ({ Stack, Revision, Drift }) => [
     title: "Rollout",
     size: "m",
     cell: ({ Number, State }) =>
-      State === "progressing" && Number < Revision ? mark("off", "Overtaken") : rollout(State),
+      State === "progressing" && Number < Revision
+        ? mark("off", "Overtaken")
+        : siteFailed(status, { Number, State })
+          ? SITE_FAILED
+          : rollout(State),
   },
   { title: "What", cell: whatOf },
   { title: "By", size: "m", wide: true, cell: ({ By }) => titled(By) },
@@ -122,7 +129,13 @@ function drift({ Drift, Revision }) {
 
 /** @param {Status} status @param {import("../live.js").Source<Revision[]>} revisions */
 function details(status, { data, error }) {
-  return html`${table({
+  const path = may(role)
+    ? stackPath(status.Stack, "changes/details")
+    : stackPath(status.Stack, "changes");
+  // A revision's changes are fixed, so only a new revision needs another request.
+  const changes = read(path, { newest: String(status.Revision) }, { everyMs: 0 }).data;
+  return html`${siteFailed(status, data?.[0]) ? html`<div class="section">${notice("warn", `The tasks of revision ${status.Revision} run, but a site did not answer at its deploy. If it still does not, roll back or deploy a correction.`)}</div>` : nothing}
+    ${table({
       label: "Services",
       source: { data: { Rows: status.Services } },
       key: ({ Name }) => Name,
@@ -137,6 +150,7 @@ function details(status, { data, error }) {
         source: { data: data && { Rows: data }, error },
         key: ({ Number }) => String(Number),
         columns: revisionColumns(status),
+        detail: ({ Number }) => changesOf(changes?.find((one) => one.Number === Number)),
         empty: {
           icon: "history",
           title: "No revisions yet",
@@ -176,7 +190,8 @@ export function stackPage({ id, query }) {
   const status = source.data;
   return html`${objectHead("stacks", "Stacks", id, stack ? actions(stack, status) : nothing)}
   ${figures({
-    Rollout: status && rollout(status.State),
+    Rollout:
+      status && (siteFailed(status, revisions.data?.[0]) ? SITE_FAILED : rollout(status.State)),
     Revision: status?.Revision,
     Drift:
       status?.Revision &&

@@ -127,7 +127,7 @@ abstract class StackScenes {
     browser.shows("#plan-data", "blog_rows: ");
     browser.assertAccessible("stack-plan");
     confirm();
-    browser.shows("#revisions", MARKUP);
+    browser.shows("#revisions", MARKUP, "blog_key", "Env.TOKEN");
     assertThat(shop.spec("blog_web").toString()).contains("swordfish-env", "swordfish-typed");
   }
 
@@ -136,13 +136,14 @@ abstract class StackScenes {
     browser.click("Stacks");
     browser.click("blog");
     browser.shows("#drift", "blog_web", "Replicas");
-    browser.shows("#revisions", "anna");
+    browser.shows("#revisions", "anna", "blog_web");
     assertThat(browser.count("main :is(button:not(.resort), img, b)")).isZero();
     browser.assertAccessible("stack");
     for (String path :
         List.of(
             "stacks/blog/status",
             "stacks/blog/revisions",
+            "stacks/blog/changes",
             "history",
             "view/overview",
             "view/stacks",
@@ -152,6 +153,7 @@ abstract class StackScenes {
       assertThat(answer(path)).as(path).startsWith("200").doesNotContain(PLANTED);
     }
     assertThat(answer("stacks/blog/revisions/2")).startsWith("403");
+    assertThat(answer("stacks/blog/changes/details")).startsWith("403");
     assertThat(answer("stacks/blog/export")).startsWith("403");
     assertThat(answer("services/blog_web/compose")).startsWith("403");
   }

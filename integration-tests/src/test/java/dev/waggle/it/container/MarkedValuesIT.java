@@ -36,7 +36,7 @@ class MarkedValuesIT {
   /** Docker's API, and Waggle's routes that have a task's raw error or a Compose file. */
   private static final Pattern WITH_SPECS =
       Pattern.compile(
-          "/(services|tasks|configs|swarm|info|events|volumes|system/df|waggle/v1/tasks/\\{id}/explain|waggle/v1/services/\\{id}/compose|waggle/v1/stacks/\\{stack}/(export|revisions/.+))(/.*)?");
+          "/(services|tasks|configs|swarm|info|events|volumes|system/df|waggle/v1/tasks/\\{id}/explain|waggle/v1/services/\\{id}/compose|waggle/v1/stacks/\\{stack}/(export|changes/details|revisions/.+))(/.*)?");
 
   /** Output that must contain no canary. The next map may contain those for administrators. */
   private final Map<String, String> open = new LinkedHashMap<>();

@@ -6,8 +6,8 @@ import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
+import dev.waggle.model.stack.RevisionChanges;
 import dev.waggle.model.stack.RevisionSummary;
-import dev.waggle.model.stack.StackStatus;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -16,6 +16,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "stack history")
 public final class HistoryCommand extends StackCommand {
 
+  private static final String CHANGES = "changes/details";
+
   @Parameters(index = "0", paramLabel = "NAME")
   @Matches(regex = NAME, expected = "a name from \"docker stack ls\"")
   String stack = "";
@@ -23,17 +25,24 @@ public final class HistoryCommand extends StackCommand {
   @Option(names = "--format", paramLabel = "text|json")
   String format = "";
 
+  @Option(names = "--changes")
+  boolean changes;
+
   @Override
   int run(Invocation call, StackApi api) {
     Terminal terminal = call.terminal();
-    String json = api.get(stack, "revisions");
+    String json = api.get(stack, changes && format.equals("json") ? CHANGES : "revisions");
     if (format.equals("json")) {
       terminal.printDocument(json);
     } else {
       terminal.printPlan(
           HistoryText.of(
               EngineJson.api().listFromJson(json.getBytes(UTF_8), RevisionSummary.class),
-              api.status(stack).map(StackStatus::drift).orElse(List.of())));
+              changes
+                  ? EngineJson.api()
+                      .listFromJson(api.get(stack, CHANGES).getBytes(UTF_8), RevisionChanges.class)
+                  : List.of(),
+              api.status(stack)));
     }
     return Exit.DONE;
   }

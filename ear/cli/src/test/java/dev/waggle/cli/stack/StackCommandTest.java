@@ -211,6 +211,37 @@ class StackCommandTest {
   }
 
   @Test
+  void history_says_what_a_revision_changed_and_that_only_its_site_failed() {
+    user.answer(
+        "revisions",
+        json(
+            200,
+            """
+        [{'Number':3,'CreatedAt':'2026-01-02T03:04:05Z','By':'anna','Origin':'deploy',
+          'Message':'','Dialect':'compose','State':'failed'}]
+        """));
+    user.answer("status", json(200, "{'Stack':'shop','Dialect':'compose','State':'converged'}"));
+    user.answer(
+        "changes/details",
+        json(
+            200,
+            """
+        [{'Number':3,'Since':1,'Changes':[{'Type':'service','Name':'shop_web','Action':'update',
+          'Fields':[{'Name':'Labels.a','Action':'remove'}]}]}]
+        """));
+
+    assertThat(user.type("history shop --changes")).isZero();
+    assertThat(user.out)
+        .endsWith(
+            """
+            site failed  anna  deploy
+              since revision 1:
+              ~ service shop_web
+                  - Labels.a
+            """);
+  }
+
+  @Test
   void history_and_export_cannot_control_the_terminal() {
     user.answer(
         "revisions",

@@ -223,6 +223,8 @@ public final class Routes {
               Served.AT_LEADER,
               Console.VIEWER),
           new Row(
+              "GET", Paths.STACKS + "/*/changes", Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row(
               "*", Paths.STACKS + "/**", Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
           new Row("GET", Paths.SITES, Allow.MANAGERS, Served.HERE, Console.VIEWER),
           // Lists all mount sources and containers. Viewers see only pins and what blocks a task.

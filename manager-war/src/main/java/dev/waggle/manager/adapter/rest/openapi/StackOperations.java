@@ -6,6 +6,7 @@ import dev.waggle.manager.adapter.rest.stack.StacksResource;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.site.SiteStatus;
 import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.RevisionChanges;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RevisionText;
 import dev.waggle.model.stack.RollbackRequest;
@@ -65,6 +66,16 @@ final class StackOperations {
         .answers(StackDefaults.class);
     api.get(STACK + "revisions", "listStackRevisions", "Lists the revisions, newest first.")
         .lists(RevisionSummary.class);
+    api.get(
+            STACK + "changes",
+            "listStackChanges",
+            "Says what each revision has changed, newest first. Of lists and maps it names only the keys of labels.")
+        .lists(RevisionChanges.class);
+    api.get(
+            STACK + "changes/details",
+            "listStackChangesInDetail",
+            "The same, with the entries that a plan names, such as variables and mounts.")
+        .lists(RevisionChanges.class);
     api.get(
             STACK + "revisions/{revision}",
             "stackRevision",

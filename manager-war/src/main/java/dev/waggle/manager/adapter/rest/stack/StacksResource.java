@@ -8,6 +8,7 @@ import dev.waggle.manager.core.commands.stack.SentLogins;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.image.ImageFiles;
+import dev.waggle.manager.core.deciders.stack.RevisionDifference;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
@@ -19,6 +20,7 @@ import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.RevisionChanges;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RevisionText;
 import dev.waggle.model.stack.RollbackRequest;
@@ -41,7 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A stack as a whole. The gate admits viewers only to its status and the list of its revisions. */
+/** A stack as a whole. The gate admits viewers only to its status, revisions and changes. */
 @RestResource
 @Path(Paths.STACKS + "/{stack}")
 public class StacksResource {
@@ -132,6 +134,18 @@ public class StacksResource {
   @Path("revisions")
   public List<RevisionSummary> revisions(@PathParam("stack") String name) {
     return StackReport.history(existing(name));
+  }
+
+  @GET
+  @Path("changes")
+  public List<RevisionChanges> changes(@PathParam("stack") String name) {
+    return RevisionDifference.of(existing(name), false);
+  }
+
+  @GET
+  @Path("changes/details")
+  public List<RevisionChanges> changesInDetail(@PathParam("stack") String name) {
+    return RevisionDifference.of(existing(name), true);
   }
 
   @GET

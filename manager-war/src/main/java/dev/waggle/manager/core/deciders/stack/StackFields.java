@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,10 +76,23 @@ public final class StackFields {
   }
 
   public static List<Field> of(ServiceSpec before, ServiceSpec after) {
+    return withEntries(before, after, any -> true);
+  }
+
+  /** Names only the keys of the service's labels, which its page shows to viewers, too. */
+  static List<Field> forViewers(ServiceSpec before, ServiceSpec after) {
+    return withEntries(before, after, "Labels"::equals);
+  }
+
+  private static List<Field> withEntries(
+      ServiceSpec before, ServiceSpec after, Predicate<String> named) {
     ServiceSpec old = normalize(before);
     ServiceSpec next = normalize(after);
     List<Field> all =
-        differing(old, next).stream().flatMap(field -> entries(field, old, next)).toList();
+        differing(old, next).stream()
+            .flatMap(
+                field -> named.test(field.name()) ? entries(field, old, next) : Stream.of(field))
+            .toList();
     return firstOf(all, MAX, Action.UPDATE);
   }
 

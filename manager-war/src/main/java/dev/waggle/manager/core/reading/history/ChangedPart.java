@@ -18,6 +18,9 @@ public record ChangedPart(String name, Optional<String> from, Optional<String> t
   public static final String ROLE = "role";
   public static final String AVAILABILITY = "availability";
 
+  /** For a service, the first changed keys may follow in parentheses. */
+  public static final String LABELS = "labels";
+
   /** A prefix, followed by the name of the volume. */
   public static final String PINNED = "pinned volume ";
 
@@ -36,6 +39,11 @@ public record ChangedPart(String name, Optional<String> from, Optional<String> t
 
   public static boolean isReplacement(HistoryRow row) {
     return row.facts().changed().equals(Optional.of(REPLACED));
+  }
+
+  /** The name without the keys of labels. */
+  public String kind() {
+    return name.startsWith(LABELS + " (") ? LABELS : name;
   }
 
   private static ChangedPart parse(String text) {

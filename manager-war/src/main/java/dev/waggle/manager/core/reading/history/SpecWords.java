@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.reading.history;
 
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.cluster.ClusterSpec;
@@ -8,10 +10,14 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which parts of a spec were changed, by name. A value is shown only where it cannot be a secret:
@@ -19,6 +25,8 @@ import java.util.function.Function;
  */
 public final class SpecWords {
   private static final int MAX_PINS = 5;
+  private static final int MAX_KEYS = 3;
+  private static final int MAX_KEY_LENGTH = 70;
 
   private final List<String> words = new ArrayList<>();
 
@@ -29,12 +37,34 @@ public final class SpecWords {
     words.addMode(before, after);
     words.addTask(before.taskTemplateOrEmpty(), after.taskTemplateOrEmpty());
     words.addPart("name", before, after, ServiceSpec::name);
-    words.addPart("labels", before, after, ServiceSpec::labels);
+    words.addPart(
+        ChangedPart.LABELS + changedKeys(before.labelsOrEmpty(), after.labelsOrEmpty()),
+        before,
+        after,
+        ServiceSpec::labels);
     words.addPart("update config", before, after, ServiceSpec::updateConfig);
     words.addPart("rollback config", before, after, ServiceSpec::rollbackConfig);
     words.addPart("networks", before, after, ServiceSpec::networks);
     words.addPart("endpoint", before, after, ServiceSpec::endpointSpec);
     return words.text(before, after);
+  }
+
+  /** Such as " (a b c +2)". It has no comma, which ends a part. The image's label is no news. */
+  private static String changedKeys(Map<String, String> before, Map<String, String> after) {
+    List<String> keys =
+        Stream.concat(before.keySet().stream(), after.keySet().stream())
+            .filter(key -> !Objects.equals(before.get(key), after.get(key)))
+            .filter(key -> !key.equals(Labels.STACK_IMAGE))
+            .distinct()
+            .sorted()
+            .toList();
+    String more = keys.size() > MAX_KEYS ? " +" + (keys.size() - MAX_KEYS) : "";
+    return keys.isEmpty()
+        ? ""
+        : keys.stream()
+            .limit(MAX_KEYS)
+            .map(key -> Printable.cut(Texts.key(key.replace(',', ' ')), MAX_KEY_LENGTH))
+            .collect(Collectors.joining(" ", " (", more + ")"));
   }
 
   private void addMode(ServiceSpec before, ServiceSpec after) {

@@ -60,6 +60,8 @@ class RoutesTest {
       POST   /waggle/v1/services/x/y/update       none          -
       GET    /waggle/v1/stacks/x/status           viewer        L
       GET    /waggle/v1/stacks/x/revisions        viewer        L
+      GET    /waggle/v1/stacks/x/changes          viewer        L
+      GET    /waggle/v1/stacks/x/changes/details  administrator L
       GET    /waggle/v1/stacks/x/revisions/1      administrator L
       GET    /waggle/v1/stacks/x/export           administrator L
       POST   /waggle/v1/stacks/x/plan             administrator L

@@ -27,7 +27,7 @@ final class Trace {
     for (ChangedPart part : ChangedPart.of(row)) {
       part.from()
           .ifPresentOrElse(
-              value -> earlierValues.put(part.name(), value), () -> otherParts.add(part.name()));
+              value -> earlierValues.put(part.name(), value), () -> otherParts.add(part.kind()));
     }
   }
 
