@@ -151,11 +151,11 @@ groups:
       # Removing the lost one of three managers mends nothing, and neither does an election.
       - alert: WaggleQuorumAtRisk
         expr: |
-          min by (job) (last_over_time((
-            waggle_quorum_margin <= 0
+          last_over_time(min by (job) (
+            waggle_quorum_margin
             and waggle_managers > 1
             and on (job, instance) (waggle_manager_leader == 1)
-          )[90s:15s]))
+          )[90s:15s]) <= 0
         for: 5m
         labels: {severity: critical}
         annotations:

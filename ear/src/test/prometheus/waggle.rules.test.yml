@@ -468,3 +468,17 @@ tests:
         eval_time: 20m
         exp_samples:
           - {labels: '{alertname="WaggleSiteDown",site="https://down.test",service="shop_web"}', value: 1}
+
+  - name: a manager that is back within five minutes puts no quorum at risk
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_leader{job="waggle",instance="a"}'
+        values: 1x20
+      - series: 'waggle_managers{job="waggle",instance="a"}'
+        values: 3x20
+      - series: 'waggle_quorum_margin{job="waggle",instance="a"}'
+        values: 0x4 1x15
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertstate="firing"}[20m])
+        eval_time: 20m
+        exp_samples: []

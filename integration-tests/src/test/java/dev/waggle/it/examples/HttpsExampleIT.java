@@ -181,7 +181,7 @@ class HttpsExampleIT {
   }
 
   @Test
-  @Order(10)
+  @Order(9)
   void renewal_goes_on_without_its_machine_whose_proxy_comes_back() throws IOException {
     String running = "docker service ps -f desired-state=running --format {{.Node}} https_certs";
     String node =
@@ -203,7 +203,7 @@ class HttpsExampleIT {
   }
 
   @Test
-  @Order(11)
+  @Order(10)
   void each_failing_name_and_a_certificate_near_its_end_reach_a_person() {
     eventually("the alerts")
         .atMost(Duration.ofMinutes(10))
