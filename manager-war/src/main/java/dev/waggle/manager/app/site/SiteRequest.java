@@ -82,7 +82,7 @@ final class SiteRequest {
       return answer(Kind.TIMEOUT, 0);
     } catch (SSLException e) {
       return answer(e.getCause() instanceof IOException ? Kind.NO_PROXY : Kind.TLS_FAILED, 0);
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) { // a site without an answer is never asked again
       return answer(Kind.NO_PROXY, 0);
     } catch (GeneralSecurityException e) {
       return answer(Kind.TLS_FAILED, 0);

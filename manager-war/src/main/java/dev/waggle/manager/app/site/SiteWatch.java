@@ -100,6 +100,12 @@ public final class SiteWatch implements SiteSource, AutoCloseable {
   }
 
   @Override
+  public synchronized List<Long> replacedWhileDown(String stack) {
+    update();
+    return board.replacedWhileDown(stack);
+  }
+
+  @Override
   public synchronized SiteCheck check(String stack, SiteCheck.Request request) {
     long end = now() + CHECK_WAIT_MILLIS;
     while (true) {

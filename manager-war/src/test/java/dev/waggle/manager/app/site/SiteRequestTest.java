@@ -67,4 +67,11 @@ class SiteRequestTest {
           .isEqualTo(Kind.TIMEOUT);
     }
   }
+
+  /** Without an answer the site would never be asked again, and a deploy would wait for ever. */
+  @Test
+  void a_request_that_throws_has_an_answer() {
+    assertThat(SiteRequest.send(SITE, 70_000, Duration.ofMinutes(1)).kind())
+        .isEqualTo(Kind.NO_PROXY);
+  }
 }

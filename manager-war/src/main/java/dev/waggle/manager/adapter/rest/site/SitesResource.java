@@ -10,6 +10,7 @@ import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.site.SiteStatus;
+import dev.waggle.model.stack.Rollout;
 import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -46,6 +47,9 @@ public class SitesResource {
           Rejection.badParameter("ID must be 1 to 64 letters, digits, - and _"));
     }
     Stack.existing(proposals.read(), name).orThrow();
+    for (long revision : sites.replacedWhileDown(name)) {
+      proposals.submit(new SiteVerdict(name, revision, Rollout.FAILED));
+    }
     SiteCheck check = sites.check(name, request);
     // Read again: the answers may be those of a revision that was stored meanwhile.
     Stack stack = Stack.existing(proposals.read(), name).orThrow();

@@ -8,6 +8,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.site.Site;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RevisionSummary.Origin;
@@ -65,7 +66,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
 
   /**
    * An update that is replaced before its spec has run is no target for a rollback. Nor is a
-   * revision whose site has failed, and which was only scaled since.
+   * revision whose site has failed, if no service with a site was changed since.
    */
   private Rollout foundState() {
     boolean neverRan =
@@ -76,11 +77,16 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
         before
             .newest()
             .filter(StackRevision::hasFailed)
-            .filter(failed -> Drift.of(before, failed).stream().noneMatch(Drift::isBeyondScaling))
+            .filter(failed -> Drift.of(before, failed).stream().noneMatch(this::mayMendASite))
             .isPresent();
     return neverRan || stillFails
         ? Rollout.FAILED
         : StackReport.worst(StackReport.currentProgress(before));
+  }
+
+  private boolean mayMendASite(StackPlan.Change drift) {
+    return Drift.isBeyondScaling(drift)
+        && before.service(drift.name()).filter(one -> !Site.of(one.spec()).isEmpty()).isPresent();
   }
 
   /** Whether this deploy recreates a removed service. The state in between gets no revision. */

@@ -1,12 +1,12 @@
 package dev.waggle.manager.core.commands.stack;
 
-import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.site.SiteCheck;
+import dev.waggle.model.site.SiteStatus;
 import dev.waggle.model.stack.Rollout;
 import java.util.Optional;
 
@@ -17,10 +17,15 @@ public record SiteVerdict(String stack, long revision, Rollout state) implements
     if (!check.with(SiteCheck.Outcome.PENDING).isEmpty()) {
       return Optional.empty();
     }
-    boolean isNews =
-        revision.hasFailed()
-            ? check.with(SiteCheck.Outcome.PASSED).size() == check.sites().size()
-            : !check.with(SiteCheck.Outcome.FAILED).isEmpty();
+    boolean fails = !check.with(SiteCheck.Outcome.FAILED).isEmpty();
+    // A site that warns was not the cause, unless it gives no answer: that is no verdict.
+    boolean works =
+        !fails
+            && !check.with(SiteCheck.Outcome.PASSED).isEmpty()
+            && check.with(SiteCheck.Outcome.WARNING).stream()
+                .allMatch(
+                    site -> site.state() == SiteStatus.State.DOWN && site.httpStatus().isPresent());
+    boolean isNews = revision.hasFailed() ? works : fails;
     Rollout state = revision.hasFailed() ? Rollout.CONVERGED : Rollout.FAILED;
     return isNews
         ? Optional.of(new SiteVerdict(revision.stack(), revision.number(), state))
@@ -29,10 +34,11 @@ public record SiteVerdict(String stack, long revision, Rollout state) implements
 
   @Override
   public Verdict<Boolean> decide(Draft draft, DecisionContext context) {
-    new Stack(draft.state(), stack)
-        .newest()
-        .filter(newest -> newest.number() == revision)
-        .ifPresent(newest -> draft.put(newest.withState(state)));
+    draft
+        .state()
+        .stackRevisions()
+        .get(StackRevision.key(stack, revision))
+        .ifPresent(found -> draft.put(found.withState(state)));
     return Verdict.accepted(true);
   }
 

@@ -2,13 +2,17 @@ package dev.waggle.manager.core.deciders.site;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.site.Site;
 import dev.waggle.model.site.TraefikLabels;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.task.TaskState;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -54,10 +58,20 @@ public record RecipeProxy(ClusterState state, Service service) {
   }
 
   public boolean marksMissingRoutes() {
-    return state
-        .serviceNamed(STACK + "_certs")
-        .filter(certs -> TraefikLabels.of(certs.spec()).rules().containsKey(NO_ROUTE))
-        .isPresent();
+    return state.serviceNamed(STACK + "_certs").filter(RecipeProxy::hasMarkingRouter).isPresent();
+  }
+
+  private static boolean hasMarkingRouter(Service certs) {
+    return TraefikLabels.of(certs.spec()).rules().containsKey(NO_ROUTE);
+  }
+
+  /** Traefik has the marking router only while a task of its service runs. */
+  public Set<TaskId> markingTasks() {
+    return state.serviceNamed(STACK + "_certs").filter(RecipeProxy::hasMarkingRouter).stream()
+        .flatMap(certs -> state.streamTasksOf(certs.id()))
+        .filter(task -> task.state() == TaskState.RUNNING && DesiredState.isWanted(task))
+        .map(Task::id)
+        .collect(Collectors.toSet());
   }
 
   /**

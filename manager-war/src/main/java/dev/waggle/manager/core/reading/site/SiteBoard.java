@@ -2,8 +2,11 @@ package dev.waggle.manager.core.reading.site;
 
 import dev.waggle.manager.core.deciders.site.RecipeProxy;
 import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.reading.site.Watched.Asker;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.site.Site;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.site.SiteStatus;
@@ -12,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -28,11 +32,16 @@ public final class SiteBoard {
   private static final int MAX_CHECKS = 100;
 
   /** A request to send to the proxy's port on this machine. */
-  public record Probe(Watched watched, Site site, int port) {}
+  public record Probe(Watched watched, Asker asker, Site site, int port) {}
 
   private Map<String, Watched> sites = Map.of();
   private Optional<RecipeProxy> proxy = Optional.empty();
   private ClusterState state = ClusterState.empty();
+
+  /** The tasks that keep the router for missing routes in the proxies, and since when. */
+  private Set<TaskId> markers = Set.of();
+
+  private long markedMillis;
 
   /** When each deploy first asked this manager. With a new leader the grace begins again. */
   private final Map<String, Long> checks = new LinkedHashMap<>();
@@ -42,6 +51,11 @@ public final class SiteBoard {
     boolean isSame = next.services() == state.services();
     state = next;
     proxy = RecipeProxy.of(next);
+    Set<TaskId> running = proxy.map(RecipeProxy::markingTasks).orElse(Set.of());
+    if (!running.equals(markers)) {
+      markers = running;
+      markedMillis = now + Watched.LOAD_MILLIS;
+    }
     if (isSame) {
       return;
     }
@@ -63,34 +77,54 @@ public final class SiteBoard {
 
   /** Returns the regular requests that are due. Each must be {@linkplain #record recorded}. */
   public List<Probe> due(long now) {
-    return begin(sites.values().stream().filter(watched -> watched.isDue(now)));
+    return begin(Asker.WATCH, sites.values().stream().filter(watched -> watched.isDue(now)));
   }
 
   /** Returns the requests that a deploy waits for. */
   public List<Probe> due(String stack, SiteCheck.Request request, long now) {
     long began = began(request, now);
     return begin(
+        Asker.DEPLOY,
         of(stack)
             .filter(watched -> watched.answerSince(began).filter(Answer::isUp).isEmpty())
-            .filter(watched -> watched.isDue(Math.max(began, now - RETRY_MILLIS), now)));
+            .filter(
+                watched -> watched.isDue(Asker.DEPLOY, Math.max(began, now - RETRY_MILLIS), now)));
   }
 
-  private List<Probe> begin(Stream<Watched> due) {
+  private List<Probe> begin(Asker asker, Stream<Watched> due) {
     List<Watched> all = due.toList();
-    all.forEach(Watched::begin);
+    all.forEach(one -> one.begin(asker));
     return all.stream()
         .map(
             one ->
                 new Probe(
-                    one, one.site(), proxy.orElseThrow().port(one.site().secure()).orElseThrow()))
+                    one,
+                    asker,
+                    one.site(),
+                    proxy.orElseThrow().port(one.site().secure()).orElseThrow()))
         .toList();
   }
 
   public void record(Probe probe, long sentMillis, Answer answer) {
     boolean isApplication =
-        answer.kind() == Answer.Kind.BARE_404
-            && proxy.filter(RecipeProxy::marksMissingRoutes).isPresent();
-    probe.watched().end(sentMillis, isApplication ? answer.asHttp() : answer);
+        answer.kind() == Answer.Kind.BARE_404 && !markers.isEmpty() && sentMillis >= markedMillis;
+    Watched watched = probe.watched();
+    watched.end(probe.asker(), sentMillis, isApplication ? answer.asHttp() : answer);
+    if (watched.answer().filter(Answer::isUp).isPresent()
+        && watched.suspect()
+            == new Stack(state, watched.service().stack().orElse("")).newestNumber()) {
+      watched.suspect(0);
+    }
+  }
+
+  /** Returns the revisions that were replaced while their deploy waited for a failing site. */
+  public List<Long> replacedWhileDown(String stack) {
+    return state.revisionsOf(stack).stream()
+        .skip(1)
+        .filter(revision -> !revision.hasFailed())
+        .map(StackRevision::number)
+        .filter(number -> of(stack).anyMatch(watched -> watched.suspect() == number))
+        .toList();
   }
 
   public List<SiteStatus> statuses() {
@@ -99,12 +133,16 @@ public final class SiteBoard {
 
   /** Judges the sites of the stack's newest revision. */
   public SiteCheck check(String stack, SiteCheck.Request request, long now) {
-    SiteJudge judge =
-        new SiteJudge(new Stack(state, stack), request.changed(), began(request, now));
+    Stack stored = new Stack(state, stack);
+    boolean marks = proxy.filter(RecipeProxy::marksMissingRoutes).isPresent();
+    SiteJudge judge = SiteJudge.of(stored, marks, request.changed(), began(request, now));
     List<SiteCheck.Result> results = new ArrayList<>();
     long deadline = now;
     for (Watched watched : of(stack).toList()) {
       SiteCheck.Outcome outcome = judge.outcome(watched);
+      if (request.revision() == stored.newestNumber() && judge.isToBlame(watched)) {
+        watched.suspect(request.revision());
+      }
       results.add(new SiteCheck.Result(status(watched), outcome));
       if (outcome == SiteCheck.Outcome.PENDING) {
         deadline = Math.max(deadline, judge.deadline(watched));

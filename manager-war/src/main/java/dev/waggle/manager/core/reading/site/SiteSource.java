@@ -9,6 +9,9 @@ public interface SiteSource {
   /** Returns the last answers, sorted by name. It sends no request. */
   List<SiteStatus> statuses();
 
+  /** Returns the revisions that were replaced while their deploy waited for a failing site. */
+  List<Long> replacedWhileDown(String stack);
+
   /** Requests the stack's sites, and waits a moment for their answers. */
   SiteCheck check(String stack, SiteCheck.Request request);
 }

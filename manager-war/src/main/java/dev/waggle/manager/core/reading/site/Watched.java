@@ -2,7 +2,9 @@ package dev.waggle.manager.core.reading.site;
 
 import dev.waggle.model.object.Service;
 import dev.waggle.model.site.Site;
-import java.util.LinkedHashSet;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,16 +18,25 @@ public final class Watched {
   private static final long DOWN_PERIOD_MILLIS = 5_000;
   private static final int MAX_ROUTINGS = 10;
 
+  /** Each has its own request, since the watch's may hang, or queue behind others that do. */
+  public enum Asker {
+    WATCH,
+    DEPLOY
+  }
+
   private Site site;
   private Service service;
   private Routing routing;
   private long routedMillis;
   private long askedMillis = Long.MIN_VALUE;
-  private boolean isAsking;
+  private final Set<Asker> asking = EnumSet.noneOf(Asker.class);
   private @Nullable Answer answer;
 
-  /** The routings with which the site was up when last asked, oldest first. */
-  private final Set<Routing> worked = new LinkedHashSet<>();
+  /** Whether the site was up when last asked with each routing, oldest first. */
+  private final Map<Routing, Boolean> worked = new LinkedHashMap<>();
+
+  /** The revision that a deploy has blamed, until the site answers with it; else 0. */
+  private long suspect;
 
   Watched(Site site, Service service, Routing routing, long now) {
     this.site = site;
@@ -63,8 +74,17 @@ public final class Watched {
     return site.checked() && !isStopped();
   }
 
-  boolean workedWith(Routing earlier) {
-    return worked.contains(earlier);
+  /** Empty if this manager has never asked with that routing. */
+  Optional<Boolean> workedWith(Routing earlier) {
+    return Optional.ofNullable(worked.get(earlier));
+  }
+
+  long suspect() {
+    return suspect;
+  }
+
+  void suspect(long revision) {
+    suspect = revision;
   }
 
   /** Returns the last answer. A failure is left out while the proxies may still be loading. */
@@ -92,32 +112,33 @@ public final class Watched {
 
   boolean isDue(long now) {
     boolean isUp = answerSince(Long.MIN_VALUE).filter(Answer::isUp).isPresent();
-    return isDue(now - (isUp ? UP_PERIOD_MILLIS : DOWN_PERIOD_MILLIS), now);
+    return isDue(Asker.WATCH, now - (isUp ? UP_PERIOD_MILLIS : DOWN_PERIOD_MILLIS), now);
   }
 
   /** Whether the last request is older than {@code millis}, or than the proxies' routes. */
-  boolean isDue(long millis, long now) {
+  boolean isDue(Asker asker, long millis, long now) {
     return isChecked()
-        && !isAsking
+        && !asking.contains(asker)
         && (askedMillis < millis || (askedMillis < loadedMillis() && now >= loadedMillis()));
   }
 
-  void begin() {
-    isAsking = true;
+  void begin(Asker asker) {
+    asking.add(asker);
   }
 
   /** Takes the answer to the request that was sent at {@code millis}. */
-  void end(long millis, Answer next) {
-    isAsking = false;
+  void end(Asker asker, long millis, Answer next) {
+    asking.remove(asker);
+    if (millis < askedMillis) {
+      return;
+    }
     askedMillis = millis;
     answer = next;
     if (millis >= loadedMillis()) {
       worked.remove(routing);
-      if (next.isUp()) {
-        worked.add(routing);
-      }
+      worked.put(routing, next.isUp());
       if (worked.size() > MAX_ROUTINGS) {
-        worked.remove(worked.iterator().next());
+        worked.remove(worked.keySet().iterator().next());
       }
     }
   }

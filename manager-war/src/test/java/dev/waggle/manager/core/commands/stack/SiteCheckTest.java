@@ -13,8 +13,12 @@ import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.site.SiteCheck.Outcome;
 import dev.waggle.model.site.SiteStatus;
 import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.task.TaskState;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
@@ -48,7 +52,23 @@ class SiteCheckTest {
 
   private static final String DECLARED = PLAIN.replace(".shop.", ".waggle-shop_web-1.");
 
+  private static final String WIKI =
+      """
+      services:
+        wiki:
+          image: wiki:1
+          networks: [web]
+          deploy:
+            labels:
+              traefik.http.routers.wiki.rule: Host(`wiki.test`)
+              traefik.http.services.wiki.loadbalancer.server.port: 3000
+      """;
+
   private final Shop shop = new Shop();
+
+  /** The hosts that do not give {@link #answer}. */
+  private final Map<String, Answer> fixed = new HashMap<>();
+
   private SiteBoard board = new SiteBoard();
   private long now;
   private long took;
@@ -78,7 +98,7 @@ class SiteCheckTest {
   private void watch(int seconds) {
     for (int i = 0; i < seconds; i++, now += 1_000) {
       board.update(shop.world.state(), now);
-      board.due(now).forEach(probe -> board.record(probe, now, answer));
+      board.due(now).forEach(this::record);
     }
   }
 
@@ -86,22 +106,53 @@ class SiteCheckTest {
     return deploy(yaml, second -> next);
   }
 
-  /** Returns the outcome of the only site. The proxy answers by the seconds since the rollout. */
+  /** Returns the outcome of the first site. The proxy answers by the seconds since the rollout. */
   private Outcome deploy(String yaml, LongFunction<Answer> proxy) {
+    return follow(rollOut(yaml), proxy);
+  }
+
+  private SiteCheck.Request rollOut(String yaml) {
     boolean changed = !shop.deploy(yaml).changes().isEmpty();
     shop.converge();
-    var request = new SiteCheck.Request(shop.stack().newestNumber(), "c" + checks++, changed);
+    return new SiteCheck.Request(shop.stack().newestNumber(), "c" + checks++, changed);
+  }
+
+  private void ask(SiteCheck.Request request) {
+    board.update(shop.world.state(), now);
+    for (long revision : board.replacedWhileDown("shop")) {
+      store(new SiteVerdict("shop", revision, Rollout.FAILED));
+    }
+    board.update(shop.world.state(), now);
+    board.due("shop", request, now).forEach(this::record);
+    last = board.check("shop", request, now);
+    watch(1);
+  }
+
+  private void record(SiteBoard.Probe probe) {
+    board.record(probe, now, fixed.getOrDefault(probe.site().host(), answer));
+  }
+
+  private void store(SiteVerdict verdict) {
+    shop.world.change(draft -> verdict.decide(draft, shop.world.now()));
+  }
+
+  /** The user presses Ctrl-C, or the CI job is cancelled, while the site answers 502. */
+  private void interrupt(String yaml) {
+    SiteCheck.Request request = rollOut(yaml);
+    answer = http(502);
+    for (int second = 0; second < 15; second++) {
+      ask(request);
+    }
+    assertThat(last.with(Outcome.PENDING)).isNotEmpty();
+  }
+
+  private Outcome follow(SiteCheck.Request request, LongFunction<Answer> proxy) {
     for (took = 0; ; took++) {
       assertThat(took).isLessThan(200);
       answer = proxy.apply(took);
-      board.update(shop.world.state(), now);
-      board.due("shop", request, now).forEach(probe -> board.record(probe, now, answer));
-      last = board.check("shop", request, now);
-      watch(1);
+      ask(request);
       if (last.with(Outcome.PENDING).isEmpty()) {
-        SiteVerdict.of(shop.stack().newest().orElseThrow(), last)
-            .ifPresent(
-                verdict -> shop.world.change(draft -> verdict.decide(draft, shop.world.now())));
+        SiteVerdict.of(shop.stack().newest().orElseThrow(), last).ifPresent(this::store);
         return last.sites().isEmpty() ? Outcome.PASSED : last.sites().get(0).outcome();
       }
     }
@@ -234,5 +285,110 @@ class SiteCheckTest {
     assertThat(SiteMetrics.of(board.statuses()).get(0).samples())
         .extracting(Metric.Sample::value)
         .containsExactly(0.0);
+  }
+
+  @Test
+  void a_rerun_answers_for_a_check_that_was_interrupted() {
+    deploy(DECLARED, http(200));
+    interrupt(DECLARED.replace("8000", "80"));
+
+    assertThat(deploy(DECLARED.replace("8000", "80"), http(502))).isEqualTo(Outcome.FAILED);
+  }
+
+  @Test
+  void a_revision_that_is_replaced_while_its_site_fails_is_no_target() {
+    deploy(PLAIN, http(200));
+    interrupt(PLAIN.replace("8000", "80"));
+
+    assertThat(deploy(PLAIN.replace("8000", "81"), http(502))).isEqualTo(Outcome.FAILED);
+    interrupt(PLAIN.replace("8000", "82"));
+    assertThat(deploy(PLAIN.replace("web:1", "web:2"), http(200))).isEqualTo(Outcome.PASSED);
+    assertThat(shop.rollBack().target()).contains(1L);
+  }
+
+  @Test
+  void an_interrupted_check_is_forgotten_once_the_site_answers() {
+    deploy(DECLARED, http(200));
+    String slow = DECLARED.replace("web:1", "web:2");
+    interrupt(slow);
+    answer = http(200);
+    watch(6);
+
+    assertThat(deploy(slow, http(500))).isEqualTo(Outcome.WARNING);
+    deploy(slow.replace("db:1", "db:2"), http(200));
+    assertThat(shop.rollBack().target()).contains(2L);
+  }
+
+  @Test
+  void a_left_over_service_fails_no_deploy() {
+    deploy(WIKI + "networks: {web: {external: true}}", http(200));
+    fixed.put("wiki.test", http(200));
+    assertThat(deploy(DECLARED.replace("services:\n", WIKI), http(502))).isEqualTo(Outcome.FAILED);
+
+    assertThat(deploy(WIKI.replace(":1", ":2") + "networks: {web: {external: true}}", http(502)))
+        .isEqualTo(Outcome.WARNING);
+  }
+
+  @Test
+  void another_client_s_change_is_not_blamed_on_the_deploy() {
+    deploy(DECLARED, http(200));
+    SiteCheck.Request request = rollOut(DECLARED.replace("web:1", "web:2"));
+    shop.setImage("shop_web", "web:broken");
+
+    assertThat(follow(request, second -> http(500))).isEqualTo(Outcome.WARNING);
+  }
+
+  @Test
+  void drift_of_another_service_does_not_excuse_a_failed_site() {
+    deploy(DECLARED, http(200));
+    deploy(DECLARED.replace("8000", "80"), http(502));
+    shop.setImage("shop_db", "db:2");
+    shop.converge();
+
+    assertThat(deploy(DECLARED.replace("8000", "80"), http(502))).isEqualTo(Outcome.FAILED);
+    assertThat(shop.rollBack().target()).contains(1L);
+  }
+
+  @Test
+  void a_site_that_never_answered_does_not_keep_a_revision_failed() {
+    fixed.put("wiki.test", http(502));
+    String first = DECLARED.replace("services:\n", WIKI);
+    deploy(first, http(200));
+    String second = first.replace("web:1", "web:2").replace("3000", "3001");
+    assertThat(deploy(second, http(502))).isEqualTo(Outcome.FAILED);
+    deploy(second, answer(Kind.TIMEOUT, 0));
+    assertThat(shop.history()).as("a timeout is no verdict").contains("2 deploy failed");
+
+    deploy(second, http(200));
+    assertThat(last.with(Outcome.FAILED)).isEmpty();
+    assertThat(shop.history()).contains("2 deploy converged");
+  }
+
+  @Test
+  void a_deploy_does_not_wait_for_a_regular_request() {
+    deploy(DECLARED, http(200));
+    now += 60_000;
+    long sent = now++;
+    SiteBoard.Probe hanging = board.due(sent).get(0);
+
+    assertThat(deploy(DECLARED.replace("web:1", "web:2"), http(200))).isEqualTo(Outcome.PASSED);
+    assertThat(took).isZero();
+    board.record(hanging, sent, answer(Kind.TIMEOUT, 0));
+    assertThat(board.statuses().get(0).state()).isEqualTo(SiteStatus.State.UP);
+  }
+
+  /** Traefik drops the routers of a service without a task, and each certificate restarts certs. */
+  @Test
+  void a_missing_route_does_not_pass_while_certs_restarts() {
+    deploy(DECLARED, http(200));
+    SiteCheck.Request request = rollOut(DECLARED.replace("web:1", "web:2"));
+    shop.world.end(shop.world.running("https_certs"), TaskState.FAILED);
+    LongFunction<Answer> proxy =
+        second -> {
+          shop.world.pass(1);
+          return answer(second < 14 ? Kind.BARE_404 : Kind.NO_ROUTE, 404);
+        };
+
+    assertThat(follow(request, proxy)).isEqualTo(Outcome.FAILED);
   }
 }
