@@ -56,6 +56,7 @@ local function mistake(json, labels, web, owners)
   if not json:find(web) then return "add the service to the network web" end
   local label, network = labels:match('"(traefik%.%a+%.network)":"([^"]*)"')
   if label and network ~= "web" then return "remove the label " .. label end
+  if labels:find('"dev.waggle.site.shared":"true"', 1, true) then return end
   local stack = field(labels, "com%.docker%.stack%.namespace") or ""
   for kind, name in labels:gmatch('"traefik%.http%.(%a+)%.([%w_-]+)') do
     local key = kind .. "." .. name

@@ -2,18 +2,16 @@
 services:
   web:
     build: site
+    x-waggle-site: ${SITE:?set SITE in .env}:8000
     init: true
     healthcheck:
       test: wget -qO /dev/null http://127.0.0.1:8000
       interval: 5s
-    networks: [default, web]
     deploy:
       replicas: 3
       update_config: {order: start-first, failure_action: rollback}
       rollback_config: {order: start-first}
       labels:
-        traefik.http.routers.shop.rule: Host(`${SITE:?set SITE in .env}`)
-        traefik.http.services.shop.loadbalancer.server.port: 8000
         dev.waggle.rebalance: auto # a machine that was off gets its replica back
 
   db:
@@ -33,7 +31,6 @@ services:
 
 networks:
   default: {driver_opts: {encrypted: ""}}
-  web: {external: true} # the set-up of HTTPS has created it
 
 volumes:
   data:
