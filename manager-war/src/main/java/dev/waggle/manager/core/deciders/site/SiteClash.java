@@ -41,8 +41,8 @@ public record SiteClash(
       return List.of();
     }
     Map<List<?>, List<Held>> held = new HashMap<>();
+    // Other stacks come first, so that the limit never hides their claims.
     proxy.state().services().stream()
-        .filter(other -> proxy.serves(other.spec()))
         .sorted(
             Comparator.comparing((Service other) -> other.stack().equals(served.get(0).stack()))
                 .thenComparing(Service::name))
@@ -57,8 +57,9 @@ public record SiteClash(
     for (Service service : served) {
       for (SiteClaim claim : SiteClaim.of(service.spec())) {
         held.getOrDefault(claim.id(), List.of()).stream()
-            .limit(MAX_OWNERS)
             .filter(other -> !other.owner.id().equals(service.id()))
+            .filter(other -> proxy.serves(other.owner.spec()))
+            .limit(MAX_OWNERS)
             .filter(
                 other ->
                     claim.kind() != Kind.MIDDLEWARE

@@ -211,6 +211,14 @@ class SiteCheckTest {
   }
 
   @Test
+  void any_misspelt_key_is_named_as_the_cause() {
+    deploy(PLAIN, http(200));
+
+    deploy(PLAIN.replace("loadbalancer", "loadbalanser"), answer(Kind.NO_ROUTE, 404));
+    assertThat(cause()).endsWith("write traefik.http.services.shop.loadbalancer.server.port");
+  }
+
+  @Test
   void a_forgotten_network_fails_a_site_that_answered() {
     deploy(PLAIN, http(200));
 
