@@ -3,7 +3,9 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.image.ImageBuilder;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,6 +18,8 @@ public final class DeployCommand extends StackCommand.WithTimeout {
   @Option(names = "--rollback-on-failure")
   boolean rollbackOnFailure;
 
+  Duration gitLimit = Duration.ofSeconds(1);
+
   @Override
   int run(Invocation call, StackApi api) {
     Failure.require(
@@ -23,9 +27,16 @@ public final class DeployCommand extends StackCommand.WithTimeout {
         "--rollback-on-failure must follow the rollout: leave out --detach");
     Optional<DockerLogins> logins = logins(call);
     try (ImageBuilder builder = new ImageBuilder(call, api.connection(), rollout.quiet)) {
-      PlanOptions.Request request = options.load(call, api, logins, builder);
+      Project project = options.project(call);
+      // git runs while the files are loaded.
+      CompletableFuture<String> message =
+          rollout
+              .message
+              .map(CompletableFuture::completedFuture)
+              .orElseGet(new GitCommit(call.caller(), project.directory(), gitLimit)::describe);
+      PlanOptions.Request request = options.load(project, call, api, logins, builder);
       return new Deployment(request.stack(), rollout, api, call.terminal(), logins)
-          .deploy(request.body().withMessage(rollout.message), rollbackOnFailure);
+          .deploy(request.body().withMessage(message.join()), rollbackOnFailure);
     }
   }
 }

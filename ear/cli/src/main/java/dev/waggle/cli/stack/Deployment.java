@@ -69,7 +69,10 @@ record Deployment(
 
   int rollBack(Optional<Long> to) {
     return follow(
-        write(rollback(to, Optional.empty(), options.message), options.check, shouldPrompt()));
+        write(
+            rollback(to, Optional.empty(), options.message.orElse("")),
+            options.check,
+            shouldPrompt()));
   }
 
   private void undo(long failed) {

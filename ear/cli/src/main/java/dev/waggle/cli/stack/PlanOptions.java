@@ -32,12 +32,20 @@ final class PlanOptions extends ComposeOptions {
 
   record Request(String stack, DeployRequest body) {}
 
-  Request load(Invocation call, StackApi api, Optional<DockerLogins> logins, ImageBuilder builder) {
+  Project project(Invocation call) {
     Failure.require(
         Stream.of(build, builds.noBuild, builds.fromRegistry).filter(set -> set).count() < 2,
         "use only one of --build, --no-build and --from-registry");
+    return new Project(this, call.caller(), call.terminal().in());
+  }
+
+  Request load(
+      Project project,
+      Invocation call,
+      StackApi api,
+      Optional<DockerLogins> logins,
+      ImageBuilder builder) {
     Terminal terminal = call.terminal();
-    Project project = new Project(this, call.caller(), terminal.in());
     String stack = name.orElseGet(() -> nameOf(project, terminal));
     Dialect chosen = dialectOr(api.dialect(stack));
     project.alsoBuild(service -> builds.isBuilt(service, stack, api, terminal));

@@ -13,7 +13,7 @@ final class RolloutOptions {
       names = {"-m", "--message"},
       paramLabel = "TEXT")
   @Matches(regex = "(?s).*", expected = "a value")
-  String message = "";
+  Optional<String> message = Optional.empty();
 
   @Option(names = {"-y", "--yes"})
   boolean yes;

@@ -91,6 +91,9 @@ final class Session {
               command -> {
                 ((StackCommand) command).polling =
                     new Polling(Duration.ofMillis(1), shortestRequest);
+                if (command instanceof DeployCommand deploy) {
+                  deploy.gitLimit = Duration.ofMinutes(1);
+                }
                 return command;
               });
       out = printed.toString(UTF_8);
