@@ -26,6 +26,18 @@ public record Typed(int status, String out, String err) {
   /** Spaces separate the words, and {@code ''} is an empty one. */
   public static Typed run(
       Path home, Map<String, String> environment, String line, UnaryOperator<Subcommand> adapt) {
+    return run(caller(home, home, environment), line, adapt);
+  }
+
+  /** On a machine without a data directory. */
+  public static Typed onLaptop(Path home, Map<String, String> environment, String line) {
+    Path none = home.resolve("none");
+    Caller caller =
+        new Caller(home.toString(), environment, none.toString(), none, home + "/docker");
+    return run(caller, line, command -> command);
+  }
+
+  private static Typed run(Caller caller, String line, UnaryOperator<Subcommand> adapt) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Terminal terminal =
@@ -36,7 +48,6 @@ public record Typed(int status, String out, String err) {
             false,
             false);
     List<String> words = List.of(line.replace("''", "").split(" ", -1));
-    Caller caller = caller(home, home, environment);
     int status = Waggle.run(new Invocation(Map.of(), words, caller, terminal), adapt);
     return new Typed(status, out.toString(UTF_8), err.toString(UTF_8));
   }

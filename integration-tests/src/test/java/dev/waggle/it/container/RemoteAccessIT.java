@@ -128,5 +128,31 @@ class RemoteAccessIT {
         """)
         .required();
     assertThat(type("docker -H ssh://manager node ls").required()).contains("shared", "Leader");
+    theConsoleIsForwardedUntilItsCommandEnds();
+  }
+
+  private void theConsoleIsForwardedUntilItsCommandEnds() {
+    assumeTrue(Files.notExists(Path.of("/var/lib/waggle")), "this machine has a node");
+    String console =
+        "env -u WAGGLE_DATA_DIR HOME=$PWD DOCKER_HOST=ssh://manager waggle console --as laptop";
+    String scene =
+        """
+        %s >link & pid=$!
+        trap 'kill $pid 2>/dev/null || true' EXIT
+        until [ -s link ]; do kill -0 $pid; sleep 0.1; done
+        link=$(cat link) port=$(sed 's/.*:\\([0-9]*\\).*/\\1/' link) ssh=$(pgrep -P $pid -x ssh)
+        curl -fsS --noproxy '*' "http://127.0.0.1:$port/waggle/v1/console/session" \\
+          -H 'Content-Type: application/json' -d "{\\"Code\\":\\"${link#*#}\\"}"
+        kill $pid; wait $pid || true
+        while ps -o stat= -p $ssh | grep -qv Z; do sleep 0.1; done
+        """;
+    assertThat(type(scene.formatted(console)).required()).contains("\"laptop\"");
+    assertThat(type("cat link").required()).matches("http://[\\w-]+\\.localhost:\\d+/ui/#\\S+\n");
+    assertThat(type("waggle console ls").required()).doesNotContain("laptop");
+
+    Command.Answer refused = type("echo 'AllowTcpForwarding no' >>server; " + console);
+    assertThat(refused.errors()).contains("AllowTcpForwarding");
+    assertThat(refused.output()).isEmpty();
+    assertThat(type("waggle console ls").required()).doesNotContain("laptop");
   }
 }

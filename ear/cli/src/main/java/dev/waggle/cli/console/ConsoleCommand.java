@@ -1,5 +1,7 @@
 package dev.waggle.cli.console;
 
+import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Lifetime;
 import dev.waggle.cli.command.Matches;
@@ -35,15 +37,25 @@ public final class ConsoleCommand extends SwarmCommand {
   Optional<String> lifetime = Optional.empty();
 
   @Override
-  public int run(Invocation call) {
+  public int run(Invocation call) throws InterruptedException {
     LinkRequest request =
         new LinkRequest(name.or(ConsoleCommand::user), role, lifetime.map(Lifetime::parse));
-    LinkGrant grant =
-        target.local(call).post(Paths.CONSOLE_LINKS, request, LinkGrant.class, "try again");
-    // Only the link is on standard output, so that a script can take it.
-    call.terminal().print(grant.link());
-    notes(grant).forEach(call.terminal().err()::println);
-    return 0;
+    // A manager uses its own node, whatever DOCKER_HOST says, so a script there never waits.
+    try (Connection node = target.localFirst(call)) {
+      String host = node instanceof Connection.Local ? "" : RemoteConsole.dockerHost(call, node);
+      if (host.startsWith("tcp:")) {
+        throw new Failure(
+            "a client certificate cannot create console links: set DOCKER_HOST=ssh://USER@MANAGER, or run this on a manager");
+      }
+      LinkGrant grant = node.post(Paths.CONSOLE_LINKS, request, LinkGrant.class, "try again");
+      if (host.startsWith("ssh:") && grant.fingerprint().isEmpty()) {
+        return new RemoteConsole(node, grant, call.terminal()).serve(host);
+      }
+      // Only the link is on standard output, so that a script can take it.
+      call.terminal().print(grant.link());
+      notes(grant).forEach(call.terminal()::printProgress);
+      return 0;
+    }
   }
 
   /** The login name of the user, if it is valid for a session. */
@@ -65,13 +77,7 @@ public final class ConsoleCommand extends SwarmCommand {
 
   /** Returns the notes to print with a link: expiry, role and how to connect. */
   static List<String> notes(LinkGrant grant) {
-    List<String> lines = new ArrayList<>();
-    lines.add(validityText(grant));
-    grant.warning().ifPresent(warning -> lines.add(warning + "."));
-    lines.add(
-        grant.role() == ConsoleRole.ADMINISTRATOR
-            ? "An administrator can become root on every node."
-            : "This role reads all logs, and so whatever the services print.");
+    List<String> lines = terms(grant);
     int port = URI.create(grant.link()).getPort();
     lines.add(
         grant
@@ -80,6 +86,17 @@ public final class ConsoleCommand extends SwarmCommand {
             .orElse(
                 "From another machine, first run: ssh -N -L %1$s:127.0.0.1:%1$s %2$s"
                     .formatted(port, grant.hostname())));
+    return lines;
+  }
+
+  static List<String> terms(LinkGrant grant) {
+    List<String> lines = new ArrayList<>();
+    lines.add(validityText(grant));
+    grant.warning().ifPresent(warning -> lines.add(warning + "."));
+    lines.add(
+        grant.role() == ConsoleRole.ADMINISTRATOR
+            ? "An administrator can become root on every node."
+            : "This role reads all logs, and so whatever the services print.");
     return lines;
   }
 

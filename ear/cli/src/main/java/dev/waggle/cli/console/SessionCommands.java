@@ -40,7 +40,7 @@ public final class SessionCommands {
   public static final class Ls extends SwarmCommand {
     @Override
     public int run(Invocation call) {
-      table(sessions(target.local(call))).forEach(call.terminal()::print);
+      table(sessions(target.localFirst(call))).forEach(call.terminal()::print);
       return 0;
     }
   }
@@ -58,7 +58,7 @@ public final class SessionCommands {
     public int run(Invocation call) {
       boolean all = id.equals("all");
       Failure.require(!(all && keepMade), "--keep-made needs an ID: all keeps nothing");
-      Connection node = target.local(call);
+      Connection node = target.localFirst(call);
       List<Session> before = sessions(node);
       node.delete(Paths.CONSOLE_SESSIONS + (all ? "" : "/" + id + "?keep-made=" + keepMade));
       List<ConsoleSessionId> remaining = sessions(node).stream().map(Session::id).toList();
@@ -69,7 +69,7 @@ public final class SessionCommands {
     }
   }
 
-  private static List<Session> sessions(Connection node) {
+  static List<Session> sessions(Connection node) {
     return node.list(Paths.CONSOLE_SESSIONS, Session.class);
   }
 

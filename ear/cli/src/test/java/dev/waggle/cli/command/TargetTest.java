@@ -53,16 +53,18 @@ class TargetTest {
     "explain web, remote swarm",
     "settings --data-dir none, no API socket",
     "client ls, no API socket",
-    "console, no API socket",
+    "console, remote swarm",
+    "console end all, remote swarm",
     "rejoin a:1, no node answers"
   })
-  void without_a_local_node_only_explain_and_settings_follow_docker(String line, String said) {
+  void without_a_local_node_only_some_commands_follow_docker(String line, String said) {
     withOtherHost(home.resolve("none"), line).failed(1, said);
   }
 
-  @Test
-  void a_stopped_node_does_not_send_a_change_to_another_swarm() {
-    withOtherHost(home, "settings cleanup=on").failed(1, "no API socket");
+  @ParameterizedTest
+  @ValueSource(strings = {"settings cleanup=on", "console"})
+  void a_stopped_node_does_not_send_a_change_to_another_swarm(String line) {
+    withOtherHost(home, line).failed(1, "no API socket");
   }
 
   @Test
