@@ -48,7 +48,7 @@ const COLUMNS = [
   },
   {
     title: "Answer",
-    size: "s",
+    size: "xs",
     cell: ({ Health, Status }) =>
       html`<span class=${Health === "bad" ? "tag bad" : ""}>${Status.Answer}</span>`,
   },
@@ -62,10 +62,10 @@ const COLUMNS = [
             >${number(Millis)} ms</span
           >`,
   },
-  { title: "Certificate", size: "m", cell: certificate },
+  { title: "Certificate", size: "s", cell: certificate },
   {
     title: "Service",
-    size: "l",
+    size: "m",
     cell: ({ Status: { Service } }) =>
       html`<a href=${href(["services", Service])}>${titled(Service)}</a>`,
   },

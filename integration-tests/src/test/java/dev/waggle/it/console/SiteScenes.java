@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Tests the sites. Without an engine no port is published, so a server here plays the proxy. */
+/** Tests the sites. A server of the test takes the published port, and plays the proxy. */
 abstract class SiteScenes {
   private static final String HOST = "a-name-that-is-too-long-for-one-line.shop.example.test";
 
