@@ -5,6 +5,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,14 @@ public record Site(
 
   /** Returns one site for each name and path of the service's routers. */
   public static List<Site> of(ServiceSpec spec) {
+    return of(spec, router -> false);
+  }
+
+  /**
+   * @param lacksEntryPoint whether the proxy has none of a router's entry points. Such a router was
+   *     meant for HTTPS
+   */
+  public static List<Site> of(ServiceSpec spec, Predicate<String> lacksEntryPoint) {
     TraefikLabels labels = TraefikLabels.of(spec);
     if (labels.labels().isEmpty() || !labels.isEnabled() || spec.isJob()) {
       return List.of();
@@ -34,7 +43,13 @@ public record Site(
         labels.rules().entrySet().stream()
             .flatMap(
                 rule ->
-                    of(spec, rule.getKey(), labels.entryPoints(rule.getKey()), rule.getValue()));
+                    of(
+                        spec,
+                        rule.getKey(),
+                        lacksEntryPoint.test(rule.getKey())
+                            ? List.of("websecure")
+                            : labels.entryPoints(rule.getKey()),
+                        rule.getValue()));
     Stream<Site> meant =
         labels.strayRules().values().stream()
             .flatMap(rule -> of(spec, "", List.of("websecure"), rule));

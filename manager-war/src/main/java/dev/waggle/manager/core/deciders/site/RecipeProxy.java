@@ -15,6 +15,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -91,10 +92,26 @@ public record RecipeProxy(ClusterState state, Service service) {
             .allMatch(other -> Collections.disjoint(own, networks(state, other.spec())));
   }
 
+  /** Whether Traefik drops the router. A copy of the recipe may define further entry points. */
+  public boolean lacksEntryPoints(TraefikLabels labels, String router) {
+    List<String> options =
+        service.spec().taskTemplateOrEmpty().containerOrEmpty().args().orElse(List.of());
+    return labels.entryPoints(router).stream()
+        .noneMatch(
+            name ->
+                List.of("web", "websecure").contains(name)
+                    || options.stream()
+                        .map(option -> option.toLowerCase(Locale.ROOT))
+                        .anyMatch(option -> option.startsWith("--entrypoints." + name + ".")));
+  }
+
   /** Returns the service's sites at this proxy. */
   public List<Site> sitesOf(Service other) {
     return serves(other.spec())
-        ? Site.of(other.spec()).stream().filter(site -> port(site.secure()).isPresent()).toList()
+        ? Site.of(other.spec(), router -> lacksEntryPoints(TraefikLabels.of(other.spec()), router))
+            .stream()
+            .filter(site -> port(site.secure()).isPresent())
+            .toList()
         : List.of();
   }
 }

@@ -57,6 +57,12 @@ final class LikelyCause {
           "the label %s is misspelt: write traefik.http.routers.NAME.rule"
               .formatted(Printable.cut(labels.strayRules().firstKey(), MAX_QUOTE)));
     }
+    if (proxy.lacksEntryPoints(labels, site.router())) {
+      return Optional.of(
+          "the proxy has no entry point %s: write websecure"
+              .formatted(
+                  Printable.cut(String.join(",", labels.entryPoints(site.router())), MAX_QUOTE)));
+    }
     if (labels.port(site.router()).isEmpty()
         && labels.ofRouter(site.router(), "service").isEmpty()) {
       return Optional.of(

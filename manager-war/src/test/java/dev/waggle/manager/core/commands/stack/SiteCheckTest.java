@@ -227,6 +227,20 @@ class SiteCheckTest {
   }
 
   @Test
+  void an_entry_point_that_the_proxy_lacks_fails_a_site_that_answered() {
+    deploy(PLAIN, http(200));
+    String other =
+        PLAIN.replace("labels:", "labels:\n        traefik.http.routers.shop.entrypoints: https");
+
+    assertThat(deploy(other, answer(Kind.NO_ROUTE, 404))).isEqualTo(Outcome.FAILED);
+    assertThat(cause()).isEqualTo("the proxy has no entry point https: write websecure");
+
+    setUpHttps(HTTPS.replace("ports:", "command: [\"--entryPoints.https.address=:8443\"], ports:"));
+    deploy(other, answer(Kind.NO_ROUTE, 404));
+    assertThat(last.sites()).isEmpty();
+  }
+
+  @Test
   void other_failures_only_warn() {
     assertThat(deploy(PLAIN, http(502))).as("never answered").isEqualTo(Outcome.WARNING);
     assertThat(deploy(PLAIN.replace("8000", "81"), http(502))).isEqualTo(Outcome.WARNING);
