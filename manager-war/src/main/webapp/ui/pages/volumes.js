@@ -7,7 +7,8 @@ import { mark } from "../parts/mark.js";
 import { nameList, nodeHref, serviceLinks } from "../parts/names.js";
 import { emptyState } from "../parts/states.js";
 import { table } from "../parts/table.js";
-import { capital, count, number, text, titled } from "../parts/text.js";
+import { bytes, capital, count, number, text, titled } from "../parts/text.js";
+import { dateTime } from "../parts/time.js";
 
 /** @typedef {import("../types.js").Answer<"GET", "/waggle/v1/local-volumes">["Rows"][number]} Copy */
 
@@ -42,6 +43,26 @@ function users({ Services, Containers }) {
   </div>`;
 }
 
+/** The cell's text, and its tooltip. @param {Pick<Copy, "State" | "Size">} copy @returns {[string, string]} */
+export function sizeOf({ State, Size }) {
+  const { Bytes, MeasuredAt = "", Measuring, CutShort } = Size ?? {};
+  if (State === "gone" || State === "unwritten") return ["–", "The node has no such data."];
+  const when = `Measured ${dateTime(MeasuredAt)}.`;
+  if (Bytes !== undefined) return [bytes(Bytes), Measuring ? `${when} Measuring again.` : when];
+  if (CutShort) return ["Timed out", "Counting its files took over a minute."];
+  return Measuring
+    ? ["Measuring…", "Its node counts the files."]
+    : ["Unknown", "Only a node that answers, is current and runs as root measures its own disks."];
+}
+
+/** @param {Copy} copy */
+function size(copy) {
+  const [words, why] = sizeOf(copy);
+  return html`<span class=${copy.Size?.Bytes === undefined ? "muted" : ""} title=${why}
+    >${words}</span
+  >`;
+}
+
 /** @type {import("../parts/table.js").Column<Copy>[]} */
 const COLUMNS = [
   {
@@ -59,6 +80,14 @@ const COLUMNS = [
     size: "s",
     cell: ({ State, Old, Copies }) =>
       Old ? "Old copy" : capital(State) + (Copies > 1 ? `, ${number(Copies)} copies` : ""),
+  },
+  { title: "Size", size: "s", number: true, cell: size },
+  {
+    title: "Disk free",
+    size: "s",
+    number: true,
+    wide: true,
+    cell: ({ Size }) => (Size?.FreeBytes === undefined ? nothing : bytes(Size.FreeBytes)),
   },
   { title: "Used by", cell: users },
 ];
@@ -84,7 +113,11 @@ export function volumesPage({ query }) {
   const head = pageHead("Volumes");
   if (query.at)
     return html`${head}${emptyState({ icon: "clock", title: "The history keeps no volumes" })}`;
-  const { data, error } = read("/waggle/v1/local-volumes", {}, { everyMs: EVERY_MS });
+  const { data, error } = read(
+    "/waggle/v1/local-volumes",
+    { sizes: "true" },
+    { everyMs: EVERY_MS },
+  );
   const sought = (query.q ?? "").trim().toLowerCase();
   return html`${head}
     <div class="toolbar">${filterBox("Filter volumes")}</div>

@@ -48,7 +48,7 @@ abstract class VolumeScenes {
       browser.fill("q", "ledger");
       browser.shows("tbody", data.toString(), "waggle-3", "Unwritten", "ledger");
       Files.writeString(data, "1");
-      browser.shows("tbody", "Present");
+      browser.shows("tbody", "Present", " KB");
       browser.assertAccessible("volumes");
       assertThat(browser.clipped()).isEmpty();
       browser.fill("q", "nobody");

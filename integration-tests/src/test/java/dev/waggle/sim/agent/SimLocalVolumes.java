@@ -264,7 +264,8 @@ public final class SimLocalVolumes {
         Map.of(),
         formerNodes(query),
         Map.of(),
-        Optional.of(oldCopies.stream().map(old -> LocalData.named(old).key()).sorted().toList()));
+        Optional.of(oldCopies.stream().map(old -> LocalData.named(old).key()).sorted().toList()),
+        Map.of());
   }
 
   /** No node lies here, so none needs a proof. */

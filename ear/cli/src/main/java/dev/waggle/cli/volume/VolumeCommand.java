@@ -5,27 +5,48 @@ import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.SwarmCommand;
 import dev.waggle.json.EngineJson;
+import dev.waggle.model.api.DataSize;
 import dev.waggle.model.api.VolumeListing;
 import dev.waggle.protocol.Paths;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "volume ls")
 public final class VolumeCommand extends SwarmCommand {
+  /** A little more than a node spends on one volume. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(70);
+
   @Option(names = "--format", paramLabel = "json")
   @Matches(regex = "json", expected = "json")
   Optional<String> format = Optional.empty();
 
+  @Option(names = "--size")
+  boolean size;
+
   @Override
   public int run(Invocation call) {
     try (Connection connection = target.dockerTarget(call.caller())) {
-      String answer = connection.get(Paths.LOCAL_VOLUMES);
-      VolumeListing listing = EngineJson.api().fromJson(answer, VolumeListing.class);
+      String answer;
+      VolumeListing listing;
+      long deadline = System.nanoTime() + MAX_WAIT.toNanos();
+      for (long pause = 200; ; pause = Math.min(2 * pause, 5_000)) {
+        answer = connection.get(Paths.LOCAL_VOLUMES + (size ? "?sizes=true" : ""));
+        listing = EngineJson.api().fromJson(answer, VolumeListing.class);
+        if (listing.rows().stream()
+                .flatMap(row -> row.size().stream())
+                .noneMatch(DataSize::measuring)
+            || System.nanoTime() - deadline > 0) {
+          break;
+        }
+        LockSupport.parkNanos(Duration.ofMillis(pause).toNanos());
+      }
       if (format.isPresent()) {
         call.terminal().printDocument(answer);
       } else {
-        VolumeText.of(listing).forEach(call.terminal()::print);
+        VolumeText.of(listing, size).forEach(call.terminal()::print);
       }
       return 0;
     }

@@ -1,12 +1,14 @@
 package dev.waggle.cli.volume;
 
 import dev.waggle.cli.command.Columns;
+import dev.waggle.model.api.DataSize;
 import dev.waggle.model.api.VolumeListing;
 import dev.waggle.model.api.VolumeListing.Copy;
 import dev.waggle.model.api.VolumeListing.FirstNames;
 import dev.waggle.model.meta.Words;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Formats the table of {@code waggle volume ls}, with notes on omitted rows and advice. */
 final class VolumeText {
@@ -14,13 +16,14 @@ final class VolumeText {
 
   private VolumeText() {}
 
-  static List<String> of(VolumeListing listing) {
+  static List<String> of(VolumeListing listing, boolean withSizes) {
     List<String> lines =
         new ArrayList<>(
             Columns.of(
-                "NAME NODE PINNED STATE COPIES SERVICES CONTAINERS",
+                "NAME NODE PINNED STATE COPIES SERVICES CONTAINERS"
+                    + (withSizes ? " SIZE FREE" : ""),
                 Integer.MAX_VALUE,
-                listing.rows().stream().map(VolumeText::cells)));
+                listing.rows().stream().map(row -> withSizes ? cellsWithSize(row) : cells(row))));
     if (lines.isEmpty()) {
       lines.add("No local volumes to list.");
     }
@@ -44,6 +47,17 @@ final class VolumeText {
       row.command().ifPresent(command -> lines.add("    " + command));
     }
     return lines;
+  }
+
+  private static List<String> cellsWithSize(Copy row) {
+    DataSize size = row.size().orElse(DataSize.UNKNOWN);
+    String otherwise = size.cutShort() ? "timed out" : "unknown";
+    return Stream.concat(
+            cells(row).stream(),
+            Stream.of(
+                size.measuring() ? "measuring" : size.bytes().map(Words::bytes).orElse(otherwise),
+                size.freeBytes().map(Words::bytes).orElse("-")))
+        .toList();
   }
 
   private static List<String> cells(Copy row) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.cli.Typed;
 import dev.waggle.testing.FakeNode;
 import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +43,26 @@ class VolumeCommandTest {
               Do it
                 ls
             """);
+  }
+
+  @Test
+  void sizes_are_awaited_and_an_unknown_one_is_no_number() {
+    String listing =
+        """
+        {"Rows":[
+          {"Name":"a","Nodes":{},"State":"present","Services":{},"Containers":{},"Size":%s},
+          {"Name":"b","Nodes":{},"State":"present","Services":{},"Containers":{},"Size":{"CutShort":true}},
+          {"Name":"c","Nodes":{},"State":"present","Services":{},"Containers":{}}]}
+        """;
+    Iterator<String> sizes =
+        List.of("{\"Measuring\":true}", "{\"Bytes\":3,\"FreeBytes\":7}").iterator();
+    try (FakeNode node =
+        new FakeNode(
+            home.resolve("waggle.sock"),
+            request -> FakeNode.json(200, listing.formatted(sizes.next())))) {
+      assertThat(Typed.run(node.socket().getParent(), "volume ls --size").out())
+          .containsSubsequence("SIZE", "FREE", "3 ", "7 ", "timed out", "unknown");
+    }
   }
 
   @Test

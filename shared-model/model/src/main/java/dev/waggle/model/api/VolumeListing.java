@@ -43,6 +43,7 @@ public record VolumeListing(
    * @param containers the containers that use it and are not tasks of this swarm
    * @param advice present only if the operator should act
    * @param command the command that carries out the advice
+   * @param size if it was asked for, and a node that has the copy can measure it
    */
   public record Copy(
       String name,
@@ -54,7 +55,8 @@ public record VolumeListing(
       FirstNames services,
       FirstNames containers,
       Optional<String> advice,
-      Optional<String> command) {}
+      Optional<String> command,
+      Optional<DataSize> size) {}
 
   /** The first names of a sorted list, and the list's size. */
   public record FirstNames(int total, List<String> names) {

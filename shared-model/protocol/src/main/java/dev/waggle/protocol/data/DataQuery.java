@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param projects the Compose projects or stacks whose containers to report, whatever they mount
  * @param files the files to digest, by the absolute path that they are in
  * @param adopted if present, all the volumes that the node must keep from a prune from now on
+ * @param sizes whether to report the last sizes of the data, and measure again in the background
  */
 public record DataQuery(
     List<String> volumes,
@@ -20,19 +21,25 @@ public record DataQuery(
     List<String> images,
     List<String> projects,
     Map<String, List<String>> files,
-    Optional<List<String>> adopted) {
+    Optional<List<String>> adopted,
+    boolean sizes) {
   public DataQuery(
       List<String> volumes, List<String> paths, List<String> images, List<String> projects) {
-    this(volumes, paths, images, projects, Map.of(), Optional.empty());
+    this(volumes, paths, images, projects, Map.of(), Optional.empty(), false);
   }
 
   public static DataQuery ofFiles(Map<String, List<String>> files) {
-    return new DataQuery(List.of(), List.of(), List.of(), List.of(), files, Optional.empty());
+    return new DataQuery(
+        List.of(), List.of(), List.of(), List.of(), files, Optional.empty(), false);
   }
 
   public static DataQuery ofAdopted(List<String> volumes) {
     return new DataQuery(
-        List.of(), List.of(), List.of(), List.of(), Map.of(), Optional.of(volumes));
+        List.of(), List.of(), List.of(), List.of(), Map.of(), Optional.of(volumes), false);
+  }
+
+  public DataQuery withSizes(boolean wanted) {
+    return new DataQuery(volumes, paths, images, projects, files, adopted, wanted);
   }
 
   public DataQuery {

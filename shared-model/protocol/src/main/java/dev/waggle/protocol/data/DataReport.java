@@ -1,5 +1,6 @@
 package dev.waggle.protocol.data;
 
+import dev.waggle.model.api.DataSize;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,8 @@ import java.util.Optional;
  * @param digests of the queried files; no entry for one that the node cannot read in time
  * @param oldCopies the keys of the data that the node has marked as left by a move; empty from a
  *     version that neither tells nor removes them
+ * @param sizes by volume name or path; none from an older version, or a node that cannot read all
+ *     files
  */
 public record DataReport(
     String storage,
@@ -31,7 +34,8 @@ public record DataReport(
     Map<String, Boolean> imagesFromRegistry,
     List<FormerNode> formerNodes,
     Map<String, Map<String, String>> digests,
-    Optional<List<String>> oldCopies) {
+    Optional<List<String>> oldCopies,
+    Map<String, DataSize> sizes) {
   public DataReport(
       String storage,
       List<VolumeCopy> volumes,
@@ -48,7 +52,8 @@ public record DataReport(
         Map.of(),
         List.of(),
         Map.of(),
-        Optional.of(List.of()));
+        Optional.of(List.of()),
+        Map.of());
   }
 
   public DataReport withFormerNodes(List<FormerNode> former) {
@@ -62,7 +67,8 @@ public record DataReport(
         imagesFromRegistry,
         former,
         digests,
-        oldCopies);
+        oldCopies,
+        sizes);
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.waggle.agent.adapter.engine.docker.move.OldCopies;
 import dev.waggle.agent.adapter.engine.docker.move.VolumeEngine;
 import dev.waggle.agent.adapter.engine.docker.pull.ImageNames;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
+import dev.waggle.agent.adapter.engine.host.DataSizes;
 import dev.waggle.agent.adapter.engine.host.DiskReads;
 import dev.waggle.agent.adapter.engine.host.OwnUser;
 import dev.waggle.agent.core.task.ContainerView.Phase;
@@ -47,6 +48,7 @@ final class EngineDisks implements VolumeEngine {
   private final VolumeKeepers keepers;
   private final Supplier<Optional<JsonNode>> cachedInfo;
   private final DiskReads reads = new DiskReads();
+  private final DataSizes usage = new DataSizes();
   private volatile Optional<NodeNotes> notes = Optional.empty();
 
   /**
@@ -166,6 +168,8 @@ final class EngineDisks implements VolumeEngine {
     EnginePaths paths = paths();
     List<VolumeCopy> volumes = new ArrayList<>();
     Set<String> volumeNames = new HashSet<>();
+    Map<String, String> directories = new TreeMap<>();
+    query.paths().forEach(path -> directories.put(path, path));
     Predicate<String> overlaps =
         source ->
             source.startsWith("/")
@@ -178,6 +182,7 @@ final class EngineDisks implements VolumeEngine {
         volumeNames.add(name);
       }
       if (isQueried && isOnOwnDisk(volume)) {
+        directory.ifPresent(path -> directories.put(name, path));
         volumes.add(
             new VolumeCopy(
                 name,
@@ -195,6 +200,14 @@ final class EngineDisks implements VolumeEngine {
                             .map(UsedMount::source)
                             .anyMatch(overlaps.or(volumeNames::contains)))
             .toList();
+    // An engine may have thousands of unused anonymous volumes, which no list shows.
+    Set<String> listed = new HashSet<>(query.volumes());
+    users.forEach(user -> user.mounts().forEach(mount -> listed.add(mount.source())));
+    directories
+        .keySet()
+        .removeIf(name -> AnonymousVolumes.isEngineName(name) && !listed.contains(name));
+    // Any other user would count only the files that it may read.
+    boolean measures = query.sizes() && OwnUser.isRoot() && paths.areOfThisProcess();
     Map<String, List<String>> images = new TreeMap<>();
     Map<String, Boolean> fromRegistry = new TreeMap<>();
     for (String image : Set.copyOf(query.images())) {
@@ -215,7 +228,8 @@ final class EngineDisks implements VolumeEngine {
             fromRegistry,
             List.of(),
             paths.digests(query.files()),
-            Optional.of(oldCopies().map(OldCopies::keys).orElse(List.of())));
+            Optional.of(oldCopies().map(OldCopies::keys).orElse(List.of())),
+            measures ? usage.of(directories) : Map.of());
     Optional<Path> root =
         paths.areOfThisProcess()
             ? cachedInfo.get().flatMap(EngineAnswers::dataRoot)

@@ -52,7 +52,8 @@ class VolumeKeepersTest {
 
   private List<String> changesFor(Optional<List<String>> adopted) {
     engine.asked.clear();
-    disks.report(new DataQuery(List.of(), List.of(), List.of(), List.of(), Map.of(), adopted));
+    disks.report(
+        new DataQuery(List.of(), List.of(), List.of(), List.of(), Map.of(), adopted, false));
     return engine.asked.stream().filter(request -> !request.startsWith("GET")).toList();
   }
 }

@@ -78,7 +78,8 @@ final class DataReports {
         Map.copyOf(raw.imagesFromRegistry()),
         raw.formerNodes().stream().limit(FormerNode.MAX).map(DataReports::sanitized).toList(),
         Map.copyOf(raw.digests()),
-        raw.oldCopies().map(List::copyOf));
+        raw.oldCopies().map(List::copyOf),
+        Map.copyOf(raw.sizes()));
   }
 
   /** Its texts are only compared, never shown. */

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest.console;
 
+import dev.waggle.manager.adapter.rest.QueryFlag;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.reading.volumes.VolumeSurvey;
@@ -10,8 +11,10 @@ import dev.waggle.model.api.VolumeListing;
 import dev.waggle.node.WorkLimiter;
 import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
 import java.time.Duration;
 
 /** The volumes on the nodes' own disks. */
@@ -33,14 +36,15 @@ public class LocalVolumesResource {
   }
 
   @GET
-  public VolumeListing list() {
-    return limiter.run(this::queryNodes, LocalVolumesResource::busy);
+  public VolumeListing list(@QueryParam("sizes") @DefaultValue("") String sizes) {
+    boolean withSizes = QueryFlag.strict("sizes", sizes);
+    return limiter.run(() -> queryNodes(withSizes), LocalVolumesResource::busy);
   }
 
   /** Reads the state first, or a volume recorded after the nodes answered would seem missing. */
-  private VolumeListing queryNodes() {
+  private VolumeListing queryNodes(boolean withSizes) {
     VolumeSurvey survey = new VolumeSurvey(proposals.read());
-    return survey.listing(disks.ask(survey.nodes(), survey.query()));
+    return survey.listing(disks.ask(survey.nodes(), survey.query().withSizes(withSizes)));
   }
 
   private static VolumeListing busy() {

@@ -71,6 +71,9 @@ final class ViewOperations {
             Paths.LOCAL_VOLUMES,
             "listLocalVolumes",
             "Lists the local volumes and pinned paths of all nodes, with their users: 1,000 rows at most. The leader asks the nodes, for one request at a time.")
+        .text(
+            "sizes",
+            "With `true`, rows get their last `Size` at once, and the nodes measure again in the background. Repeat the request while one is `Measuring`.")
         .answers(VolumeListing.class);
   }
 

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.api.DataSize;
 import dev.waggle.model.api.VolumeListing.Copy;
 import dev.waggle.model.api.VolumeListing.FirstNames;
 import dev.waggle.model.api.VolumeListing.Presence;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Builds the listing rows of one volume or path: each copy, the node that its tasks are pinned to,
@@ -93,9 +95,20 @@ final class VolumeRows {
               FirstNames.of(place.services),
               FirstNames.of(place.containers),
               advice.map(Advice::text),
-              advice.flatMap(Advice::command)));
+              advice.flatMap(Advice::command),
+              size(data, place)));
     }
     return rows;
+  }
+
+  private Optional<DataSize> size(LocalData data, DataPlace place) {
+    if (place.presence != Presence.PRESENT && place.presence != Presence.EMPTY) {
+      return Optional.empty();
+    }
+    return place.nodes.stream()
+        .flatMap(node -> Stream.ofNullable(inventory.reports().get(node.id())))
+        .flatMap(report -> Stream.ofNullable(report.sizes().get(data.path().orElse(data.source()))))
+        .findFirst();
   }
 
   private DataPlace pinWithoutCopy(LocalData data, Node node) {

@@ -106,7 +106,8 @@ public final class Disks implements NodeDisks {
         imagesFromRegistry,
         formerNodes.getOrDefault(node, List.of()),
         older.contains(node) ? Map.of() : digests(node, query),
-        older.contains(node) ? Optional.empty() : Optional.of(List.copyOf(marksOf(node))));
+        older.contains(node) ? Optional.empty() : Optional.of(List.copyOf(marksOf(node))),
+        Map.of());
   }
 
   /** Puts a file into a directory. Its text serves as its digest. */

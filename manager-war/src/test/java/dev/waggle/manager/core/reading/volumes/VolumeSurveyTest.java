@@ -15,6 +15,7 @@ import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.model.api.DataSize;
 import dev.waggle.model.api.VolumeListing;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
@@ -29,6 +30,7 @@ import dev.waggle.protocol.data.DataReport.VolumeCopy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -50,6 +52,21 @@ class VolumeSurveyTest {
     assertThat(listing.silent()).containsExactly("a does not answer");
     assertThat(listing.rows().get(0).advice().orElseThrow())
         .startsWith("db: it waits for volume data on a");
+  }
+
+  @Test
+  void each_copy_has_the_size_from_its_own_node_and_an_older_node_tells_none() {
+    String report = "{\"Storage\":\"%s\",\"Volumes\":[{\"Name\":\"data\"}]%s}";
+    reports.put(
+        nodeId("a"),
+        EngineJson.log()
+            .fromJson(
+                report.formatted("one", ",\"Sizes\":{\"data\":{\"Bytes\":5}}"), DataReport.class));
+    reports.put(
+        nodeId("b"), EngineJson.log().fromJson(report.formatted("two", ""), DataReport.class));
+    assertThat(list(holder, node("b")).rows())
+        .extracting(row -> row.size().flatMap(DataSize::bytes))
+        .containsExactly(Optional.of(5L), Optional.empty());
   }
 
   @Test
