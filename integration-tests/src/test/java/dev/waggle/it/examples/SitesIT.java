@@ -109,13 +109,13 @@ class SitesIT {
       Terminal client = example.node(example.swarm().allBut(leader).get(0));
       String line =
           "RELEASE=%s DELAY=%s SITE=%s.test"
-                  .formatted(run, run % 3 == 1 ? 25 : 0, run / 5 % 2 == 0 ? "blog" : "news")
+                  .formatted("r" + run, run % 3 == 1 ? 25 : 0, run / 5 % 2 == 0 ? "blog" : "news")
               + BLOG;
       CompletableFuture<String> deploy = CompletableFuture.supplyAsync(() -> client.run(line));
       if (run % 9 == 1) {
         client.await(
             "docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Env}}' blog_web",
-            "RELEASE=" + run);
+            "RELEASE=r" + run);
         client.await("waggle stack history blog | sed -n 2p", "converged");
         example.swarm().nodes().end(leader, "KILL");
         example.swarm().nodes().launch(leader);
