@@ -134,14 +134,16 @@ function details(status, { data, error }) {
     : stackPath(status.Stack, "changes");
   // A revision's changes are fixed, so only a new revision needs another request.
   const changes = read(path, { newest: String(status.Revision) }, { everyMs: 0 }).data;
-  return html`${siteFailed(status, data?.[0]) ? html`<div class="section">${notice("warn", `The tasks of revision ${status.Revision} run, but a site did not answer at its deploy. If it still does not, roll back or deploy a correction.`)}</div>` : nothing}
-    ${table({
-      label: "Services",
-      source: { data: { Rows: status.Services } },
-      key: ({ Name }) => Name,
-      columns: SERVICES,
-      empty: { icon: "boxes", title: "No services" },
-    })}
+  return html`<div class="stack">
+      ${siteFailed(status, data?.[0]) ? notice("warn", `The tasks of revision ${status.Revision} run, but a site did not answer at its deploy. If it still does not, roll back or deploy a correction.`) : nothing}
+      ${table({
+        label: "Services",
+        source: { data: { Rows: status.Services } },
+        key: ({ Name }) => Name,
+        columns: SERVICES,
+        empty: { icon: "boxes", title: "No services" },
+      })}
+    </div>
     ${drift(status)}
     <section id="revisions" class="section">
       <h2>Revisions</h2>
