@@ -19,6 +19,9 @@ public final class VolumeCommand extends SwarmCommand {
   /** A little more than a node spends on one volume. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(70);
 
+  /** The fourth of the doubling pauses: a quick answer needs no notice. */
+  private static final long NOTICE_PAUSE_MILLIS = 1_600;
+
   @Option(names = "--format", paramLabel = "json")
   @Matches(regex = "json", expected = "json")
   Optional<String> format = Optional.empty();
@@ -40,6 +43,9 @@ public final class VolumeCommand extends SwarmCommand {
                 .noneMatch(DataSize::measuring)
             || System.nanoTime() - deadline > 0) {
           break;
+        }
+        if (pause == NOTICE_PAUSE_MILLIS) {
+          call.terminal().printErr("the nodes are measuring, for up to a minute");
         }
         LockSupport.parkNanos(Duration.ofMillis(pause).toNanos());
       }

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.site.SiteClash;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.site.Site;
 import dev.waggle.model.site.TraefikLabels;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -39,22 +40,56 @@ record SiteOwners(Stack before, DesiredStack wanted) {
     Map<List<?>, Boolean> brokenBefore = new HashMap<>();
     if (!clashes.isEmpty()) {
       clashes(before)
-          .forEach(old -> brokenBefore.merge(old.id(), old.breaks(), Boolean::logicalOr));
+          .forEach(old -> brokenBefore.merge(key(old), old.breaks(), Boolean::logicalOr));
     }
     Map<List<String>, Note> warnings = new LinkedHashMap<>();
     for (SiteClash clash : clashes) {
       Note note = note(clash.service().name(), clash.label(), clash.text());
-      Boolean wasBroken = brokenBefore.get(clash.id());
+      Boolean wasBroken = brokenBefore.get(key(clash));
       boolean isNew = wasBroken == null || (clash.breaks() && !wasBroken);
-      if (isNew && !clash.isAllowed() && !before.owns(clash.owner().spec().labelsOrEmpty())) {
-        throw refusal(note);
+      if (isNew && !clash.isAllowed()) {
+        refuse(clash, note);
       }
+      List<String> pair = List.of(clash.service().name(), clash.owner().name());
       if (!clash.isWanted()) {
-        warnings.putIfAbsent(
-            List.of(clash.service().name(), clash.owner().name()), note.asAdvice());
+        warnings.putIfAbsent(pair, note.asAdvice());
+      } else if (isNew) {
+        // A copy of a file that has the label, as for a rehearsal, has it too.
+        String text =
+            "it begins to share requests with %s, because of the label %s"
+                .formatted(clash.owner().name(), Label.SITE_SHARED.key());
+        warnings.putIfAbsent(pair, note.withMessage(Note.Level.WARNING, text).asAdvice());
       }
     }
     return List.copyOf(warnings.values());
+  }
+
+  /** Services of one file may share, and a rollback may return to what the stack once had. */
+  private void refuse(SiteClash clash, Note note) {
+    String owner = clash.owner().name();
+    if (!before.owns(clash.owner().spec().labelsOrEmpty())) {
+      throw refusal(note);
+    }
+    if (wanted.target().isPresent() || !isInFile(clash.service().name())) {
+      return;
+    }
+    if (!isInFile(owner)) {
+      String text =
+          "service %s is not in this deploy, but has the same site or Traefik name: deploy with --prune, or remove that service"
+              .formatted(owner);
+      throw refusal(note.withMessage(Note.Level.WARNING, text));
+    }
+    if (clash.breaks()) {
+      throw refusal(note);
+    }
+  }
+
+  private boolean isInFile(String service) {
+    return wanted.services().stream().anyMatch(spec -> spec.nameOrEmpty().equals(service));
+  }
+
+  private static List<?> key(SiteClash clash) {
+    return List.of(clash.id(), clash.service().name(), clash.owner().name());
   }
 
   private static List<SiteClash> clashes(Stack stack) {

@@ -156,7 +156,11 @@ class SiteOwnersTest {
   void the_label_lets_its_service_join() {
     setUpHttps();
     deploy("blue", LINE);
-    assertThat(warnings("green", LINE + "    deploy: {labels: {" + SHARED + "}}")).isEmpty();
+    String green = LINE + "    deploy: {labels: {" + SHARED + "}}";
+    assertThat(warnings("green", green))
+        .singleElement()
+        .satisfies(note -> assertThat(note.text()).contains("begins to share", "blue_web"));
+    assertThat(warnings("green", green.replace("web:1", "web:2"))).isEmpty();
     assertThat(warnings("blue", LINE.replace("web:1", "web:2"))).isEmpty();
     assertRefused("rehearsal", LINE, "has the site shop.test");
   }
@@ -168,6 +172,7 @@ class SiteOwnersTest {
     assertThat(warnings("green", plain("green", "green", SHOP, SHARED)))
         .singleElement()
         .satisfies(note -> assertThat(note.text()).contains("only one"));
+    deploy("green", plain("green", "blue", SHOP, SHARED));
     assertThat(warnings("green", plain("green", "blue", SHOP, SHARED))).isEmpty();
   }
 
@@ -187,6 +192,8 @@ class SiteOwnersTest {
     assertThat(ServiceWarnings.ofStored(shop.world.state(), copy, copy.spec()))
         .anyMatch(text -> text.contains("shop_web of stack shop"));
     assertRefused("copy", file.replace("shop.test", "copy.test"), "drops both");
+    String more = "  more: {image: more, x-waggle-site: \"shop.test:80\"}\nnetworks: {web";
+    assertRefused("copy", file.replace("networks: {web", more), "shop_web");
   }
 
   @Test
@@ -200,11 +207,24 @@ class SiteOwnersTest {
   }
 
   @Test
-  void a_site_moves_within_its_stack() {
+  void a_renamed_service_does_not_leave_its_old_version_answering() {
     setUpHttps();
     deploy("shop", LINE);
-    assertThat(warnings("shop", LINE.replace("  web:", "  app:")))
-        .anyMatch(note -> note.text().contains("shop_web of stack shop has the site"));
+    String renamed = LINE.replace("  web:", "  app:");
+    assertRefused("shop", renamed, "shop_web", "--prune");
+
+    shop.deploy(shop.request(renamed).withPrune(true));
+    assertThat(shop.stack().services()).extracting(Service::name).containsExactly("shop_app");
+  }
+
+  @Test
+  void two_services_of_a_file_may_share_unless_traefik_drops_both() {
+    setUpHttps();
+    String second =
+        "  api:\n    image: api:1\n    networks: [web]\n    deploy: {labels: {traefik.http.routers.%s.rule: '%s'}}\nnetworks: {web";
+    String first = plain("shop", "shop", SHOP).replace("networks: {web", second);
+    assertRefused("shop", first.formatted("shop", "Host(`api.test`)"), "drops both");
+    assertThat(warnings("shop", first.formatted("api", SHOP))).isNotEmpty();
   }
 
   @Test
