@@ -94,7 +94,7 @@ final class ServiceLabels {
   /** One invalid cron label voids the schedule, or the job might run at the wrong time. */
   private Optional<Schedule> cron() {
     if (!reader.has(Label.CRON)) {
-      Stream.of(Label.CRON_ZONE, Label.CRON_OVERLAP, Label.CRON_LATE, Label.CRON_ALIAS)
+      Stream.of(Label.CRON_ZONE, Label.CRON_OVERLAP, Label.CRON_LATE)
           .forEach(
               label ->
                   reader.forbid(
