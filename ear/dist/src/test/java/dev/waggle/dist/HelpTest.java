@@ -57,7 +57,7 @@ class HelpTest {
     "site '', ls",
     "site ls --, --data-dir --format",
     "volume '', ls move rm reset reuse",
-    "volume ls --, --data-dir --format",
+    "volume ls --, --data-dir --format --size",
     "stack plan --rules '', 1 2",
     "top --sort m, memory",
     "help stack d, deploy",
