@@ -156,6 +156,13 @@ final class StackApi {
         : EngineJson.api().fromJson(body(answer), SiteCheck.class);
   }
 
+  /** A leader that knows sites refuses this empty check. An older one lacks the route. */
+  boolean knowsSites(String stack) {
+    deadline = polling.start(GET_TIMEOUT);
+    HttpAnswer answer = send("POST", Paths.SITES + "/check/" + stack, "{}", false);
+    return !ErrorResponse.of(answer).isUnknownRoute();
+  }
+
   void pause() {
     deadline.awaitNextPoll();
   }

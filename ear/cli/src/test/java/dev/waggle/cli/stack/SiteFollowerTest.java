@@ -55,6 +55,18 @@ class SiteFollowerTest {
   }
 
   @Test
+  void a_leader_that_would_ignore_the_line_gets_no_deploy() throws IOException {
+    user.file("compose.yaml", "services: {web: {image: nginx, x-waggle-site: 'shop.test:80'}}");
+
+    assertThat(user.type("deploy")).isEqualTo(1);
+    assertThat(user.err).contains("too old for x-waggle-site");
+    assertThat(user.deploys()).isEmpty();
+
+    user.answer(CHECK, error(400, "no ID"), site("passed", UP));
+    assertThat(user.type("deploy")).isZero();
+  }
+
+  @Test
   void a_warning_is_the_last_line_even_of_a_quiet_deploy() {
     user.answer(CHECK, site("warning", DOWN));
 
