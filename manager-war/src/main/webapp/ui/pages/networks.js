@@ -142,7 +142,7 @@ export function networksPage(route) {
         icon: "network",
         title: "No networks yet",
         text: "Services on one network reach each other by name.",
-        command: "docker network create --driver overlay NAME",
+        command: "docker network create --driver overlay --opt encrypted NAME",
       },
     })}
     ${

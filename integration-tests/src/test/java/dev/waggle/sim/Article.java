@@ -157,6 +157,7 @@ final class Article {
                     Optional.of(true),
                     Optional.of(true),
                     Optional.of(Duration.ofMinutes(1)),
+                    Optional.empty(),
                     Optional.empty())
                 .command());
     world.pass(POLICIES);

@@ -77,6 +77,7 @@ final class PolicyWorkload {
                       Optional.of(dice.chance(0.8)),
                       Optional.empty(),
                       Optional.empty(),
+                      Optional.empty(),
                       Optional.empty())
                   .command());
       work.workers().forEach(host -> operator.availability(host, Availability.PAUSE));

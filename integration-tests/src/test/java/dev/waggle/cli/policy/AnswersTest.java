@@ -3,12 +3,14 @@ package dev.waggle.cli.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.reading.console.Ref;
 import dev.waggle.manager.core.reading.console.ServiceReport;
 import dev.waggle.manager.core.reading.console.TasksView;
 import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Cluster;
 import java.time.Instant;
 import java.util.List;
@@ -55,7 +57,8 @@ class AnswersTest {
 
   @Test
   void a_setting_that_is_off_does_not_look_unknown() {
-    Setting.Values values = read(Cluster.Settings.DEFAULT, Setting.Values.class);
+    Setting.Values values =
+        read(SettingsChange.Settings.of(ClusterState.empty()), Setting.Values.class);
 
     assertThat(Setting.values()).allMatch(setting -> setting.valueIn(values).isPresent());
     assertThat(Setting.GRACE.valueIn(values))

@@ -267,6 +267,7 @@ public final class Operator {
                     Optional.empty(),
                     Optional.of(true),
                     Optional.of(idle),
+                    Optional.empty(),
                     Optional.empty())
                 .command());
   }

@@ -106,6 +106,12 @@ final class NetworkSteps {
     boolean subnets = isOverlay(old) && keepsSubnet(old);
     NetworkInspect comparable =
         isOverlay(old) ? old : old.withOptions(target.options()).withIpam(target.ipam());
+    if (!old.ingress() && options(target).containsKey("encrypted")) {
+      // The setting encrypt adds this option to a stack's network.
+      Map<String, String> options = options(comparable);
+      options.putIfAbsent("encrypted", "");
+      comparable = comparable.withOptions(Optional.of(options));
+    }
     return Step.ofDiff(
         Kind.NETWORK,
         old.name(),

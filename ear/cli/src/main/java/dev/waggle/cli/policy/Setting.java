@@ -15,6 +15,7 @@ enum Setting {
   CLEANUP("cleanup", "Cleanup", "on", "remove pulled images that no service needs"),
   CLEANUP_AFTER("cleanup-after", "CleanupAfter", "48h", "how long such an image must be unused"),
   IPV6("ipv6", "IPv6", "on", "published ports answer on IPv6, too"),
+  ENCRYPT("encrypt", "Encrypt", "on", "deploys create encrypted networks"),
   GRACE(
       "grace", "Grace", "90s", "how long a silent node keeps its tasks while its machine is alive");
 
@@ -29,6 +30,7 @@ enum Setting {
       Optional<Boolean> cleanup,
       Optional<Duration> cleanupAfter,
       Optional<Boolean> ipv6,
+      Optional<Boolean> encrypt,
       Optional<Duration> grace) {}
 
   final String word;
@@ -59,13 +61,14 @@ enum Setting {
       case CLEANUP -> values.cleanup();
       case CLEANUP_AFTER -> values.cleanupAfter();
       case IPV6 -> values.ipv6();
+      case ENCRYPT -> values.encrypt();
       case GRACE -> values.grace();
     };
   }
 
   /** Returns a Boolean or a Duration. The leader checks the range. */
   Object parse(String text) {
-    boolean isSwitch = this == REBALANCE || this == CLEANUP || this == IPV6;
+    boolean isSwitch = this != CLEANUP_AFTER && this != GRACE;
     String lower = text.toLowerCase(Locale.ROOT);
     Optional<?> value = isSwitch ? onOrOff(lower) : duration(lower);
     return value.orElseThrow(

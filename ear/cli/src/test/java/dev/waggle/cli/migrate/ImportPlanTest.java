@@ -404,6 +404,17 @@ class ImportPlanTest {
   }
 
   @Test
+  void a_network_that_the_setting_has_encrypted_is_the_same() throws Exception {
+    String vni = "\"com.docker.network.driver.overlay.vxlanid_list";
+    String id = docker.swarm().id();
+    Inventory here =
+        Recorded.docker(
+            28, text -> text.replace(vni, "\"encrypted\":\"\"," + vni).replace(id, "own"));
+
+    assertThat(step(plan(here), "shop_default").action()).isEqualTo(Action.SAME);
+  }
+
+  @Test
   void a_service_waits_for_a_network_that_is_refused() throws Exception {
     docker = Recorded.docker(28, text -> text.replace("10.92.0.0/24", "172.30.0.0/30"));
     assertThat(row(step(plan(), "wide"))).isEqualTo("waits service wide: for network double");

@@ -2,7 +2,6 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.state.decision.Proposals;
-import dev.waggle.model.object.Cluster;
 import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -21,13 +20,13 @@ public class SettingsResource {
   }
 
   @GET
-  public Cluster.Settings inspect() {
-    return proposals.read().settings();
+  public SettingsChange.Settings inspect() {
+    return SettingsChange.Settings.of(proposals.read());
   }
 
   /** Changes the settings that the body names, and returns all settings. */
   @POST
-  public Cluster.Settings change(byte[] body) {
+  public SettingsChange.Settings change(byte[] body) {
     return proposals.submit(RequestBody.decode(body, SettingsChange.class).command());
   }
 }

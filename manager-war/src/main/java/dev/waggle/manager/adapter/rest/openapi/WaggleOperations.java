@@ -25,7 +25,6 @@ import dev.waggle.model.api.RestoreRequest;
 import dev.waggle.model.api.VolumeRemoval;
 import dev.waggle.model.api.VolumeReset;
 import dev.waggle.model.image.ImageSummary;
-import dev.waggle.model.object.Cluster;
 import dev.waggle.protocol.AddressChange;
 import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.Followed;
@@ -107,13 +106,13 @@ final class WaggleOperations {
             "Explains for each node why a task can or cannot run there.")
         .answers(PlacementReport.class);
     api.get(Paths.SETTINGS, "showSettings", "Shows the settings that Docker does not have.")
-        .answers(Cluster.Settings.class);
+        .answers(SettingsChange.Settings.class);
     api.post(
             Paths.SETTINGS,
             "changeSettings",
             "Changes the settings in the body. Grace is how long the leader waits for a silent node whose machine is still reachable.")
         .takes(SettingsChange.class)
-        .answers(Cluster.Settings.class);
+        .answers(SettingsChange.Settings.class);
     api.post(
             Paths.ENLARGE_INGRESS,
             "enlargeIngress",

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.network;
 
+import dev.waggle.manager.core.deciders.network.DefaultEncryption;
 import dev.waggle.manager.core.deciders.network.NetworkSpecs;
 import dev.waggle.manager.core.deciders.network.NewNetworks;
 import dev.waggle.manager.core.state.Draft;
@@ -39,7 +40,8 @@ public final class NetworkCommands {
     return nameTaken(others, spec)
         .or(() -> secondIngress(others, spec))
         .map(Verdict::<NetworkId>refused)
-        .orElseGet(() -> NewNetworks.add(draft, spec, context));
+        .orElseGet(
+            () -> NewNetworks.add(draft, DefaultEncryption.applied(draft.state(), spec), context));
   }
 
   private static Optional<Rejection> nameTaken(List<Network> others, NetworkSpec spec) {

@@ -53,7 +53,8 @@ record MissingExternal(String type, String name) {
           + RecipeProxy.SET_UP;
     }
     return type.equals("network")
-        ? "network " + name + " not found. Create it with \"docker network create -d overlay\""
+        ? "network %1$s not found. Create it with \"docker network create -d overlay --opt encrypted %1$s\""
+            .formatted(name)
         : type + " not found: " + name + ". Create what is external before you deploy";
   }
 }

@@ -2,14 +2,17 @@ package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.manager.core.commands.payload.StackPayloads;
+import dev.waggle.manager.core.deciders.network.DefaultEncryption;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackFields;
 import dev.waggle.manager.core.deciders.text.SpecDifference;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.NodeNames;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.SecretSpec;
@@ -88,19 +91,44 @@ record StackWriter(
             .orElse(null);
     if (stored == null) {
       wanted.attempt("network", name, () -> NetworkCommands.create(spec).decide(draft, context));
-      changes.add(new Change("network", name, Action.CREATE, List.of()));
+      List<StackPlan.Field> fields = List.of();
+      if (DefaultEncryption.isEncrypted(DefaultEncryption.applied(draft.state(), spec))) {
+        fields = List.of(StackFields.hidden("Encrypted", Action.CREATE));
+        noteMissingTunnels(name);
+      }
+      changes.add(new Change("network", name, Action.CREATE, fields));
     } else if (!before.owns(stored.labelsOrEmpty())) {
       notes.add(
           Note.warning(
               "network "
                   + name
                   + " is not of this stack, and is used as it is: declare it external"));
-    } else if (!SpecDifference.of(stored, spec, UnaryOperator.identity()).isEmpty()) {
+    } else if (!SpecDifference.of(
+            stored, DefaultEncryption.comparable(spec, stored), UnaryOperator.identity())
+        .isEmpty()) {
       notes.add(
           Note.warning(
               "network "
                   + name
                   + " keeps its settings, because a network cannot be changed: give it another name"));
+    }
+  }
+
+  private void noteMissingTunnels(String network) {
+    List<Node> lacking =
+        draft.state().nodes().stream()
+            .filter(
+                node ->
+                    node.bookkeeping().network().stream()
+                        .anyMatch(
+                            part -> part.reported().carries() && !part.reported().canEncrypt()))
+            .toList();
+    if (!lacking.isEmpty()) {
+      notes.add(
+          Note.warning(
+                  "network %s is encrypted, so its tasks cannot run on %s: install wireguard-tools there, and see \"waggle doctor\". A network with the label %s=off needs none"
+                      .formatted(network, NodeNames.of(lacking), DefaultEncryption.LABEL))
+              .asAdvice());
     }
   }
 

@@ -54,6 +54,11 @@ public final class NetworkSpecs {
     }
     SpecFaults.throwIfPresent(SpecValidator.network(spec));
     checkOptions(spec);
+    require(
+        spec.labelsOrEmpty().getOrDefault(DefaultEncryption.LABEL, "off").equals("off"),
+        "the label "
+            + DefaultEncryption.LABEL
+            + " can only be off. The option encrypted turns encryption on");
     // Each engine makes a network of these drivers by itself, and has its own rules for it.
     if (!hasHostDriver(spec)) {
       checkOverlay(spec);
@@ -166,7 +171,7 @@ public final class NetworkSpecs {
     return driver.flatMap(Driver::name).orElse(fallback);
   }
 
-  private static Map<String, String> options(Optional<Driver> driver) {
+  static Map<String, String> options(Optional<Driver> driver) {
     return driver.flatMap(Driver::options).orElse(Map.of());
   }
 

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.deciders.schedule;
 
 import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.object.node.NodeNetwork;
 import java.util.stream.Collectors;
 
 /** An encrypted network needs WireGuard on the node, except in single-machine local mode. */
@@ -9,7 +10,7 @@ final class TunnelFilter implements PlacementFilter {
   public boolean accepts(NodeView view, Demand demand) {
     return demand.overlays().isEmpty()
         || demand.overlays().stream().noneMatch(Overlay::isEncrypted)
-        || view.reported().filter(host -> host.local() || host.tunnelKey().isPresent()).isPresent();
+        || view.reported().filter(NodeNetwork.Reported::canEncrypt).isPresent();
   }
 
   @Override
@@ -25,7 +26,7 @@ final class TunnelFilter implements PlacementFilter {
             overlay ->
                 "network "
                     + overlay.network().name()
-                    + " is encrypted, and this node has no WireGuard")
+                    + " is encrypted, and this node has no WireGuard: install wireguard-tools, and see \"waggle doctor\" there")
         .collect(Collectors.joining(", "));
   }
 

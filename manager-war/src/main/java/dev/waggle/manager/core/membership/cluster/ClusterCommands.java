@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.membership.cluster;
 
+import dev.waggle.manager.core.deciders.network.DefaultEncryption;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.StoreCode;
@@ -139,7 +140,10 @@ public final class ClusterCommands {
                 : internal.managerToken());
     Cluster updated =
         cluster
-            .withSpec(ClusterSpecs.forUpdate(spec))
+            .withSpec(
+                // Some clients send no labels back, which must not end encryption.
+                DefaultEncryption.set(
+                    ClusterSpecs.forUpdate(spec), DefaultEncryption.isOn(draft.state())))
             .withJoinTokens(tokens)
             .withBookkeeping(internal.withTokens(tokens.worker(), tokens.manager()))
             .withUpdatedAt(context.wallClock());

@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.membership.cluster;
 
+import dev.waggle.manager.core.deciders.network.DefaultEncryption;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Features;
@@ -18,23 +20,45 @@ import java.util.Optional;
  * @param cleanup whether nodes remove unused images that they have pulled
  * @param cleanupAfter how long such an image must have been unused; at least a minute
  * @param ipv6 whether published ports answer on IPv6
+ * @param encrypt whether the overlays that deploys create are encrypted
  */
 public record SettingsChange(
     Optional<Duration> grace,
     Optional<Boolean> rebalance,
     Optional<Boolean> cleanup,
     Optional<Duration> cleanupAfter,
-    Optional<Boolean> ipv6) {
+    Optional<Boolean> ipv6,
+    Optional<Boolean> encrypt) {
   private static final Duration MIN_GRACE = Duration.ofSeconds(5);
   private static final Duration MAX_GRACE = Duration.ofHours(24);
   private static final Duration MIN_CLEANUP_AFTER = Duration.ofMinutes(1);
+
+  /** All settings, as the API shows them. */
+  public record Settings(
+      Duration grace,
+      boolean rebalance,
+      boolean cleanup,
+      Duration cleanupAfter,
+      boolean ipv6,
+      boolean encrypt) {
+    public static Settings of(ClusterState state) {
+      Cluster.Settings own = state.settings();
+      return new Settings(
+          own.grace(),
+          own.rebalance(),
+          own.cleanup(),
+          own.cleanupAfter(),
+          own.ipv6(),
+          DefaultEncryption.isOn(state));
+    }
+  }
 
   /**
    * Returns the command that applies the change and yields the new settings.
    *
    * @throws RejectedException 400 when nothing is named or a value is out of its range
    */
-  public Command<Cluster.Settings> command() {
+  public Command<Settings> command() {
     validate().ifPresent(SettingsChange::refuse);
     return (draft, context) ->
         ClusterCommands.withCluster(
@@ -55,15 +79,18 @@ public record SettingsChange(
               if (refusal.isPresent()) {
                 return Verdict.refused(refusal.get());
               }
+              boolean wasOn = DefaultEncryption.isOn(draft.state());
+              boolean isOn = encrypt.orElse(wasOn);
               // Always rewrite IPv6: a manager that ran an older version may have dropped it.
-              if (!after.equals(before) || ipv6.isPresent()) {
+              if (!after.equals(before) || ipv6.isPresent() || isOn != wasOn) {
                 Cluster latest = draft.state().cluster().orElseThrow();
                 draft.put(
                     latest
+                        .withSpec(DefaultEncryption.set(latest.spec(), isOn))
                         .withBookkeeping(latest.bookkeeping().withSettings(after))
                         .withUpdatedAt(context.wallClock()));
               }
-              return Verdict.accepted(after);
+              return Verdict.accepted(Settings.of(draft.state()));
             });
   }
 
@@ -72,10 +99,11 @@ public record SettingsChange(
         && rebalance.isEmpty()
         && cleanup.isEmpty()
         && cleanupAfter.isEmpty()
-        && ipv6.isEmpty()) {
+        && ipv6.isEmpty()
+        && encrypt.isEmpty()) {
       return Optional.of(
           Rejection.badParameter(
-              "nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter or IPv6"));
+              "nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter, IPv6 or Encrypt"));
     }
     if (grace.filter(g -> g.compareTo(MIN_GRACE) < 0 || g.compareTo(MAX_GRACE) > 0).isPresent()) {
       return Optional.of(

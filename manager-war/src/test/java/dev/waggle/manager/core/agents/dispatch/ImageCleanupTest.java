@@ -63,6 +63,7 @@ class ImageCleanupTest {
                     Optional.empty(),
                     Optional.of(on),
                     Optional.of(Duration.ofHours(1)),
+                    Optional.empty(),
                     Optional.empty())
                 .command())
         .orThrow();

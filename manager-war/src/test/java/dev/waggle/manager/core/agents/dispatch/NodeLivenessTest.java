@@ -168,6 +168,7 @@ class NodeLivenessTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty())
             .command());
     world.passWithProbes(89_500, true, "m1");

@@ -65,6 +65,7 @@ class ReleasedRecipesTest {
     record("old", 1);
     record("new", 2);
 
+    lines.replaceAll(line -> line.replace(" Encrypted", "")); // 0.4 did not say it in the plan
     Checkout.assertAsReleased("recipes.txt", lines);
   }
 

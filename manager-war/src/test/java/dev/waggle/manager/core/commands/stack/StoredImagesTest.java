@@ -218,6 +218,7 @@ class StoredImagesTest {
                 Optional.empty(),
                 Optional.of(on),
                 Optional.of(Duration.ofHours(1)),
+                Optional.empty(),
                 Optional.empty())
             .command());
     add(1, 2);

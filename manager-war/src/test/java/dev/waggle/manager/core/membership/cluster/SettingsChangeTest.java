@@ -10,6 +10,7 @@ import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,15 +30,14 @@ class SettingsChangeTest {
 
   @Test
   void what_is_named_is_changed_and_answered() {
-    Cluster.Settings answer = runner.done(of("{\"Grace\":90000000000}").command());
+    SettingsChange.Settings answer = runner.done(of("{\"Grace\":90000000000}").command());
 
-    assertThat(answer)
+    assertThat(settings())
         .isEqualTo(
             new Cluster.Settings(Duration.ofSeconds(90), false, false, Duration.ofDays(7), true));
-    assertThat(settings()).isEqualTo(answer);
     assertThat(EngineJson.api().toJson(answer))
         .isEqualTo(
-            "{\"Grace\":90000000000,\"Rebalance\":false,\"Cleanup\":false,\"CleanupAfter\":604800000000000,\"IPv6\":true}");
+            "{\"Grace\":90000000000,\"Rebalance\":false,\"Cleanup\":false,\"CleanupAfter\":604800000000000,\"IPv6\":true,\"Encrypt\":false}");
     assertThat(Features.isEnabled(runner.state(), Feature.POLICIES)).isFalse();
   }
 
@@ -64,6 +64,22 @@ class SettingsChangeTest {
   }
 
   @Test
+  void encryption_is_a_label_that_older_leaders_keep_and_only_the_setting_removes() {
+    long format = Features.format(runner.state());
+    assertThat(runner.done(of("{\"Encrypt\":true}").command()).encrypt()).isTrue();
+    Cluster cluster = runner.state().cluster().orElseThrow();
+    assertThat(cluster.spec().labelsOrEmpty()).containsEntry("dev.waggle.encrypt", "on");
+    assertThat(Features.format(runner.state())).isEqualTo(format);
+
+    runner.done(
+        ClusterCommands.update(cluster.version().index(), ClusterSpec.DEFAULT, TokenRotation.NONE));
+    assertThat(runner.done(of("{\"IPv6\":false}").command()).encrypt()).isTrue();
+
+    assertThat(runner.done(of("{\"Encrypt\":false}").command()).encrypt()).isFalse();
+    assertThat(runner.state().cluster().orElseThrow().spec().labelsOrEmpty()).isEmpty();
+  }
+
+  @Test
   void what_is_so_already_changes_nothing() {
     Cluster before = runner.state().cluster().orElseThrow();
 
@@ -77,7 +93,7 @@ class SettingsChangeTest {
       delimiter = '|',
       textBlock =
           """
-          {}                       | nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter or IPv6
+          {}                       | nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter, IPv6 or Encrypt
           {"Grace":4999999999}     | invalid Grace: must be between 5 seconds and 24 hours
           {"Grace":86400000000001} | invalid Grace: must be between 5 seconds and 24 hours
           {"CleanupAfter":0}       | invalid CleanupAfter: must be at least 1 minute

@@ -75,6 +75,11 @@ public record NodeNetwork(
       guests = Copies.of(guests);
     }
 
+    /** Whether tasks on encrypted networks can run there. A local network needs no tunnel. */
+    public boolean canEncrypt() {
+      return local || tunnelKey.isPresent();
+    }
+
     /** Whether the host uses addresses of the subnet in a way that rules out an overlay on it. */
     public boolean uses(Subnet subnet) {
       return used.stream()
