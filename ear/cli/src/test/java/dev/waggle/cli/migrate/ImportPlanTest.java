@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.migrate.Step.Action;
 import dev.waggle.json.EngineJson;
+import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Availability;
@@ -21,6 +22,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -405,11 +407,12 @@ class ImportPlanTest {
 
   @Test
   void a_network_that_the_setting_has_encrypted_is_the_same() throws Exception {
-    String vni = "\"com.docker.network.driver.overlay.vxlanid_list";
-    String id = docker.swarm().id();
+    NetworkInspect network = docker.network("shop_default").orElseThrow();
     Inventory here =
-        Recorded.docker(
-            28, text -> text.replace(vni, "\"encrypted\":\"\"," + vni).replace(id, "own"));
+        Recorded.here(
+            docker,
+            network.withId("own").withOptions(Optional.of(Map.of("encrypted", ""))),
+            List.of());
 
     assertThat(step(plan(here), "shop_default").action()).isEqualTo(Action.SAME);
   }

@@ -63,10 +63,15 @@ final class Recorded {
 
   /** A swarm with its default ingress network, these nodes and services, and Docker's secrets. */
   static Inventory here(Inventory docker, List<Node> nodes, Service... services) {
+    return here(docker, INGRESS, nodes, services);
+  }
+
+  static Inventory here(
+      Inventory docker, NetworkInspect network, List<Node> nodes, Service... services) {
     return new Inventory(
         new Inventory.Swarm("own", Version.NONE, ClusterSpec.DEFAULT, List.of(), 24, 4789),
         nodes,
-        List.of(INGRESS),
+        List.of(network),
         Map.of("ownbridge", "bridge", "ownhost", "host"),
         List.of(),
         docker.secrets(),
