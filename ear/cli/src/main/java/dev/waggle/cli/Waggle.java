@@ -19,6 +19,7 @@ import dev.waggle.cli.site.SiteCommand;
 import dev.waggle.cli.stack.ConfigCommand;
 import dev.waggle.cli.stack.DeployCommand;
 import dev.waggle.cli.stack.DockerStackCommand;
+import dev.waggle.cli.stack.DownCommand;
 import dev.waggle.cli.stack.ExecCommand;
 import dev.waggle.cli.stack.ExportCommand;
 import dev.waggle.cli.stack.HistoryCommand;
@@ -26,6 +27,7 @@ import dev.waggle.cli.stack.LogsCommand;
 import dev.waggle.cli.stack.PlanCommand;
 import dev.waggle.cli.stack.RollbackCommand;
 import dev.waggle.cli.stack.RunCommand;
+import dev.waggle.cli.stack.SwitchCommand;
 import dev.waggle.cli.top.TopCommand;
 import dev.waggle.cli.up.UpCommand;
 import dev.waggle.cli.volume.MoveCommand;
@@ -56,6 +58,10 @@ public final class Waggle {
           PlanCommand.class,
           DeployCommand.class,
           RollbackCommand.class,
+          SwitchCommand.Stop.class,
+          SwitchCommand.Start.class,
+          SwitchCommand.Restart.class,
+          DownCommand.class,
           HistoryCommand.class,
           ExportCommand.class,
           LogsCommand.class,
@@ -102,10 +108,7 @@ public final class Waggle {
       Map.of(
           "stack (up|create|pull)", "use \"waggle stack deploy\"",
           "stack (build|push)", "use \"waggle stack deploy --build\"",
-          "(stack )?down",
-              "use \"waggle stack rm NAME\", which keeps the volumes; \"waggle volume rm\" deletes one",
-          "stack restart", "use \"docker service update --force STACK_SERVICE\"",
-          "stack (start|stop|scale)", "use \"docker service scale STACK_SERVICE=N\"; 0 stops it",
+          "stack scale", "use \"docker service scale STACK_SERVICE=N\"",
           "stack (top|stats)", "use \"waggle top --stack NAME\"");
 
   private Waggle() {}

@@ -49,7 +49,7 @@ class HelpTest {
     "settings ip, ipv6=",
     "settings grace = 9s rebalance =, on off",
     "explain --, --data-dir --rebalance",
-    "stack '', config plan deploy rollback history export logs exec run ls ps services rm",
+    "stack '', config plan deploy rollback stop start restart down history export logs exec run ls ps services rm",
     "stack deploy -c some, somefile something",
     "stack plan --e, --env-file --exit-code",
     "stack deploy --resolve-image n, never",

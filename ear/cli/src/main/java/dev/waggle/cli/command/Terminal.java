@@ -77,4 +77,14 @@ public record Terminal(
       return false;
     }
   }
+
+  /** For what cannot be undone: a script must say that it means it. */
+  public void requireConsent(String question) {
+    if (!interactive) {
+      throw new Failure("nothing was changed: without a terminal, confirm with --yes");
+    }
+    if (!confirm(question)) {
+      throw new Failure("cancelled: nothing was changed");
+    }
+  }
 }

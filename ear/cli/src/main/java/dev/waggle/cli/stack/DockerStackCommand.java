@@ -117,8 +117,7 @@ public abstract class DockerStackCommand extends StackCommand {
 
     @Override
     public Map<String, String> alternatives() {
-      return Map.of(
-          "-v|--volumes", "remove the stack, and then each of its volumes with waggle volume rm");
+      return Map.of("-v|--volumes", "use waggle stack down -v");
     }
 
     @Override

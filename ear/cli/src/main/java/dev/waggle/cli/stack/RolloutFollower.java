@@ -102,14 +102,20 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
         throw superseded(current.stack(), current.revision(), "a change of " + part.name());
       }
     }
+    printFailures(current.stack(), current.services());
+    return Exit.FAILED;
+  }
+
+  void printFailures(String stack, List<StackStatus.Part> parts) {
+    List<StackStatus.Part> failed =
+        parts.stream().filter(part -> part.state() == Rollout.FAILED).toList();
     failed.stream()
         .filter(
             part -> part.failedTask().filter(id -> id.matches(StackCommand.PATH_SAFE)).isPresent())
         .limit(MAX_LOGS)
         .forEach(this::printLog);
     failed.forEach(part -> terminal.printErr(part.name() + " has failed: " + part.text()));
-    advice(current.stack(), current.services()).forEach(terminal::printErr);
-    return Exit.FAILED;
+    advice(stack, parts).forEach(terminal::printErr);
   }
 
   private static Stream<String> advice(String stack, List<StackStatus.Part> parts) {
@@ -162,7 +168,10 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
     return status.services().stream().filter(part -> part.state() == state).toList();
   }
 
-  private static String line(StackStatus.Part part) {
+  static String line(StackStatus.Part part) {
+    if (part.has(Reason.STOPPED)) {
+      return part.name() + " " + part.text();
+    }
     boolean hasDetail = part.state() != Rollout.FAILED && !part.text().isEmpty();
     return "%s %s/%s %s"
         .formatted(

@@ -146,6 +146,26 @@ final class StackApi {
     return Optional.of(EngineJson.api().fromJson(body(answer), StackDeployed.class));
   }
 
+  /** Sends a write that is safe to repeat, and starts the timeout with the first one. */
+  <T> T write(String stack, String route, Object request, Class<T> answer) {
+    writtenStack = stack;
+    if (!mayHaveWritten) {
+      deadline = polling.start(timeout);
+    }
+    String path = Paths.STACKS + "/" + stack + "/" + route;
+    return EngineJson.api()
+        .fromJson(body(send("POST", path, EngineJson.api().toJson(request), true)), answer);
+  }
+
+  /** Returns the refusal, if any. What is gone already counts as deleted. */
+  Optional<String> delete(String path) {
+    deadline = polling.start(GET_TIMEOUT);
+    HttpAnswer answer = send("DELETE", path, "", true);
+    return answer.isSuccess() || answer.status() == 404
+        ? Optional.empty()
+        : Optional.of(ErrorResponse.of(answer).getMessage());
+  }
+
   /** Managers up to 0.4 know no sites. The sites' grace limits this, not the rollout's timeout. */
   SiteCheck checkSites(String stack, SiteCheck.Request request) {
     deadline = polling.start(GET_TIMEOUT);

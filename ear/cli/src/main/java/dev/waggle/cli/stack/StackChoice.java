@@ -6,6 +6,7 @@ import dev.waggle.cli.command.Matches;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.StackName;
 import java.util.ArrayList;
@@ -33,6 +34,21 @@ final class StackChoice {
 
   String name(Invocation call) {
     return stack.orElseGet(() -> nameOfProject(call));
+  }
+
+  /** The services of the project's files; none if these are missing or have errors. */
+  List<ServiceSpec> declared(Invocation call) {
+    ComposeOptions options = new ComposeOptions();
+    options.files = files;
+    options.envFiles = envFiles;
+    options.profiles = List.of("*");
+    try {
+      LoadedStack loaded =
+          new Project(options, call.caller(), call.terminal().in()).load(stack, Dialect.COMPOSE);
+      return loaded.isRefused() ? List.of() : loaded.specs().services();
+    } catch (Failure noFile) {
+      return List.of();
+    }
   }
 
   private String nameOfProject(Invocation call) {

@@ -64,14 +64,4 @@ abstract class DataCommand extends SwarmCommand {
           path, e, isPlan ? "" : "; \"waggle volume ls\" shows whether it was done");
     }
   }
-
-  /** Unlike a move, this cannot be undone. So a script must say that it means it. */
-  static void confirm(Terminal terminal, String question) {
-    if (!terminal.interactive()) {
-      throw new Failure("nothing was changed: without a terminal, confirm with --yes");
-    }
-    if (!terminal.confirm(question)) {
-      throw new Failure("cancelled: nothing was changed");
-    }
-  }
 }

@@ -24,11 +24,18 @@ public final class RemoveCommand extends DataCommand {
     VolumeRemoval plan = request(connection, "GET", node, !oldOnly);
     if (!plan.old() && !yes) {
       terminal.print(shown(plan) + " may be the only copy of its data.");
-      confirm(terminal, "Delete it for good?");
+      terminal.requireConsent("Delete it for good?");
     }
     // A copy that the plan has called old must still be so.
     VolumeRemoval removed = request(connection, "POST", plan.nodeId(), !plan.old());
     terminal.print("Removed " + (plan.old() ? "the old copy of " : "") + shown(removed) + ".");
+  }
+
+  /** Deletes the copy on that node, old or not. The caller has asked. */
+  public static void remove(Connection connection, String name, String node) {
+    RemoveCommand command = new RemoveCommand();
+    command.name = name;
+    command.request(connection, "POST", node, true);
   }
 
   private VolumeRemoval request(Connection connection, String method, String on, boolean current) {

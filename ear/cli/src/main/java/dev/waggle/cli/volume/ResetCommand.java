@@ -29,7 +29,7 @@ public final class ResetCommand extends DataCommand {
     terminal.print(
         "A deploy or rollback starts all services: pause CI until the data is restored.");
     if (!yes) {
-      confirm(terminal, "Give the data up?");
+      terminal.requireConsent("Give the data up?");
     }
     VolumeReset done = request(connection, "POST", plan.nodeId());
     if (!done.stopped().equals(plan.stopped())) {

@@ -115,7 +115,7 @@ public final class Labels {
   public static List<String> unknown(Map<String, String> labels) {
     return labels.keySet().stream()
         .filter(key -> key.startsWith(Label.PREFIX) && !key.startsWith(IMPORT))
-        .filter(key -> !key.startsWith(OneOff.SERVICE))
+        .filter(key -> !key.startsWith(OneOff.SERVICE) && !key.equals(Stopped.LABEL))
         .filter(key -> Label.nearest(key).isEmpty())
         .toList();
   }

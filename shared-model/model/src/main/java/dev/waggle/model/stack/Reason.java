@@ -16,7 +16,11 @@ public enum Reason implements OpenEnum {
   WAITING,
   /** A task exited with 0, and its restart condition takes that for a failure. */
   EXITED,
-  UNHEALTHY;
+  UNHEALTHY,
+  /** It is stopped, or its tasks are stopping. */
+  STOPPED,
+  /** The stop of a task is not confirmed, because its node is Down. */
+  NODE_DOWN;
 
   public String apiName() {
     return name().toLowerCase(Locale.ROOT);
@@ -25,7 +29,7 @@ public enum Reason implements OpenEnum {
   /** Whether the text of a stored status, or of a manager up to 0.4, gives this reason. */
   boolean isIn(String text) {
     return switch (this) {
-      case OTHER -> false;
+      case OTHER, STOPPED, NODE_DOWN -> false;
       case OVERTAKEN -> FrozenText.OVERTAKEN.ends(text);
       case RUNS_AGAIN -> FrozenText.RUNS_AGAIN.ends(text);
       case WAITING -> FrozenText.WAITS.isIn(text);

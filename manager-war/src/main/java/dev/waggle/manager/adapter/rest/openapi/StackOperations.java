@@ -11,6 +11,7 @@ import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RevisionText;
 import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.RunRequest;
+import dev.waggle.model.stack.ServiceNames;
 import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackStatus;
@@ -54,6 +55,23 @@ final class StackOperations {
         .takes(RollbackRequest.class)
         .mayAnswer(409, CHANGED)
         .answers(StackDeployed.class);
+    api.post(STACK + "stop", "stopStack", "Stops these services, or all. It does not wait.")
+        .takes(ServiceNames.class)
+        .answers(ServiceNames.class);
+    api.post(
+            STACK + "start",
+            "startStack",
+            "Starts these services, or all, and the stopped ones that they depend on. It names those to wait for.")
+        .takes(ServiceNames.class)
+        .answers(ServiceNames.class);
+    api.post(STACK + "restart", "restartStack", "The same, and it replaces the tasks that run.")
+        .takes(ServiceNames.class)
+        .answers(ServiceNames.class);
+    api.get(
+            STACK + "progress",
+            "stackProgress",
+            "Says how far each service is, whatever the revision.")
+        .lists(StackStatus.Part.class);
     api.get(
             STACK + "status",
             "stackStatus",

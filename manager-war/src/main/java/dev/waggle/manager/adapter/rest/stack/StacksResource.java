@@ -6,6 +6,7 @@ import dev.waggle.manager.core.commands.stack.KeptInputs;
 import dev.waggle.manager.core.commands.stack.RestoredImages;
 import dev.waggle.manager.core.commands.stack.SentLogins;
 import dev.waggle.manager.core.commands.stack.StackCommand;
+import dev.waggle.manager.core.commands.stack.StackSwitch;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.deciders.stack.RevisionDifference;
@@ -24,6 +25,7 @@ import dev.waggle.model.stack.RevisionChanges;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RevisionText;
 import dev.waggle.model.stack.RollbackRequest;
+import dev.waggle.model.stack.ServiceNames;
 import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
@@ -115,6 +117,35 @@ public class StacksResource {
         .submit(
             StackCommand.rollback(name, Fields.strict(body, RollbackRequest.class), new LogCodec()))
         .answer();
+  }
+
+  @POST
+  @Path("stop")
+  public ServiceNames stop(@PathParam("stack") String name, byte[] body) {
+    return submit(StackSwitch.STOP, name, body);
+  }
+
+  @POST
+  @Path("start")
+  public ServiceNames start(@PathParam("stack") String name, byte[] body) {
+    return submit(StackSwitch.START, name, body);
+  }
+
+  @POST
+  @Path("restart")
+  public ServiceNames restart(@PathParam("stack") String name, byte[] body) {
+    return submit(StackSwitch.RESTART, name, body);
+  }
+
+  private ServiceNames submit(StackSwitch verb, String name, byte[] body) {
+    String chosen = proposals.submit(verb.command(name, Fields.strict(body, ServiceNames.class)));
+    return new ServiceNames(List.of(chosen.split(" ", -1)));
+  }
+
+  @GET
+  @Path("progress")
+  public List<StackStatus.Part> progress(@PathParam("stack") String name) {
+    return StackReport.currentProgress(existing(name));
   }
 
   @GET

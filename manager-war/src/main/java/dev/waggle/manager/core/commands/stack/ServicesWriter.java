@@ -28,6 +28,7 @@ import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
@@ -44,6 +45,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The part of {@link StackWriter} that decides which services are written, run, retried or removed.
@@ -135,7 +137,9 @@ record ServicesWriter(
         running.isEmpty() && state.serviceNamed(spec.nameOrEmpty()).isPresent(),
         "a service with this name exists, and is not of this stack: remove it, or choose another name");
     MissingExternal.refusal(state, spec, wanted.services()).ifPresent(why -> refuseIf(true, why));
-    spec = PolicyRules.keepReplicas(spec, running.map(old -> old.spec().replicas()).orElse(0L));
+    spec =
+        PolicyRules.keepReplicas(
+            spec, running.map(old -> Stopped.start(old.spec()).replicas()).orElse(0L));
     if (running.isEmpty()) {
       return new Step(spec, running, StackFields.ofNew(spec));
     }
@@ -157,7 +161,13 @@ record ServicesWriter(
             spec.taskTemplate()
                 .map(task -> task.withForceUpdate(stored.taskTemplateOrEmpty().forceUpdate())));
     Stack stack = new Stack(state, before.name());
-    List<Field> fields = StackFields.of(stack.withNames(stored), stack.withNames(spec));
+    List<Field> fields =
+        StackFields.of(stack.withNames(Stopped.start(stored)), stack.withNames(spec));
+    if (Stopped.is(stored)) {
+      Field starts =
+          new Field("State", Action.UPDATE, Optional.of("stopped"), Optional.of("started"));
+      fields = Stream.concat(Stream.of(starts), fields.stream()).toList();
+    }
     if (fields.isEmpty()
         && wanted.target().isEmpty()
         && PolicyAdmission.writeWouldActivate(state, running.get())) {

@@ -3,7 +3,6 @@ package dev.waggle.manager.core.commands.volume;
 import dev.waggle.manager.core.commands.move.MovePlan;
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.write.Cause;
-import dev.waggle.manager.core.deciders.write.PolicyRules;
 import dev.waggle.manager.core.deciders.write.SpecWrite;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -22,10 +21,8 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.service.CronState;
-import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
-import dev.waggle.model.spec.service.Placement;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.BindOptions;
@@ -33,19 +30,13 @@ import dev.waggle.model.spec.volume.BindOptionsBuilder;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.validation.SpecNormalizer;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Gives up one pin, so that its data starts empty. The same transaction stops the applications that
  * would meet it: an empty database can open an installer to the public. A deploy starts them again.
  */
 public final class DataReset {
-  /** A global service has no replicas, so it gets a constraint that no node meets. */
-  private static final String NOWHERE = "node.id==stopped";
-
   private final LocalData data;
   private final Node node;
   private final DataAudience audience;
@@ -117,8 +108,7 @@ public final class DataReset {
               .formatted(data.shown(), node.displayName()));
     }
     for (Service service : audience.applications()) {
-      write(draft, context, service, stopped(service.spec()));
-      closeRun(draft, context, service);
+      write(draft, context, service, Stopped.stop(service.spec()));
     }
     audience.servers().forEach(service -> write(draft, context, service, service.spec()));
     LostData.giveUp(draft, context.wallClock(), data.key());
@@ -161,33 +151,6 @@ public final class DataReset {
     BindOptions options =
         mount.bindOptions().orElseGet(() -> BindOptionsBuilder.builder().extra(Extra.NONE).build());
     return mount.withBindOptions(Optional.of(options.withCreateMountpoint(Optional.of(true))));
-  }
-
-  /** A scheduled run that has waited for the data would save it empty. */
-  private static void closeRun(Draft draft, DecisionContext context, Service service) {
-    Service job = draft.state().services().get(service.id()).orElseThrow();
-    if (job.cron().flatMap(CronState::run).isPresent()) {
-      draft.put(PolicyRules.closeRun(draft, job, context));
-    }
-  }
-
-  private static ServiceSpec stopped(ServiceSpec spec) {
-    if (spec.isReplicated()) {
-      return spec.withReplicas(0);
-    }
-    if (spec.isJob()) {
-      Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
-      labels.put(Label.CRON.key(), "manual");
-      return spec.withLabels(labels);
-    }
-    TaskSpec task = spec.taskTemplateOrEmpty();
-    Placement placement = task.placementOrDefault();
-    return spec.withTaskTemplate(
-        task.withPlacement(
-            placement.withConstraints(
-                Stream.concat(placement.constraintsOrEmpty().stream(), Stream.of(NOWHERE))
-                    .distinct()
-                    .toList())));
   }
 
   private VolumeReset describe() {

@@ -9,6 +9,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.RunOptions;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.Availability;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ final class EligibleNodes {
   }
 
   static EligibleNodes of(ClusterState state, Service service) {
-    Service effective = TaskFactory.effective(service);
+    Service effective = Stopped.is(service.spec()) ? service : TaskFactory.effective(service);
     List<String> expressions =
         effective.spec().taskTemplateOrEmpty().placementOrDefault().constraintsOrEmpty();
     return new EligibleNodes(

@@ -7,12 +7,14 @@ import dev.waggle.manager.core.state.ServiceTasks;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
 import java.util.List;
@@ -57,6 +59,13 @@ public final class ReplicatedOrchestrator implements Decider {
 
   /** Gives one replicated service the slots that its spec asks for. */
   public void reconcile(Draft draft, DecisionContext context, Service service) {
+    if (Stopped.is(service.spec())) {
+      // Its tasks stay, so that their logs do.
+      draft.state().tasksOf(service.id()).stream()
+          .filter(DesiredState::isWanted)
+          .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context)));
+      return;
+    }
     ServiceSlots slots = ServiceSlots.of(draft.state(), service, rule, context.clusterMillis());
     long missing = service.spec().replicas() - slots.count();
     Set<Long> refilled =

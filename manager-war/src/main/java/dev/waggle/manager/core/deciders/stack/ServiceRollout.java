@@ -8,6 +8,7 @@ import dev.waggle.manager.core.deciders.policy.UnschedulableSlots;
 import dev.waggle.manager.core.deciders.reap.TaskReaper;
 import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.Failing;
+import dev.waggle.manager.core.deciders.restart.Orphaning;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.text.TaskErrors;
 import dev.waggle.manager.core.deciders.text.Texts;
@@ -28,6 +29,7 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.stack.Reason;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackStatus.Part;
@@ -57,6 +59,9 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
           .thenComparing(Task::id);
 
   public Part progress() {
+    if (Stopped.is(service.spec())) {
+      return ofStopped();
+    }
     if (service.cron().isPresent()) {
       return ofCronJob();
     }
@@ -111,6 +116,34 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
                             : " was stopped, and its restart policy allows no other")))
         .orElseGet(
             () -> progress(Rollout.PROGRESSING, ready, wanted, waitReason(slots).orElse("")));
+  }
+
+  private Part ofStopped() {
+    List<NodeId> nodes =
+        state
+            .streamTasksOf(service.id())
+            .filter(task -> Orphaning.mayHaveContainer(state, task, state.clusterMillis()))
+            .flatMap(task -> task.nodeId().stream())
+            .toList();
+    long stopping = nodes.stream().filter(node -> !NodeStanding.isLost(state, node)).count();
+    if (stopping > 0) {
+      return progress(Rollout.PROGRESSING, stopping, 0, "stopping", Reason.STOPPED);
+    }
+    List<String> down =
+        nodes.stream()
+            .distinct()
+            .flatMap(node -> state.nodes().get(node).stream())
+            .map(Node::displayName)
+            .toList();
+    return down.isEmpty()
+        ? progress(Rollout.CONVERGED, 0, 0, "stopped", Reason.STOPPED)
+        : progress(
+            Rollout.CONVERGED,
+            0,
+            0,
+            "stopped, but not confirmed by " + Words.names(down),
+            Reason.STOPPED,
+            Reason.NODE_DOWN);
   }
 
   /** No deploy waits for a cron job's held spec: its dependency may not run until tomorrow. */

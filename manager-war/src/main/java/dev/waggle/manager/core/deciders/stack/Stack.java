@@ -20,6 +20,7 @@ import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.network.NetworkAttachmentConfig;
 import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -37,7 +38,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The objects that carry a stack's label, and its revisions. */
@@ -212,9 +215,9 @@ public record Stack(ClusterState state, String name) {
         .sorted(Comparator.comparing(StackContent.Owned::name));
   }
 
-  /** Returns the spec as a file would declare it, without the autoscaler's replica count. */
+  /** Returns the spec as a file would declare it, without a stop or the autoscaler's replicas. */
   ServiceSpec declared(Service service) {
-    ServiceSpec spec = withNames(service.spec());
+    ServiceSpec spec = withNames(Stopped.start(service.spec()));
     return service
         .policies()
         .autoscale()
@@ -239,16 +242,57 @@ public record Stack(ClusterState state, String name) {
 
   /**
    * The newest earlier revision that converged or was found running; else one that has not failed.
+   * It is never a state in which services were scaled to 0 by hand.
    */
   public static Optional<StackRevision> lastGood(List<StackRevision> newestFirst) {
     List<StackRevision> earlier =
-        newestFirst.stream()
-            .skip(1)
+        IntStream.range(1, newestFirst.size())
+            .filter(index -> !isFoundStopped(newestFirst.subList(index, newestFirst.size())))
+            .mapToObj(newestFirst::get)
             .filter(one -> one.summary().state() != Rollout.FAILED)
             .toList();
-    return earlier.stream()
-        .filter(one -> one.hasConverged() || one.summary().origin() == RevisionSummary.Origin.FOUND)
-        .findFirst()
-        .or(() -> earlier.stream().findFirst());
+    List<StackRevision> good =
+        earlier.stream()
+            .filter(
+                one -> one.hasConverged() || one.summary().origin() == RevisionSummary.Origin.FOUND)
+            .toList();
+    return Stream.of(
+            good.stream().filter(one -> !isOnlyStarted(newestFirst.get(0), one)),
+            good.stream(),
+            earlier.stream())
+        .flatMap(Function.identity())
+        .findFirst();
+  }
+
+  /** A deploy that has only started the stack again is no release to undo. */
+  private static boolean isOnlyStarted(StackRevision newest, StackRevision earlier) {
+    return newest.hasConverged()
+        && newest.content().equals(earlier.content())
+        && newest.leftOver().equals(earlier.leftOver())
+        && newest.summary().dialect() == earlier.summary().dialect()
+        && memoryOf(newest).rules() == memoryOf(earlier).rules();
+  }
+
+  /** Whether the first was found with a service at 0 replicas that had some in the second. */
+  private static boolean isFoundStopped(List<StackRevision> newestFirst) {
+    StackRevision found = newestFirst.get(0);
+    if (found.summary().origin() != RevisionSummary.Origin.FOUND) {
+      return false;
+    }
+    Set<String> running = withReplicas(found);
+    return newestFirst.size() == 1
+        ? running.isEmpty()
+            && found.content().services().stream().anyMatch(ServiceSpec::isReplicated)
+        : found.content().services().stream()
+            .map(ServiceSpec::nameOrEmpty)
+            .filter(name -> !running.contains(name))
+            .anyMatch(withReplicas(newestFirst.get(1))::contains);
+  }
+
+  private static Set<String> withReplicas(StackRevision revision) {
+    return revision.content().services().stream()
+        .filter(spec -> spec.isGlobal() || (spec.isReplicated() && spec.replicas() > 0))
+        .map(ServiceSpec::nameOrEmpty)
+        .collect(Collectors.toSet());
   }
 }

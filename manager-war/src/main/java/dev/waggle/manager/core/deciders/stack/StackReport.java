@@ -92,6 +92,12 @@ public final class StackReport {
                         .service(name)
                         .map(service -> rollout(stack, service).progress())
                         .stream())
+        // A stopped service cannot show that its spec works.
+        .map(
+            part ->
+                revision.isRollingOut() && part.has(Reason.STOPPED)
+                    ? overtaken(part.id(), part.name(), 0, 0, "it was stopped")
+                    : part)
         .toList();
   }
 

@@ -10,6 +10,8 @@ public enum Cause {
   /** A secret or config of the service has new content, and so a new id. */
   REPLACE_SECRET,
   AUTOSCALE,
+  /** The spec becomes {@code Stopped}, or ceases to be. That is no release. */
+  STOP_OR_START,
   /** A client asks for the previous spec. */
   ROLLBACK,
   /** An update has failed, and its failure action is rollback. */

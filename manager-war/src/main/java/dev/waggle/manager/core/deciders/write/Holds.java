@@ -9,6 +9,7 @@ import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.Hold;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.task.TaskState;
 import java.time.Instant;
 import java.util.List;
@@ -58,7 +59,14 @@ public final class Holds {
     if (after.cron().isPresent() && !specChanged && !after.previousSpecServes()) {
       return after;
     }
+    // After a stop all tasks are new, as at the first deploy.
+    boolean startsAgain =
+        !specChanged
+            && previous.isEmpty()
+            && before.filter(old -> Stopped.is(old.spec())).isPresent()
+            && !Stopped.is(after.spec());
     if (before.isEmpty()
+        || startsAgain
         || (after.spec().isJob() && !keepsRunning)
         || previous.equals(Optional.of(Hold.Previous.NONE))) {
       return putOnHold(state, after, Hold.Previous.NONE, context);

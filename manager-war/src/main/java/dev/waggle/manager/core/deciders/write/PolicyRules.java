@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.Policies;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.Optional;
@@ -20,7 +21,8 @@ public final class PolicyRules {
     return switch (write.cause()) {
       case CREATE, UPDATE, STACK_ROLLBACK ->
           PolicyAdmission.admit(write.draft(), write.context(), write.before(), next);
-      case ADJUST, REPLACE_SECRET, AUTOSCALE, ROLLBACK, AUTO_ROLLBACK -> Verdict.accepted(next);
+      case ADJUST, REPLACE_SECRET, AUTOSCALE, STOP_OR_START, ROLLBACK, AUTO_ROLLBACK ->
+          Verdict.accepted(next);
     };
   }
 
@@ -30,7 +32,7 @@ public final class PolicyRules {
       case CREATE, UPDATE, ADJUST, REPLACE_SECRET, ROLLBACK, STACK_ROLLBACK ->
           withPolicies(next, write.origin().spec().replicas());
       // The failed update may have changed the replicas, so restore the previous spec's count.
-      case AUTO_ROLLBACK -> withPolicies(next, next.spec().replicas());
+      case AUTO_ROLLBACK, STOP_OR_START -> withPolicies(next, next.spec().replicas());
       case AUTOSCALE -> next;
     };
   }
@@ -76,7 +78,8 @@ public final class PolicyRules {
               next.withJobStatus(before.jobStatus())
                   .withBookkeeping(next.bookkeeping().withPolicy(before.bookkeeping().policy())),
               next.spec().replicas());
-      case CREATE, UPDATE, AUTOSCALE, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK -> next;
+      case CREATE, UPDATE, AUTOSCALE, STOP_OR_START, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK ->
+          next;
     };
   }
 
@@ -85,7 +88,7 @@ public final class PolicyRules {
     Policies pinned = next.policies().withPinned(true).withAutoscale(Optional.empty());
     return switch (write.cause()) {
       case CREATE, UPDATE, AUTOSCALE -> next;
-      case ADJUST, REPLACE_SECRET, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK ->
+      case ADJUST, REPLACE_SECRET, STOP_OR_START, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK ->
           !next.policies().pinned() && (write.before().policies().pinned() || restoresPin(write))
               ? next.withPolicyState(policy -> policy.withPolicies(pinned))
               : next;
@@ -104,6 +107,8 @@ public final class PolicyRules {
     return switch (write.cause()) {
       case CREATE, UPDATE, ADJUST -> applyRun(write, next, forced);
       case ROLLBACK -> applyRun(write, next, false);
+      case STOP_OR_START ->
+          next.isUnscheduledJob() && Stopped.is(next.spec()) ? next : applyRun(write, next, false);
       // A stack rollback starts no job, because it may be an old database migration.
       case STACK_ROLLBACK ->
           next.isUnscheduledJob()
@@ -143,6 +148,10 @@ public final class PolicyRules {
     return switch (write.cause()) {
       case CREATE, UPDATE, ADJUST -> Holds.afterWrite(write.draft(), next, false, write.context());
       case ROLLBACK, STACK_ROLLBACK -> Holds.afterWrite(write.draft(), next, true, write.context());
+      case STOP_OR_START ->
+          Stopped.is(next.spec())
+              ? next
+              : Holds.afterWrite(write.draft(), next, false, write.context());
       case AUTO_ROLLBACK -> next.hold().isPresent() ? Holds.release(next) : next;
       case REPLACE_SECRET, AUTOSCALE -> next;
     };

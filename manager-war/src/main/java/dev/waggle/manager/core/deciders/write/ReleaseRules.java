@@ -27,7 +27,7 @@ public final class ReleaseRules {
   /** Remembers the replaced spec if it has worked. Otherwise the one before stays the last good. */
   static Service lastGood(SpecWrite write, Service next) {
     return switch (write.cause()) {
-      case CREATE, AUTO_ROLLBACK, AUTOSCALE -> next;
+      case CREATE, AUTO_ROLLBACK, AUTOSCALE, STOP_OR_START -> next;
       // The user rejects the spec that they leave, however well its tasks run.
       case ROLLBACK, STACK_ROLLBACK ->
           isLastGood(TaskFactory.lastReleased(write.origin())) && !isLastGood(next)
@@ -57,7 +57,7 @@ public final class ReleaseRules {
   /** Scaling is no release: a rollback keeps the count, and a paused update stays paused. */
   static Service scaling(SpecWrite write, Service next) {
     return switch (write.cause()) {
-      case CREATE, REPLACE_SECRET, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK -> next;
+      case CREATE, REPLACE_SECRET, STOP_OR_START, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK -> next;
       case UPDATE, ADJUST, AUTOSCALE ->
           next.lastGood().isPresent() && isOnlyScaled(write.origin(), next)
               ? scaled(write, next)

@@ -13,6 +13,7 @@ import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Stopped;
 import java.util.Optional;
 
 /** The rules of {@link SpecWrite} for updates and rollbacks. */
@@ -27,7 +28,7 @@ final class SpecRules {
           case CREATE, UPDATE, ADJUST, STACK_ROLLBACK ->
               write.isNew() || !image.equals(write.before().spec().imageOrEmpty());
           // The image stays, or is one that cannot have been removed.
-          case REPLACE_SECRET, AUTOSCALE, ROLLBACK, AUTO_ROLLBACK -> false;
+          case REPLACE_SECRET, AUTOSCALE, STOP_OR_START, ROLLBACK, AUTO_ROLLBACK -> false;
         };
     return Verdict.of(
         next, isNew ? ImageAdmission.refusal(write.draft().state(), image) : Optional.empty());
@@ -41,7 +42,7 @@ final class SpecRules {
     }
     Feature needed = hasPort ? Feature.LOOPBACK_PORTS : Feature.OWN_NAMES;
     return switch (write.cause()) {
-      case AUTOSCALE -> Verdict.accepted(next);
+      case AUTOSCALE, STOP_OR_START -> Verdict.accepted(next);
       case CREATE, UPDATE, ADJUST, REPLACE_SECRET, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK ->
           Verdict.of(next, Features.require(write.draft(), write.context(), needed));
     };
@@ -50,7 +51,7 @@ final class SpecRules {
   /** Chooses the spec that a rollback will restore. */
   static Service previousSpec(SpecWrite write, Service next) {
     return switch (write.cause()) {
-      case CREATE, AUTOSCALE -> next;
+      case CREATE, AUTOSCALE, STOP_OR_START -> next;
       // Skip a spec that still waits for its dependencies, because it has never run.
       case UPDATE, ADJUST, REPLACE_SECRET, STACK_ROLLBACK ->
           write.isNew() ? next : withPrevious(next, TaskFactory.lastReleased(write.origin()));
@@ -61,7 +62,7 @@ final class SpecRules {
   }
 
   static Service withPrevious(Service next, Service previous) {
-    return next.withPreviousSpec(previous.spec())
+    return next.withPreviousSpec(Stopped.start(previous.spec()))
         .withBookkeeping(
             next.bookkeeping()
                 .withPreviousSpecVersion(previous.bookkeeping().specVersion())
@@ -84,7 +85,7 @@ final class SpecRules {
             .withUpdatedAt(write.context().wallClock())
             .withBookkeeping(next.bookkeeping().withUpdateRun(run));
     return switch (write.cause()) {
-      case AUTOSCALE -> next;
+      case AUTOSCALE, STOP_OR_START -> next;
       case CREATE, UPDATE, ADJUST, REPLACE_SECRET ->
           write.isNew() ? updated : updated.withoutUpdateStatus();
       case ROLLBACK -> Statuses.rollbackRequested(updated, write.context());
@@ -103,7 +104,7 @@ final class SpecRules {
     long fresh = next.version().index();
     long version =
         switch (write.cause()) {
-          case CREATE, AUTOSCALE -> old.specVersion();
+          case CREATE, AUTOSCALE, STOP_OR_START -> old.specVersion();
           // Keep the version if nothing that tasks use has changed, as when scaling.
           case UPDATE, ADJUST, REPLACE_SECRET, STACK_ROLLBACK ->
               TaskFactory.retainedSpec(next).equals(TaskFactory.retainedSpec(write.origin()))
@@ -123,7 +124,7 @@ final class SpecRules {
     Optional<Rejection> refusal =
         switch (write.cause()) {
           // The command has checked a full spec, and a partial change adds no port or network.
-          case CREATE, UPDATE, ADJUST, REPLACE_SECRET, AUTOSCALE -> Optional.empty();
+          case CREATE, UPDATE, ADJUST, REPLACE_SECRET, AUTOSCALE, STOP_OR_START -> Optional.empty();
           // Admission has checked the labels, but a pin outlasts its label.
           case STACK_ROLLBACK ->
               PolicyAdmission.conflict(state, write.before(), next.spec(), next.policies());

@@ -9,6 +9,7 @@ import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.Endpoint;
 import dev.waggle.model.policy.Policies;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public record SpecWrite(
           SpecRules::storedImage,
           PolicyRules::admission,
           SpecRules::networkFeatures,
+          change(StopRules::keepStopped),
           change(SpecRules::previousSpec),
           change(SpecRules::rollingUpdate),
           change(PolicyRules::policiesAndReplicas),
@@ -48,6 +50,7 @@ public record SpecWrite(
           SpecRules::rollbackConflicts,
           // These rules change tasks, so they must not refuse: only commands' changes are undone.
           change(PolicyRules::jobRun),
+          change(StopRules::tasks),
           change(PolicyRules::startOrder));
 
   private static Rule change(BiFunction<SpecWrite, Service, Service> rule) {
@@ -106,13 +109,17 @@ public record SpecWrite(
   /**
    * Returns the service that the write modifies. Partial changes start from the committed service,
    * so that several in one round form one update. As separate updates they would share a spec
-   * version, and a rollback would undo only the last.
+   * version, and a rollback would undo only the last. A stop is left out, so that no rollback
+   * returns to it.
    */
   Service origin() {
-    return switch (cause) {
-      case ADJUST, REPLACE_SECRET -> draft.base().services().get(before.id()).orElse(before);
-      case CREATE, UPDATE, AUTOSCALE, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK -> before;
-    };
+    Service origin =
+        switch (cause) {
+          case ADJUST, REPLACE_SECRET -> draft.base().services().get(before.id()).orElse(before);
+          case CREATE, UPDATE, AUTOSCALE, STOP_OR_START, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK ->
+              before;
+        };
+    return Stopped.is(origin.spec()) ? origin.withSpec(Stopped.start(origin.spec())) : origin;
   }
 
   /** Whether this round creates the service. */

@@ -16,6 +16,7 @@ import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
@@ -85,7 +86,7 @@ public final class ServiceHealth {
                 .toList());
     Health ofTasks = computeHealth();
     this.health =
-        (lostRun().isPresent() || lostImage().isPresent()) && !ofTasks.isProblem()
+        (lostRun().isPresent() || lostImage().isPresent()) && !ofTasks.isProblem() && !isStopped()
             ? Health.WARN
             : ofTasks;
   }
@@ -107,6 +108,9 @@ public final class ServiceHealth {
   private Health computeHealth() {
     if (service.isOneOff()) {
       return running() == 0 ? Health.IDLE : Health.OK; // its user sees a failure
+    }
+    if (isStopped()) {
+      return running() == 0 ? Health.IDLE : Health.BUSY;
     }
     if (runFailure().isPresent()) {
       return Health.BAD;
@@ -153,6 +157,10 @@ public final class ServiceHealth {
 
   public String image() {
     return Texts.image(service.spec().taskTemplateOrEmpty());
+  }
+
+  public boolean isStopped() {
+    return Stopped.is(service.spec());
   }
 
   public Health health() {
@@ -303,6 +311,9 @@ public final class ServiceHealth {
 
   /** Returns a text such as "3 of 5". */
   public String countText() {
+    if (isStopped() && running() == 0) {
+      return "stopped";
+    }
     if (isBetweenRuns()) {
       return "–";
     }
@@ -313,6 +324,9 @@ public final class ServiceHealth {
 
   /** Returns a text such as "3 of 5 tasks run". */
   public String summary() {
+    if (isStopped() && running() == 0) {
+      return "Stopped";
+    }
     if (isBetweenRuns()) {
       return "No run is under way";
     }
@@ -358,6 +372,12 @@ public final class ServiceHealth {
   }
 
   public List<String> remedies() {
+    if (isStopped()) {
+      return stack()
+          .map(name -> "Start it: waggle stack start --stack " + name + " " + name())
+          .stream()
+          .toList();
+    }
     if (runFailure().isPresent()) {
       return List.of(
           "Look for the cause: docker service logs " + name(),

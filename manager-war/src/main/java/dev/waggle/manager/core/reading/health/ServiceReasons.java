@@ -25,6 +25,9 @@ final class ServiceReasons {
   }
 
   static Optional<String> of(HealthSurvey survey, ServiceHealth service) {
+    if (service.isStopped()) {
+      return Optional.of("It stays stopped until it is started or deployed.");
+    }
     ServiceReasons reasons = new ServiceReasons(survey, service);
     Optional<String> failed = service.runFailure();
     if (failed.isPresent()) {

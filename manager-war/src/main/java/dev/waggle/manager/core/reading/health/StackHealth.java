@@ -60,6 +60,10 @@ public record StackHealth(
   }
 
   public String text() {
+    long stopped = services.stream().filter(ServiceHealth::isStopped).count();
+    if (stopped > 0 && health().isAsWanted()) {
+      return Words.of(stopped, services.size(), "service", "is stopped", "are stopped");
+    }
     long healthy = services.stream().filter(service -> service.health().isAsWanted()).count();
     return services.isEmpty()
         ? "No services"

@@ -148,6 +148,7 @@ final class SwarmMetrics {
   private static List<Metric> services(List<ServiceHealth> all) {
     List<ServiceStat> labelled =
         all.stream()
+            .filter(one -> !one.isStopped()) // no alert may name it
             .map(ServiceStat::of)
             .sorted(
                 Comparator.comparing(ServiceStat::isAsWanted)

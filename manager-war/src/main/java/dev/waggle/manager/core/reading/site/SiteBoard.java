@@ -171,7 +171,7 @@ public final class SiteBoard {
             .map(Answer::state)
             .orElse(watched.isChecked() ? SiteStatus.State.UNKNOWN : SiteStatus.State.UNCHECKED);
     String silence =
-        watched.isStopped() ? "no replicas" : site.checked() ? "not asked yet" : "not checked";
+        watched.isStopped() ? "stopped" : site.checked() ? "not asked yet" : "not checked";
     return new SiteStatus(
         site.url(),
         site.host(),

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.reading.site;
 
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.site.Site;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -67,7 +68,8 @@ public final class Watched {
   }
 
   boolean isStopped() {
-    return service.spec().isReplicated() && service.spec().replicas() == 0;
+    return Stopped.is(service.spec())
+        || (service.spec().isReplicated() && service.spec().replicas() == 0);
   }
 
   boolean isChecked() {

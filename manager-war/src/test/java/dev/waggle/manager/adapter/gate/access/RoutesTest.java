@@ -67,6 +67,10 @@ class RoutesTest {
       POST   /waggle/v1/stacks/x/plan             administrator L
       POST   /waggle/v1/stacks/x/deploy           administrator L
       POST   /waggle/v1/stacks/x/rollback         administrator L
+      POST   /waggle/v1/stacks/x/stop             administrator L
+      POST   /waggle/v1/stacks/x/start            administrator L
+      POST   /waggle/v1/stacks/x/restart          administrator L
+      GET    /waggle/v1/stacks/x/progress         administrator L
       POST   /waggle/v1/stacks/x/rollback/plan    administrator L
       POST   /waggle/v1/apply                     administrator L
       POST   /waggle/v1/secrets/x/replace         administrator L

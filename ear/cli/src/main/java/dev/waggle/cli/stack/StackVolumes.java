@@ -1,0 +1,143 @@
+package dev.waggle.cli.stack;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.volume.RemoveCommand;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.api.VolumeListing;
+import dev.waggle.model.api.VolumeListing.Copy;
+import dev.waggle.model.api.VolumeListing.Presence;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.VolumeOptions;
+import dev.waggle.protocol.Paths;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The volumes that {@code down -v} deletes.
+ *
+ * @param spared a line for each volume of the stack that stays
+ * @param unknown why there may be more
+ */
+record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown) {
+
+  /** Without services the file says what the stack had. Otherwise it can only spare volumes. */
+  static StackVolumes find(
+      String stack, List<Service> services, List<ServiceSpec> declared, StackApi api) {
+    List<ServiceSpec> specs =
+        services.isEmpty() ? declared : services.stream().map(Service::spec).toList();
+    if (specs.isEmpty()) {
+      throw new Failure(
+          "there is no stack %s, and no Compose file without errors names its volumes: use waggle volume rm"
+              .formatted(stack));
+    }
+    VolumeListing listing =
+        EngineJson.api().fromJson(api.call("GET", Paths.LOCAL_VOLUMES, ""), VolumeListing.class);
+    List<String> names = specs.stream().map(ServiceSpec::nameOrEmpty).toList();
+    StackVolumes found = new StackVolumes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    for (Copy row : listing.rows()) {
+      List<Mount> mounts = mountsOf(row, specs);
+      if (row.name().startsWith("/")
+          || (mounts.isEmpty()
+              && AnonymousVolumes.serviceOf(row.name()).filter(names::contains).isEmpty())) {
+        continue;
+      }
+      Optional<String> reason =
+          Stream.concat(mounts.stream(), mountsOf(row, declared).stream())
+              .flatMap(mount -> whyNotOwn(stack, mount).stream())
+              .findFirst()
+              .or(() -> otherUser(row, names));
+      if (reason.isPresent()) {
+        found.spared.add(shown(row) + " stays: " + reason.get());
+      } else if (row.state() == Presence.PRESENT || row.state() == Presence.EMPTY) {
+        found.doomed.add(row);
+      }
+    }
+    found.unknown.addAll(listing.silent());
+    if (listing.moreRows() > 0) {
+      found.unknown.add("the swarm has too many volumes to list");
+    }
+    return found;
+  }
+
+  private static List<Mount> mountsOf(Copy row, List<ServiceSpec> specs) {
+    // A slot's volume has that number in its name, also if the service has fewer replicas now.
+    List<Long> slots =
+        Stream.concat(Stream.of("1"), Stream.of(row.name().split("\\D+", -1)))
+            .filter(digits -> digits.matches("\\d{1,6}"))
+            .map(Long::valueOf)
+            .toList();
+    return specs.stream()
+        .flatMap(
+            spec ->
+                spec.taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
+                    .filter(
+                        mount ->
+                            slots.stream()
+                                .map(slot -> LocalData.sourceOf(spec.nameOrEmpty(), mount, slot))
+                                .anyMatch(row.name()::equals)))
+        .toList();
+  }
+
+  private static Optional<String> whyNotOwn(String stack, Mount mount) {
+    Map<String, String> labels =
+        mount.volumeOptions().flatMap(VolumeOptions::labels).orElse(Map.of());
+    if (!stack.equals(labels.get(Labels.STACK))) {
+      return Optional.of("it is external");
+    }
+    return mount.driverOption("device").isEmpty()
+        ? Optional.empty()
+        : Optional.of("its files are in " + mount.driverOption("device"));
+  }
+
+  private static Optional<String> otherUser(Copy row, List<String> own) {
+    return Stream.concat(
+            row.services().names().stream().filter(name -> !own.contains(name)),
+            row.containers().names().stream().map(name -> "the container " + name))
+        .findFirst()
+        .map(user -> user + " uses it");
+  }
+
+  void confirm(Terminal terminal, boolean yes) {
+    spared.forEach(terminal::print);
+    if (doomed.isEmpty()) {
+      return;
+    }
+    terminal.print("This deletes the stack, and for good the data in:");
+    doomed.forEach(row -> terminal.print("  " + shown(row) + (row.old() ? " (an old copy)" : "")));
+    if (!yes) {
+      terminal.requireConsent("Delete " + Words.count(doomed.size(), "volume") + "?");
+    }
+  }
+
+  /** The leader checks again that nothing uses a volume. Returns the exit status. */
+  int delete(StackApi api, Terminal terminal) {
+    List<String> problems = new ArrayList<>(unknown);
+    for (Copy row : doomed) {
+      try {
+        RemoveCommand.remove(api.connection(), row.name(), row.nodes().names().get(0));
+        terminal.print("Removed " + shown(row) + ".");
+      } catch (Failure e) {
+        problems.add(e.line());
+      }
+    }
+    problems.forEach(terminal::printErr);
+    if (!problems.isEmpty()) {
+      terminal.printErr("volumes may be left: see waggle volume ls, and run this again");
+    }
+    return problems.isEmpty() ? Exit.DONE : Exit.UNKNOWN;
+  }
+
+  private static String shown(Copy row) {
+    return "volume " + row.name() + " on " + String.join(", ", row.nodes().names());
+  }
+}

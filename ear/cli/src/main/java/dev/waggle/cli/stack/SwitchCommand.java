@@ -1,0 +1,59 @@
+package dev.waggle.cli.stack;
+
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.model.object.Service;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stop}, {@code start} and {@code restart}. Each returns when it has happened. */
+public abstract class SwitchCommand extends StackCommand {
+  @Mixin final StackChoice stack = new StackChoice();
+
+  @Parameters(arity = "0..*", paramLabel = "SERVICE")
+  List<String> names = new ArrayList<>();
+
+  @Option(names = "--timeout", paramLabel = "DURATION")
+  void timeout(String text) {
+    timeout = text;
+  }
+
+  abstract int run(Switches switches, List<Service> services);
+
+  @Override
+  int run(Invocation call, StackApi api) {
+    List<Service> services = stack.services(call, api, names);
+    return run(new Switches(stack.name(call), api, call.terminal()), services);
+  }
+
+  List<String> named(List<Service> services) {
+    return names.isEmpty() ? List.of() : services.stream().map(Service::name).toList();
+  }
+
+  @Command(name = "stack stop")
+  public static final class Stop extends SwitchCommand {
+    @Override
+    int run(Switches switches, List<Service> services) {
+      return switches.stop(services);
+    }
+  }
+
+  @Command(name = "stack start")
+  public static final class Start extends SwitchCommand {
+    @Override
+    int run(Switches switches, List<Service> services) {
+      return switches.start("start", named(services));
+    }
+  }
+
+  @Command(name = "stack restart")
+  public static final class Restart extends SwitchCommand {
+    @Override
+    int run(Switches switches, List<Service> services) {
+      return switches.start("restart", named(services));
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package dev.waggle.cli.stack;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.stack.Reason;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.ServiceNames;
+import dev.waggle.model.stack.StackStatus;
+import dev.waggle.model.stack.StackStatus.Part;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Has the leader stop or start services, and follows that to its end. */
+record Switches(String stack, StackApi api, Terminal terminal) {
+  /** About three seconds, so that a task that ends at once is not taken for started. */
+  private static final int STEADY_POLLS = 6;
+
+  /** Stops each service before those that it depends on, as Compose does. */
+  int stop(List<Service> services) {
+    List<Service> left = new ArrayList<>(services.stream().filter(one -> !one.isOneOff()).toList());
+    List<String> jobs = left.stream().filter(one -> one.spec().isJob()).map(Service::name).toList();
+    List<Part> stopped = new ArrayList<>();
+    while (!left.isEmpty()) {
+      Set<String> needed = new HashSet<>();
+      left.forEach(one -> needed.addAll(Labels.policies(one.spec()).dependsOn()));
+      List<String> all = left.stream().map(Service::name).toList();
+      List<String> free = all.stream().filter(name -> !needed.contains(name)).toList();
+      List<String> wave = free.isEmpty() ? all : free;
+      List<Part> parts = follow(send("stop", wave), 1);
+      if (!parts.stream()
+          .allMatch(
+              part ->
+                  part.has(Reason.STOPPED) || part.wanted() == 0 || jobs.contains(part.name()))) {
+        throw new Failure(
+            Exit.UNKNOWN, "somebody has started the stack again: see waggle stack ps");
+      }
+      stopped.addAll(parts);
+      left.removeIf(one -> wave.contains(one.name()));
+    }
+    if (stopped.stream().anyMatch(part -> part.has(Reason.NODE_DOWN))) {
+      terminal.printErr(
+          "a container on a node that is Down may still run. It stops when that node is back");
+      return Exit.UNKNOWN;
+    }
+    return Exit.DONE;
+  }
+
+  /**
+   * @param verb {@code start} or {@code restart}
+   */
+  int start(String verb, List<String> names) {
+    List<String> chosen = send(verb, names);
+    List<Part> parts = follow(chosen, STEADY_POLLS);
+    if (parts.stream().anyMatch(part -> part.state() == Rollout.FAILED)) {
+      new RolloutFollower(api, terminal, terminal::print).printFailures(stack, parts);
+      return Exit.FAILED;
+    }
+    if (parts.stream().anyMatch(part -> part.has(Reason.STOPPED))) {
+      throw new Failure(Exit.UNKNOWN, "somebody has stopped the stack again: see waggle stack ps");
+    }
+    for (Service service :
+        api.list("/services", "label", Labels.STACK + "=" + stack, Service.class)) {
+      if (chosen.contains(service.name()) && hasFailed(service, verb)) {
+        return Exit.FAILED;
+      }
+    }
+    long revision = api.status(stack).map(StackStatus::revision).orElse(0L);
+    return new SiteFollower(api, terminal, terminal::print).follow(stack, revision, false);
+  }
+
+  /** Says what a converged service may hide. */
+  private boolean hasFailed(Service service, String verb) {
+    if (service.spec().isReplicated() && service.spec().replicas() == 0) {
+      terminal.printErr(service.name() + " has 0 replicas: a deploy gives it those of its file");
+      return false;
+    }
+    boolean wasRolledBack =
+        verb.equals("restart")
+            && service
+                .updateStatus()
+                .filter(status -> status.state() == UpdateState.ROLLBACK_COMPLETED)
+                .isPresent();
+    if (wasRolledBack) {
+      terminal.printErr(
+          "%s was not restarted, because a new task failed: see waggle stack logs %s"
+              .formatted(service.name(), StackChoice.shortName(service)));
+    }
+    return wasRolledBack;
+  }
+
+  private List<String> send(String verb, List<String> names) {
+    return api.write(stack, verb, new ServiceNames(names), ServiceNames.class).services();
+  }
+
+  /** Returns the services' states once one has failed, or all have converged that many times. */
+  private List<Part> follow(List<String> names, int polls) {
+    Map<String, String> said = new HashMap<>();
+    for (int steady = 0; ; ) {
+      List<Part> parts =
+          EngineJson.api()
+              .listFromJson(api.get(stack, "progress").getBytes(UTF_8), Part.class)
+              .stream()
+              .filter(part -> names.contains(part.name()))
+              .toList();
+      for (Part part : parts) {
+        String line = RolloutFollower.line(part);
+        if (!line.equals(said.put(part.name(), line))) {
+          terminal.print("  " + line);
+        }
+      }
+      steady = parts.stream().allMatch(part -> part.state() == Rollout.CONVERGED) ? steady + 1 : 0;
+      if (steady >= polls || parts.stream().anyMatch(part -> part.state() == Rollout.FAILED)) {
+        return parts;
+      }
+      if (!api.awaitNextPoll()) {
+        throw new Failure(Exit.UNKNOWN, "timed out: see waggle stack ps, and run this again");
+      }
+    }
+  }
+}

@@ -1,0 +1,200 @@
+package dev.waggle.cli.stack;
+
+import static dev.waggle.cli.stack.Session.error;
+import static dev.waggle.cli.stack.Session.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.protocol.Paths;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code stop}, {@code start}, {@code restart} and {@code down}, at a scripted manager. */
+class SwitchesTest {
+  private static final String OWN =
+      "'VolumeOptions':{'Labels':{'com.docker.stack.namespace':'shop'}%s}";
+  private static final String REMOVAL = Paths.VOLUME_REMOVAL;
+
+  private Session user;
+
+  @BeforeEach
+  void deploy(@TempDir Path home) throws IOException {
+    user = new Session(home);
+    user.answer("status", Session.status(2, "converged"));
+    services("");
+    user.answer("stop", names("web"), names("db"));
+    user.answer("start", names("db", "web"));
+    user.answer("restart", names("db", "web"));
+    user.answer("progress", both("converged", "stopped"));
+    user.answer(Paths.SETTINGS, json(200, "{}"));
+    user.answer("/tasks", json(200, "[]"));
+    user.answer("/secrets", json(200, "[]"));
+    user.answer("/configs", json(200, "[]"));
+    user.answer("/networks", json(200, "[{'Id':'n1','Name':'shop_default'}]"));
+    user.answer("/networks/n1", error(400, "is in use"));
+    user.answer(REMOVAL, json(200, "{}"));
+    user.answer(
+        Paths.LOCAL_VOLUMES,
+        volumes(
+            "",
+            Stream.of(
+                        "shop_data",
+                        "shop_pg-3",
+                        "shop_db.1.x-0123456789ab",
+                        "theirs",
+                        "shop_dir",
+                        "/srv/a",
+                        "shop_2_data")
+                    .map(name -> row(name, "shop_db"))
+                    .collect(Collectors.joining(","))
+                + ","
+                + row("shop_shared", "blog_web")));
+  }
+
+  private void services(String ofWeb) {
+    String mounts =
+        String.join(
+            ",",
+            mount("shop_data", OWN.formatted("")),
+            mount("shop_pg-{{.Task.Slot}}", OWN.formatted("")),
+            mount("shop_shared", OWN.formatted("")),
+            mount(
+                "shop_dir",
+                OWN.formatted(",'DriverConfig':{'Options':{'o':'bind','device':'/srv/d'}}")),
+            mount("theirs", "'VolumeOptions':{}"));
+    String service =
+        """
+        {'ID':'%s','Spec':{'Name':'shop_%s','Mode':{'Replicated':{'Replicas':1}},
+         'Labels':{'com.docker.stack.namespace':'shop'%s},'TaskTemplate':{'ContainerSpec':{'Mounts':[%s]}}}%s}
+        """;
+    user.answer(
+        "/services",
+        json(
+            200,
+            "["
+                + service.formatted("d".repeat(25), "db", "", mounts, "")
+                + ","
+                + service.formatted(
+                    "w".repeat(25), "web", ",'dev.waggle.depends-on':'db'", "", ofWeb)
+                + "]"));
+  }
+
+  private static String mount(String source, String options) {
+    return "{'Type':'volume','Source':'" + source + "'," + options + "}";
+  }
+
+  private static String row(String name, String service) {
+    return """
+        {'Name':'%s','Nodes':{'Total':1,'Names':['n1']},'State':'present',
+         'Services':{'Total':1,'Names':['%s']},'Containers':{'Total':0,'Names':[]}}
+        """
+        .formatted(name, service);
+  }
+
+  private static String volumes(String silent, String rows) {
+    return json(200, "{'Rows':[" + rows + "],'Silent':[" + silent + "]}");
+  }
+
+  private static String names(String... services) {
+    return json(200, "{'Services':['shop_" + String.join("','shop_", services) + "']}");
+  }
+
+  private static String both(String state, String... reasons) {
+    String part =
+        "{'Name':'shop_%s','State':'%s','Ready':1,'Wanted':1,'Text':'why','Reasons':[%s]}";
+    String quoted = reasons.length == 0 ? "" : "'" + String.join("','", reasons) + "'";
+    return json(
+        200,
+        "["
+            + part.formatted("db", state, quoted)
+            + ","
+            + part.formatted("web", state, quoted)
+            + "]");
+  }
+
+  @Test
+  void a_dependency_stops_after_its_client_has() {
+    user.answer("progress", both("progressing", "stopped"), both("converged", "stopped"));
+    assertThat(user.type("stop")).isZero();
+    assertThat(user.sent("stop"))
+        .containsExactly("{\"Services\":[\"shop_web\"]}", "{\"Services\":[\"shop_db\"]}");
+    assertThat(user.requests)
+        .endsWith("POST stop", "GET progress", "GET progress", "POST stop", "GET progress");
+  }
+
+  @Test
+  void a_stop_that_is_unconfirmed_or_undone_is_no_success() {
+    user.answer("progress", both("converged", "stopped", "node_down"));
+    assertThat(user.type("stop")).isEqualTo(Exit.UNKNOWN);
+    assertThat(user.err).contains("may still run");
+    user.answer("progress", both("converged"));
+    assertThat(user.type("stop web")).isEqualTo(Exit.UNKNOWN);
+    assertThat(user.err).contains("started the stack again");
+  }
+
+  @Test
+  void a_task_that_fails_at_once_has_not_started() {
+    user.answer("progress", both("converged"), both("progressing"), both("failed"));
+    assertThat(user.type("start")).isEqualTo(Exit.FAILED);
+    assertThat(user.err).contains("shop_web has failed: why");
+  }
+
+  @Test
+  void a_restart_that_was_rolled_back_has_failed() {
+    user.answer("progress", both("converged"));
+    services(",'UpdateStatus':{'State':'rollback_completed'}");
+    assertThat(user.type("start")).isZero();
+    assertThat(user.type("restart web")).isEqualTo(Exit.FAILED);
+  }
+
+  @Test
+  void down_keeps_volumes_and_a_network_in_use() {
+    assertThat(user.type("down")).isZero();
+    assertThat(user.requests)
+        .containsSubsequence("POST stop", "DELETE /services/" + "d".repeat(25));
+    assertThat(user.err).contains("network shop_default stays: is in use");
+    assertThat(user.sent(REMOVAL)).isEmpty();
+  }
+
+  @Test
+  void volumes_are_listed_and_need_consent() {
+    assertThat(user.type("down -v")).isEqualTo(Exit.REFUSED);
+    assertThat(user.out)
+        .isEqualTo(
+            """
+            volume theirs on n1 stays: it is external
+            volume shop_dir on n1 stays: its files are in /srv/d
+            volume shop_shared on n1 stays: blog_web uses it
+            This deletes the stack, and for good the data in:
+              volume shop_data on n1
+              volume shop_pg-3 on n1
+              volume shop_db.1.x-0123456789ab on n1
+            """);
+    user.onTerminal = true;
+    user.input = "n\n";
+    assertThat(user.type("down -v")).isEqualTo(Exit.REFUSED);
+    assertThat(user.requests).allMatch(request -> request.startsWith("GET "));
+    assertThat(user.type("down -v --yes")).isZero();
+    assertThat(user.sent(REMOVAL)).hasSize(3);
+  }
+
+  @Test
+  void the_file_spares_a_volume_and_names_those_of_a_removed_stack() throws IOException {
+    String file =
+        "services: {db: {image: a, profiles: [x], volumes: ['data:/d']}}\nvolumes: {data: %s}";
+    user.file("compose.yaml", file.formatted("{external: true, name: shop_data}"));
+    user.type("down -v --yes");
+    assertThat(user.out).contains("volume shop_data on n1 stays: it is external");
+
+    user.answer("/services", json(200, "[]"));
+    user.file("compose.yaml", file.formatted("{}"));
+    user.answer(Paths.LOCAL_VOLUMES, volumes("'n2 is Down'", row("shop_data", "shop_db")));
+    assertThat(user.type("down -v --yes")).isEqualTo(Exit.UNKNOWN);
+    assertThat(user.out).contains("Removed volume shop_data on n1.");
+    assertThat(user.err).contains("n2 is Down", "volumes may be left");
+  }
+}

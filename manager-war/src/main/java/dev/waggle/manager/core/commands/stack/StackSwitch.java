@@ -1,0 +1,107 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.commands.service.ServiceAdjustment;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.deciders.stack.StackReport;
+import dev.waggle.manager.core.deciders.write.Cause;
+import dev.waggle.manager.core.deciders.write.SpecWrite;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Stopped;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.ServiceNames;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Stops, starts or restarts services of a stack. None of it is drift, or makes a revision. */
+public enum StackSwitch {
+  STOP,
+  /** Also starts the stopped services that they depend on. A job that is named runs again. */
+  START,
+  /** As {@link #START}, and replaces the tasks that run, at the pace of an update. */
+  RESTART;
+
+  /** The result has the services to wait for, with spaces between them. */
+  public Command<String> command(String stack, ServiceNames request) {
+    return Command.of(
+        Function.identity(),
+        (draft, context) -> {
+          try {
+            Stack before = Stack.existing(draft.state(), stack).orThrow();
+            return Verdict.accepted(apply(draft, context, before, request.services()));
+          } catch (RejectedException refused) {
+            return Verdict.refused(refused.rejection());
+          }
+        });
+  }
+
+  private String apply(Draft draft, DecisionContext context, Stack stack, List<String> named) {
+    Map<String, Service> chosen = new TreeMap<>();
+    for (Service service :
+        named.isEmpty() ? stack.services() : named.stream().map(one -> find(stack, one)).toList()) {
+      choose(stack, service, chosen);
+    }
+    for (Service service : chosen.values()) {
+      boolean isNamed = named.contains(service.name());
+      boolean isComplete =
+          service.isUnscheduledJob()
+              && StackReport.rollout(stack, service).progress().state() == Rollout.CONVERGED;
+      if (this == STOP || Stopped.is(service.spec())) {
+        ServiceSpec spec =
+            this == STOP ? Stopped.stop(service.spec()) : Stopped.start(service.spec());
+        if (!spec.equals(service.spec()) && !(this == STOP && isComplete)) {
+          SpecWrite.of(Cause.STOP_OR_START, draft, context, service, spec).store().orThrow();
+        }
+      } else if (service.spec().isJob()
+          ? isNamed && service.isUnscheduledJob() && hasEnded(stack, service)
+          : this == RESTART || hasGivenUp(stack, service)) {
+        new ServiceAdjustment(Optional.empty(), Optional.empty(), true, Optional.empty(), true)
+            .command(service.key())
+            .decide(draft, context)
+            .orThrow();
+      }
+    }
+    // No further write is coming, so no service needs to wait for one.
+    stack.services().forEach(service -> draft.markWritten(service.id()));
+    return String.join(" ", chosen.keySet());
+  }
+
+  private void choose(Stack stack, Service service, Map<String, Service> chosen) {
+    if (!service.isOneOff()
+        && chosen.putIfAbsent(service.name(), service) == null
+        && this != STOP) {
+      service.policies().dependsOn().stream()
+          .flatMap(name -> stack.service(name).stream())
+          .filter(needed -> Stopped.is(needed.spec()))
+          .forEach(needed -> choose(stack, needed, chosen));
+    }
+  }
+
+  private static boolean hasEnded(Stack stack, Service job) {
+    return StackReport.rollout(stack, job).progress().state() != Rollout.PROGRESSING;
+  }
+
+  /** As under Compose, a start runs a container again that has ended for good. */
+  private static boolean hasGivenUp(Stack stack, Service service) {
+    List<Task> tasks = stack.state().tasksOf(service.id());
+    return !tasks.isEmpty() && tasks.stream().allMatch(task -> task.state().isTerminal());
+  }
+
+  private static Service find(Stack stack, String name) {
+    return stack
+        .service(name)
+        .orElseThrow(
+            () -> new RejectedException(Rejection.notFound("service", Printable.cut(name, 63))));
+  }
+}

@@ -1,0 +1,62 @@
+package dev.waggle.manager.core.deciders.write;
+
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.policy.Stopped;
+import dev.waggle.model.task.TaskState;
+import java.util.List;
+import java.util.Optional;
+
+/** The rules of {@link SpecWrite} for a service that becomes {@link Stopped}, or ceases to be. */
+final class StopRules {
+  private static final RestartRule RULE = new RestartRule();
+
+  private StopRules() {}
+
+  /** A failure that is noticed after the stop must not start the service. */
+  static Service keepStopped(SpecWrite write, Service next) {
+    return write.cause() == Cause.AUTO_ROLLBACK && Stopped.is(write.before().spec())
+        ? next.withSpec(Stopped.stop(next.spec()))
+        : next;
+  }
+
+  private static boolean starts(SpecWrite write, Service next) {
+    return Stopped.is(write.before().spec()) && !Stopped.is(next.spec());
+  }
+
+  static Service tasks(SpecWrite write, Service next) {
+    Draft draft = write.draft();
+    if (starts(write, next) && !next.spec().isJob()) {
+      // The others stay for their logs, and to tell on which node the service has run.
+      draft.state().tasksOf(next.id()).stream()
+          .filter(task -> wouldHinderStart(write, task))
+          .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.REMOVE, write.context())));
+    }
+    if (Stopped.is(write.before().spec()) || !Stopped.is(next.spec())) {
+      return next;
+    }
+    draft.state().tasksOf(next.id()).stream()
+        .filter(task -> DesiredState.isWanted(task) && !DesiredState.isJobDone(task))
+        .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, write.context())));
+    boolean isInRun = next.cron().flatMap(CronState::run).isPresent();
+    if (!isInRun && !next.isUnscheduledJob()) {
+      return next;
+    }
+    Service closed = PolicyRules.closeRun(draft, next, write.context());
+    return isInRun
+        ? CronRuns.endRun(closed, Optional.of("the job was stopped"), write.context())
+        : closed;
+  }
+
+  /** Old failures would count against the start, and a restart policy could forbid it. */
+  private static boolean wouldHinderStart(SpecWrite write, Task task) {
+    return RestartRule.hasEndedByItself(task)
+        || !RULE.mayRestart(
+            write.draft().state(), task, List.of(task), write.context().clusterMillis());
+  }
+}

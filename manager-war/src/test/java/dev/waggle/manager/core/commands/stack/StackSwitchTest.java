@@ -1,0 +1,282 @@
+package dev.waggle.manager.core.commands.stack;
+
+import static dev.waggle.manager.core.commands.stack.StackSwitch.RESTART;
+import static dev.waggle.manager.core.commands.stack.StackSwitch.START;
+import static dev.waggle.manager.core.commands.stack.StackSwitch.STOP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.waggle.manager.core.deciders.policy.PolicyWorld;
+import dev.waggle.manager.core.deciders.stack.StackFields;
+import dev.waggle.manager.core.deciders.stack.StackReport;
+import dev.waggle.manager.core.reading.health.Authors;
+import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Reason;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.ServiceNames;
+import dev.waggle.model.stack.StackStatus.Part;
+import dev.waggle.model.task.TaskState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Stop, start and restart, beside deploys and rollbacks. */
+class StackSwitchTest {
+  private static final String WEB = "shop_web";
+  private static final String DB = "shop_db";
+  private static final String PAIR =
+      "services: {db: {image: 'db:1'}, web: {image: 'web:1', depends_on: [db], deploy: {replicas: 2}}}";
+
+  private final Shop shop = new Shop();
+  private final PolicyWorld world = shop.world;
+
+  private static String web(String more) {
+    return "services: {web: {image: 'web:1', " + more + "}}";
+  }
+
+  private void type(StackSwitch verb, String... services) {
+    world.submit(verb.command("shop", new ServiceNames(List.of(services))));
+    world.pass(10);
+  }
+
+  private Part part(String service) {
+    return StackReport.rollout(shop.stack(), world.stored(service)).progress();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "deploy: {replicas: 2}",
+        "restart: 'no'",
+        "deploy: {mode: global}",
+        "deploy: {mode: global, restart_policy: {condition: none}}",
+        "deploy: {mode: global, placement: {constraints: [node.hostname!=n1]}}",
+        "volumes: [/data]"
+      })
+  void a_start_undoes_a_stop(String more) {
+    shop.rollOut(web(more));
+    shop.disks.settle(world);
+    ServiceSpec spec = world.stored(WEB).spec();
+    List<String> nodes = world.nodesOf(WEB);
+    type(STOP);
+    type(STOP);
+    world.newLeader(Duration.ZERO);
+    world.pass(600);
+    assertThat(world.running(WEB)).isEmpty();
+    assertThat(world.tasks(WEB)).as("tasks for the logs").hasSameSizeAs(nodes);
+    assertThat(part(WEB).text()).isEqualTo("stopped");
+    assertThat(shop.status().drift()).isEmpty();
+
+    type(START);
+    assertThat(world.nodesOf(WEB)).isNotEmpty().hasSameSizeAs(nodes);
+    assertThat(StackFields.of(spec, world.stored(WEB).spec())).isEmpty();
+    assertThat(shop.plan(web(more)).changes()).isEmpty();
+    assertThat(shop.history()).containsExactly("1 deploy converged");
+  }
+
+  @Test
+  void a_count_that_was_scaled_by_hand_returns() {
+    shop.rollOut(PAIR);
+    world.scale(WEB, 5);
+    type(STOP, WEB);
+    assertThat(world.running(DB)).hasSize(1);
+    type(START);
+    assertThat(world.running(WEB)).hasSize(5);
+  }
+
+  @Test
+  void a_service_that_is_scaled_up_is_not_stopped() {
+    shop.rollOut(PAIR);
+    type(STOP);
+    world.scale(DB, 3);
+    type(START);
+    assertThat(world.running(DB)).hasSize(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_service_starts_after_its_dependency(boolean byDeploy) {
+    shop.rollOut(PAIR);
+    type(STOP);
+    world.hang(task -> task.serviceId().equals(Optional.of(world.stored(DB).id())));
+    if (byDeploy) {
+      assertThat(Shop.lines(shop.deploy(PAIR).changes()))
+          .containsExactly("update shop_db State", "update shop_web State");
+    } else {
+      type(START, WEB);
+    }
+    world.pass(300);
+    assertThat(world.running(WEB)).isEmpty();
+    world.hang(task -> false);
+    shop.converge();
+    assertThat(world.running(WEB)).hasSize(2);
+  }
+
+  @Test
+  void no_schedule_runs_and_none_is_made_up() {
+    String cron = "deploy: {mode: replicated-job, labels: {dev.waggle.cron: '0 * * * *'}}";
+    shop.rollOut(web(cron));
+    world.pass(3_600);
+    assertThat(world.running(WEB)).hasSize(1);
+    type(STOP);
+    assertThat(world.running(WEB)).isEmpty();
+    world.pass(3_700);
+    type(START);
+    assertThat(world.starts()).hasSize(1);
+    world.pass(3_600);
+    assertThat(world.starts()).hasSize(2);
+  }
+
+  @Test
+  void a_job_runs_again_only_if_it_was_interrupted_or_is_named() {
+    shop.rollOut(Shop.WITH_JOB);
+    type(STOP);
+    type(START);
+    type(RESTART);
+    assertThat(world.starts()).containsOnlyOnce("migrate:1");
+
+    shop.deploy(Shop.WITH_JOB.replace(":1", ":2"));
+    world.pass(5);
+    type(STOP);
+    assertThat(world.running("shop_migrate")).isEmpty();
+    type(START, WEB);
+    assertThat(world.starts()).doesNotContain("web:2");
+    world.end(world.running("shop_migrate"), TaskState.COMPLETE);
+    shop.converge();
+    assertThat(world.starts()).contains("web:2");
+
+    type(RESTART, "shop_migrate");
+    assertThat(world.running("shop_migrate")).hasSize(1);
+  }
+
+  @Test
+  void a_restart_replaces_the_tasks_and_starts_what_is_stopped() {
+    shop.rollOut(PAIR);
+    List<Task> old = world.running(WEB);
+    type(STOP, DB);
+    type(RESTART, WEB);
+    shop.converge();
+    assertThat(world.running(WEB))
+        .hasSize(2)
+        .noneMatch(task -> old.stream().anyMatch(one -> one.id().equals(task.id())));
+    assertThat(world.running(DB)).hasSize(1);
+  }
+
+  @Test
+  void a_start_runs_a_service_again_that_has_ended() {
+    shop.rollOut(web("restart: 'no'"));
+    shop.crash(WEB);
+    world.pass(10);
+    type(START);
+    assertThat(world.running(WEB)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"replicas: 2", "mode: global"})
+  void an_update_that_fails_after_a_stop_rolls_back_to_running(String mode) {
+    String file = web("deploy: {" + mode + ", update_config: {failure_action: rollback}}");
+    shop.rollOut(file);
+    type(STOP);
+    shop.deploy(file.replace("web:1", "web:2"));
+    world.pass(20);
+    world.rollBack(WEB);
+    world.pass(60);
+    assertThat(shop.image(WEB)).isEqualTo("web:1");
+    assertThat(world.running(WEB)).hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void a_stop_keeps_the_previous_release() {
+    shop.rollOut(PAIR);
+    shop.rollOut(PAIR.replace("web:1", "web:2"));
+    type(STOP);
+    type(START);
+    world.rollBack(WEB);
+    assertThat(shop.image(WEB)).isEqualTo("web:1");
+  }
+
+  @Test
+  void a_dependency_that_fails_after_the_stop_starts_nothing() {
+    String file = Shop.WITH_JOB + "    deploy: {update_config: {failure_action: rollback}}\n";
+    shop.rollOut(file);
+    shop.deploy(file.replace(":1", ":2"));
+    world.pass(3);
+    type(STOP, WEB);
+    for (int attempt = 0; attempt < Rollout.ATTEMPTS; attempt++) {
+      shop.crash("shop_migrate");
+    }
+    world.pass(60);
+    assertThat(shop.image(WEB)).isEqualTo("web:1");
+    assertThat(world.running(WEB)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_rollback_after_maintenance_goes_to_the_release_before(boolean scaledByHand) {
+    shop.rollOut(PAIR);
+    shop.rollOut(PAIR.replace("web:1", "web:2"));
+    if (scaledByHand) {
+      world.scale(DB, 0);
+      world.pass(10);
+    } else {
+      type(STOP);
+    }
+    shop.rollOut(PAIR.replace("web:1", "web:2"));
+    assertThat(shop.rollBack().target()).contains(1L);
+    shop.converge();
+    assertThat(world.running(DB)).hasSize(1);
+  }
+
+  @Test
+  void a_revision_does_not_converge_by_a_stop() {
+    shop.rollOut(PAIR);
+    shop.deploy(PAIR.replace("web:1", "web:2"));
+    type(STOP);
+    world.pass(60);
+    assertThat(shop.history()).first().isEqualTo("2 deploy failed");
+    assertThat(shop.status().services()).allMatch(part -> part.has(Reason.OVERTAKEN));
+    type(START);
+    shop.converge();
+  }
+
+  @Test
+  void a_stop_waits_for_the_container_and_tells_of_a_node_that_is_down() {
+    shop.rollOut(PAIR);
+    String node = world.nodesOf(DB).get(0);
+    world.submit(STOP.command("shop", new ServiceNames(List.of())));
+    assertThat(part(DB).state()).isEqualTo(Rollout.PROGRESSING);
+    world.set(node, NodeState.DOWN);
+    assertThat(part(DB).text()).isEqualTo("stopped, but not confirmed by " + node);
+    assertThat(part(DB).has(Reason.NODE_DOWN)).isTrue();
+  }
+
+  @Test
+  void a_stopped_service_is_no_problem_whatever_it_was_before() {
+    shop.rollOut(PAIR);
+    shop.deploy(PAIR.replace("db:1", "db:2"));
+    world.pass(2);
+    shop.crash(DB);
+    type(STOP);
+    HealthSurvey survey =
+        new HealthSurvey(world.state(), new RuntimeFacts(Optional.empty(), Map.of(), Authors.NONE));
+    assertThat(survey.services()).allMatch(one -> one.health() == Health.IDLE);
+    assertThat(survey.stacks().get(0).text()).isEqualTo("2 of 2 services are stopped");
+    assertThat(world.warnings()).isEmpty();
+  }
+
+  @Test
+  void an_unknown_service_stops_no_other() {
+    shop.rollOut(PAIR);
+    assertThatThrownBy(() -> type(STOP, WEB, "shop_cache")).hasMessageContaining("shop_cache");
+    assertThat(world.running(WEB)).hasSize(2);
+  }
+}

@@ -1,0 +1,95 @@
+package dev.waggle.model.policy;
+
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.validation.SpecValidator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The spec of a stopped service. It asks for no task in a way that older managers and Docker's
+ * clients understand: 0 replicas, a manual schedule, or a constraint that no node meets. A label
+ * keeps what a start restores.
+ */
+public final class Stopped {
+  public static final String LABEL = Label.PREFIX + "stopped";
+
+  private static final String NOWHERE = "node.id==stopped";
+  private static final String NOTHING_KEPT = "true";
+  private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,5}");
+
+  private Stopped() {}
+
+  /** False once a client has scaled or scheduled the service again, and left the label. */
+  public static boolean is(ServiceSpec spec) {
+    String kept = spec.labelsOrEmpty().get(LABEL);
+    if (kept == null) {
+      return false;
+    }
+    if (spec.isReplicated()) {
+      return spec.replicas() == 0 && COUNT.matcher(kept).matches();
+    }
+    return spec.isJob()
+        ? spec.labelsOrEmpty()
+            .getOrDefault(Label.CRON.key(), Schedule.MANUAL)
+            .equals(Schedule.MANUAL)
+        : constraints(spec).contains(NOWHERE);
+  }
+
+  /** A service with 0 replicas stays as it is. A job's run is for the caller to end. */
+  public static ServiceSpec stop(ServiceSpec spec) {
+    if (is(spec) || (spec.isReplicated() && spec.replicas() == 0)) {
+      return spec;
+    }
+    Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
+    if (spec.isReplicated()) {
+      labels.put(LABEL, Long.toString(spec.replicas()));
+      return spec.withLabels(labels).withReplicas(0);
+    }
+    String schedule = spec.isJob() ? labels.replace(Label.CRON.key(), Schedule.MANUAL) : null;
+    labels.put(LABEL, schedule == null ? NOTHING_KEPT : schedule);
+    return spec.isJob()
+        ? spec.withLabels(labels)
+        : withConstraints(
+            spec.withLabels(labels), Stream.concat(constraints(spec).stream(), Stream.of(NOWHERE)));
+  }
+
+  /** Returns the spec as it was before the stop, with all changes since. */
+  public static ServiceSpec start(ServiceSpec spec) {
+    String kept = spec.labelsOrEmpty().get(LABEL);
+    if (kept == null) {
+      return spec;
+    }
+    Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
+    labels.remove(LABEL);
+    if (!is(spec)) {
+      return spec.withLabels(labels);
+    }
+    if (spec.isJob()) {
+      labels.replace(Label.CRON.key(), kept);
+      return spec.withLabels(labels);
+    }
+    return spec.isReplicated()
+        ? spec.withLabels(labels)
+            .withReplicas(Math.min(Long.parseLong(kept), SpecValidator.MAX_REPLICAS))
+        : withConstraints(
+            spec.withLabels(labels),
+            constraints(spec).stream().filter(one -> !one.equals(NOWHERE)));
+  }
+
+  private static List<String> constraints(ServiceSpec spec) {
+    return spec.taskTemplateOrEmpty().placementOrDefault().constraintsOrEmpty();
+  }
+
+  private static ServiceSpec withConstraints(ServiceSpec spec, Stream<String> constraints) {
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    return spec.withTaskTemplate(
+        task.withPlacement(
+            task.placementOrDefault()
+                .withConstraints(Optional.of(constraints.toList()).filter(all -> !all.isEmpty()))));
+  }
+}
