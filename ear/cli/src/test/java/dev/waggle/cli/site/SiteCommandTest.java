@@ -21,7 +21,7 @@ class SiteCommandTest {
         "Certificate":{"Valid":true,"ExpiresSoon":true,"ExpiresAt":"2027-01-09T00:00:00Z"}},
        {"URL":"https://d.test","Service":"d","State":"unknown","Answer":"404","Millis":1,"Cause":"run it",
         "Certificate":{"Valid":false,"ExpiresAt":"2026-01-09T00:00:00Z"}},
-       {"URL":"http://e.test","Service":"e","State":"unchecked","Answer":"no replicas"}]
+       {"URL":"http://e.test","Service":"e","State":"unchecked","Answer":"not checked"}]
       """;
 
   @TempDir Path home;
@@ -40,7 +40,7 @@ class SiteCommandTest {
             https://b.test  502          3 ms   missing                   blog_web
             https://c.test  302          0 ms   expires soon, 2027-01-09  c
             https://d.test  404          1 ms   expired 2026-01-09        d
-            http://e.test   no replicas  -      -                         e
+            http://e.test   not checked  -      -                         e
 
             https://b.test is down:
               mend it

@@ -30,6 +30,7 @@ import dev.waggle.manager.core.state.lookup.PayloadReferences;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.ClientDirectory;
@@ -220,7 +221,9 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
   public static String export(ClusterState state, Service service) {
     Stack stack = new Stack(state, service.spec().labelsOrEmpty().getOrDefault(Labels.STACK, ""));
     return ComposeExport.ofService(
-        stack.name(), stack.dialect(), specs(stack, List.of(stack.withNames(service.spec()))));
+        stack.name(),
+        stack.dialect(),
+        specs(stack, List.of(stack.withNames(Stopped.start(service.spec())))));
   }
 
   private static StackSpecs specs(Stack stack, List<ServiceSpec> services) {

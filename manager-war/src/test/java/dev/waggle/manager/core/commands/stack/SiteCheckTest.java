@@ -287,7 +287,7 @@ class SiteCheckTest {
       deploy(yaml, http(502));
       assertThat(last.sites()).as(yaml).isEmpty();
     }
-    assertThat(board.statuses()).extracting(SiteStatus::answer).containsExactly("no replicas");
+    assertThat(board.statuses()).extracting(SiteStatus::answer).containsExactly("stopped");
     assertThat(SiteMetrics.of(board.statuses())).allMatch(metric -> metric.samples().isEmpty());
   }
 
