@@ -12,7 +12,6 @@ import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.task.TaskState;
 import java.util.Optional;
@@ -33,10 +32,7 @@ public final class OneOffCommands {
                         service ->
                             create(
                                 name,
-                                new OneOffSpec(
-                                    draft.state(),
-                                    service.withSpec(Stopped.start(service.spec())),
-                                    request),
+                                new OneOffSpec(draft.state(), service, request),
                                 draft,
                                 context)));
   }

@@ -20,26 +20,46 @@ final class StopRules {
 
   /** A failure that is noticed after the stop must not start the service. */
   static Service keepStopped(SpecWrite write, Service next) {
-    return write.cause() == Cause.AUTO_ROLLBACK && Stopped.is(write.before().spec())
-        ? next.withSpec(Stopped.stop(next.spec()))
-        : next;
+    return switch (write.cause()) {
+      case AUTO_ROLLBACK ->
+          Stopped.is(write.before().spec()) ? next.withSpec(Stopped.stop(next.spec())) : next;
+      case CREATE,
+          UPDATE,
+          ADJUST,
+          REPLACE_SECRET,
+          AUTOSCALE,
+          STOP_OR_START,
+          ROLLBACK,
+          STACK_ROLLBACK ->
+          next;
+    };
   }
 
-  private static boolean starts(SpecWrite write, Service next) {
-    return Stopped.is(write.before().spec()) && !Stopped.is(next.spec());
-  }
-
+  /** Prepares the tasks when the write stops or starts the service. */
   static Service tasks(SpecWrite write, Service next) {
+    boolean isStopped = Stopped.is(next.spec());
+    return switch (write.cause()) {
+      case CREATE, REPLACE_SECRET, AUTOSCALE, AUTO_ROLLBACK -> next;
+      case UPDATE, ADJUST, STOP_OR_START, ROLLBACK, STACK_ROLLBACK ->
+          isStopped == Stopped.is(write.before().spec())
+              ? next
+              : isStopped ? stop(write, next) : start(write, next);
+    };
+  }
+
+  private static Service start(SpecWrite write, Service next) {
     Draft draft = write.draft();
-    if (starts(write, next) && !next.spec().isJob()) {
+    if (!next.spec().isJob()) {
       // The others stay for their logs, and to tell on which node the service has run.
       draft.state().tasksOf(next.id()).stream()
           .filter(task -> wouldHinderStart(write, task))
           .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.REMOVE, write.context())));
     }
-    if (Stopped.is(write.before().spec()) || !Stopped.is(next.spec())) {
-      return next;
-    }
+    return next;
+  }
+
+  private static Service stop(SpecWrite write, Service next) {
+    Draft draft = write.draft();
     draft.state().tasksOf(next.id()).stream()
         .filter(task -> DesiredState.isWanted(task) && !DesiredState.isJobDone(task))
         .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, write.context())));
