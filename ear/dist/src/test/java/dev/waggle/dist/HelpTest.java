@@ -51,6 +51,7 @@ class HelpTest {
     "explain --, --data-dir --rebalance",
     "stack '', config plan deploy rollback stop start restart down history export logs exec run ls ps services rm",
     "stack deploy -c some, somefile something",
+    "stack deploy --on, --only",
     "stack plan --e, --env-file --exit-code",
     "stack deploy --resolve-image n, never",
     "top web --, --data-dir --json --limit --node --sort --stack --watch",

@@ -20,6 +20,8 @@ import picocli.CommandLine.Option;
 
 /** The options of both plan and deploy, and the request that follows from them. */
 final class PlanOptions extends ComposeOptions {
+  @Mixin final OnlyOption services = new OnlyOption();
+
   @Option(names = "--prune")
   boolean prune;
 
@@ -51,7 +53,7 @@ final class PlanOptions extends ComposeOptions {
     Dialect chosen = dialectOr(api.dialect(stack));
     project.alsoBuild(service -> builds.isBuilt(service, stack, api, terminal));
     int stackRules = rules.map(Integer::valueOf).orElseGet(() -> api.rules(stack));
-    LoadedStack loaded = project.load(stack, chosen, stackRules);
+    LoadedStack loaded = services.load(project, stack, chosen, stackRules);
     if (loaded.isRefused()) {
       report(loaded, terminal);
     }

@@ -14,6 +14,7 @@ import java.io.BufferedInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
@@ -38,7 +39,7 @@ final class Project implements Sources {
 
   private final Caller caller;
   private final Path directory;
-  private final StackSource request;
+  private StackSource request;
 
   /** The content of each pipe, kept because a pipe can be read only once. */
   private final Map<String, Payload> piped = new HashMap<>();
@@ -107,6 +108,12 @@ final class Project implements Sources {
     } catch (IOException e) {
       throw new Failure("cannot read " + word + " (" + e.getMessage() + "): name a file");
     }
+  }
+
+  /** Merges this text over the Compose files that a load has found. */
+  void append(List<String> found, String name, String text) {
+    piped.put(name, Payload.owning(text.getBytes(StandardCharsets.UTF_8)));
+    request = request.withCompose(Stream.concat(found.stream(), Stream.of(name)).toList());
   }
 
   Path directory() {

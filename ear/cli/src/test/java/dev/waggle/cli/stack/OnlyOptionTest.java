@@ -1,0 +1,77 @@
+package dev.waggle.cli.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.compose.ComposeLoader;
+import dev.waggle.compose.LoadedStack;
+import dev.waggle.compose.Sources;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.StackSource;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class OnlyOptionTest {
+  private final Session user;
+
+  OnlyOptionTest(@TempDir Path home) throws IOException {
+    user = new Session(home);
+    user.file(
+        "compose.yaml",
+        """
+        include: [mail.yaml]
+        services:
+          web: {image: web, depends_on: {db: {condition: service_started}}}
+          db: {image: db}
+          admin: {image: admin, profiles: [tools]}
+        """);
+    user.file("mail.yaml", "services: {mail: {image: mail}}");
+    user.file("compose.override.yaml", "services: {backup: {image: backup}}");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void the_leader_loads_only_the_named_services(Dialect dialect) {
+    String line = "deploy --only db,backup --dialect " + dialect.name().toLowerCase(Locale.ROOT);
+    assertThat(user.type(line)).as(user.err).isZero();
+
+    StackSource sent = user.deploys().get(0).source();
+    LoadedStack loaded = ComposeLoader.load(Optional.of("shop"), dialect, sent, Sources.of(sent));
+    assertThat(loaded.specs().services())
+        .map(spec -> spec.name().orElseThrow())
+        .containsExactlyInAnyOrder("shop_db", "shop_backup");
+    assertThat(loaded.inactive()).containsExactlyInAnyOrder("shop_web", "shop_admin", "shop_mail");
+  }
+
+  @Test
+  void a_service_of_an_active_profile_is_left_out_too() {
+    assertThat(user.type("deploy --only db --profile tools")).as(user.err).isZero();
+  }
+
+  @Test
+  void all_services_may_be_named() {
+    assertThat(user.type("deploy --only db,backup --only web,mail")).as(user.err).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--only database | is no active service",
+        "--only , | is no active service",
+        "--only admin | is no active service",
+        "--only web | depends_on",
+        "--only db --profile * | an active profile"
+      })
+  void a_choice_that_cannot_be_kept_deploys_nothing(String options, String why) {
+    assertThat(user.type("deploy " + options)).isEqualTo(1);
+    assertThat(user.err).contains(why);
+    assertThat(user.deploys()).isEmpty();
+  }
+}
