@@ -2,7 +2,7 @@
 # The jobs' entry point. Each snapshot is tagged with the identity of its database or volume. One that has started
 # empty after a loss has another identity, so it neither becomes the newest snapshot nor pushes out the real data.
 #
-# postgres.sh and files.sh each define prepare, identity, is_empty, save and restore.
+# postgres.sh, mysql.sh and files.sh each define prepare, identity, is_empty, save and restore.
 set -euo pipefail
 
 die() {
@@ -103,7 +103,7 @@ restore_snapshot() {
   [ -n "$snapshot" ] || die "$service has no snapshot. To restore that of another stack, give its ID from: waggle stack run --rm ${service##*_} list"
   restic --no-lock snapshots "$snapshot"
   prepare
-  $replace || is_empty || die "The $what is not empty, so nothing was restored. Add --replace to set its data aside."
+  $replace || is_empty || die "The $what is not empty, so nothing was restored. ${before_replace:-}Add --replace to set its data aside."
   restore "$snapshot" "$(date -u +%Y%m%d_%H%M%S)"
   echo "Taking a backup of the restored $what. If that fails: waggle stack run --rm ${service##*_} accept"
   id=$(identity)

@@ -1,7 +1,7 @@
 # Cron jobs that back up a project's data with restic. Copy this directory into the project, and extend them there.
 # backup.md in the manual has the lines, and says how to restore.
 services:
-  # What both jobs have in common.
+  # What all jobs have in common.
   job:
     build: .
     environment:
@@ -28,14 +28,27 @@ services:
         dev.waggle.volumes: pinned
         dev.waggle.volumes.binds: all
 
-  # The database of the service `db`.
-  postgres:
+  # What the jobs for the database of the service `db` have in common.
+  database:
     extends: {service: job}
-    environment:
-      BACKUP_KIND: postgres
     deploy:
       # Else each worker would get the passwords sooner or later.
       placement: {constraints: [node.role == manager]}
       labels:
         # Another minute, because two jobs must not create the repository at once.
         dev.waggle.cron: "10 */6 * * *"
+
+  postgres:
+    extends: {service: database}
+    environment:
+      BACKUP_KIND: postgres
+
+  mysql:
+    extends: {service: database}
+    build: {args: {IMAGE: "mysql:8.4"}}
+    environment:
+      BACKUP_KIND: mysql
+
+  mariadb:
+    extends: {service: mysql}
+    build: {args: {IMAGE: "mariadb:11.8"}}

@@ -71,6 +71,7 @@ class BackupExampleIT {
 
     sql("revoke all on orders from clerk"); // a new database lacks the role
     manager.run(BACKUP + "now");
+    rehearse();
     moveToTheReturnedWorker();
     restoreAsDocumented();
     refuseWrongSettings();
@@ -82,11 +83,7 @@ class BackupExampleIT {
         .run("docker run -d --network host rest-server:local --no-auth --listen " + server);
     manager.checkOut("backed-up.yaml", "/srv/shop");
     manager.run(SHOP + "echo word >db_password; " + documented("cp -r"));
-    // A scheduled run would change the snapshots that the test compares.
-    String neverDue = "$0\n    deploy: {labels: {dev.waggle.cron: '0 0 29 2 *'}}";
-    Files.writeString(
-        project.resolve("compose.override.yaml"),
-        documented("services:").replaceAll("extends: .*", neverDue));
+    Files.writeString(project.resolve("compose.override.yaml"), BackupManual.jobs(""));
     writeSecret(repository, "a $ecret");
     String availability = "docker node update " + example.hosts().name(1) + " --availability ";
     manager.run(availability + "drain; " + DEPLOY + "; " + availability + "active");
@@ -103,6 +100,23 @@ class BackupExampleIT {
   private void holdTheTable() {
     manager.run(PSQL + "-c 'begin; lock orders; select pg_sleep(1000)' >/dev/null 2>&1 &");
     manager.await(PSQL + "-c 'select wait_event from pg_stat_activity'", "PgSleep");
+  }
+
+  private void rehearse() throws IOException {
+    List<String> lines =
+        BackupManual.block("### Rehearse", "waggle")
+            .replace("deploy", "deploy --resolve-image never")
+            .replace("exec", "exec -T")
+            .replace("volume rm", "volume rm --yes")
+            .lines()
+            .toList();
+    String id = manager.run(SHOP + lines.get(0) + " | grep postgres.dump | tail -1 | cut -c -8");
+    manager.run(SHOP + lines.get(1));
+    manager.run(SHOP + lines.get(2).replace("ID", id));
+    assertThat(manager.run(SHOP + lines.get(3))).contains("1000 rows");
+    assertThat(manager.run("docker stack services rehearsal"))
+        .doesNotContain("rehearsal_app", "rehearsal_backup ", "rehearsal_backup-uploads");
+    lines.stream().skip(4).forEach(line -> manager.run(SHOP + line));
   }
 
   private void loseTheWorker() {
@@ -200,11 +214,6 @@ class BackupExampleIT {
 
   /** Returns the manual's code block that begins with these words. */
   private static String documented(String first) throws IOException {
-    String page = Files.readString(Path.of("../docs/backup.md"));
-    int start = page.indexOf("    " + first);
-    return page.substring(start, page.indexOf("\n\n", start))
-        .stripIndent()
-        .replace("/usr/share/waggle/examples", ExampleSwarm.EXAMPLES.toString())
-        .replace("host2", example.hosts().name(WORKER));
+    return BackupManual.block("", first).replace("host2", example.hosts().name(WORKER));
   }
 }
