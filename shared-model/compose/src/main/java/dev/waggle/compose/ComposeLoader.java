@@ -74,6 +74,14 @@ public final class ComposeLoader {
                 + YamlText.of(composeLoader.project.orElseThrow().root()));
   }
 
+  /** Returns the profiles for a run of the service. As in Compose, it enables its own. */
+  public static List<String> profilesFor(
+      String service, String name, Dialect dialect, StackSource request, Sources sources) {
+    ComposeLoader composeLoader = new ComposeLoader(dialect, request, sources);
+    composeLoader.run(Optional.of(name), Set.of(), StackMemory.rulesOfNewStack(dialect));
+    return composeLoader.loader.profilesFor(service);
+  }
+
   private LoadedStack run(Optional<String> name, Set<String> priorBinds, int rules) {
     var result =
         new Converted(

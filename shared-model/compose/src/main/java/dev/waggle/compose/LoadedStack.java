@@ -1,13 +1,22 @@
 package dev.waggle.compose;
 
 import dev.waggle.compose.convert.Build;
+import dev.waggle.compose.convert.BuiltImages;
+import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.stack.WrittenBind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The result of loading a stack. With an error among the notes, the specs are incomplete.
@@ -32,6 +41,30 @@ public record LoadedStack(
     List<String> inactive,
     Map<String, Build> builds,
     List<String> unbuilt) {
+  public Optional<ServiceSpec> service(String inSwarm) {
+    return specs.services().stream().filter(spec -> spec.nameOrEmpty().equals(inSwarm)).findFirst();
+  }
+
+  /** The services whose builds give this one its image, which may be another service's. */
+  public Set<String> buildsFor(String service) {
+    Optional<String> repository =
+        service(service)
+            .flatMap(spec -> StoredImageName.parse(spec.imageOrEmpty()))
+            .map(StoredImageName::repository);
+    Set<String> needed = new HashSet<>();
+    List<String> lastFirst = new ArrayList<>(builds.keySet());
+    Collections.reverse(lastFirst);
+    Set<String> contexts = new HashSet<>();
+    for (String builder : lastFirst) {
+      if (repository.equals(Optional.of(BuiltImages.repository(builder)))
+          || contexts.contains(Build.SERVICE + builder)) {
+        needed.add(builder);
+        contexts.addAll(Objects.requireNonNull(builds.get(builder)).contexts().values());
+      }
+    }
+    return needed;
+  }
+
   public boolean isRefused() {
     return notes.stream().anyMatch(Note::isError);
   }

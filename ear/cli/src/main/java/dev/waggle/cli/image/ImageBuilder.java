@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Builds images on the manager's engine and stores them. Closing it removes older builds. */
@@ -55,23 +56,23 @@ public final class ImageBuilder implements AutoCloseable {
     }
   }
 
-  /** Returns each service's stored image. Identical builds run once. */
-  public Map<String, String> build(LoadedStack stack, Path project) {
+  /** Returns the stored image of each of these services. Identical builds run once. */
+  public Map<String, String> build(LoadedStack stack, Set<String> services, Path project) {
     Map<Build, Step> steps = new LinkedHashMap<>();
-    stack
-        .builds()
-        .forEach(
-            (service, build) ->
-                steps
-                    .computeIfAbsent(
-                        build,
-                        any ->
-                            new Step(
-                                build,
-                                new BuildArguments(service, build, call.caller(), project),
-                                new ArrayList<>()))
-                    .services()
-                    .add(service));
+    Map<String, Build> builds = new LinkedHashMap<>(stack.builds());
+    builds.keySet().retainAll(services);
+    builds.forEach(
+        (service, build) ->
+            steps
+                .computeIfAbsent(
+                    build,
+                    any ->
+                        new Step(
+                            build,
+                            new BuildArguments(service, build, call.caller(), project),
+                            new ArrayList<>()))
+                .services()
+                .add(service));
     steps.values().forEach(step -> step.checkBases(stack.name()));
     Map<String, String> built = new HashMap<>();
     Map<String, String> stored = new TreeMap<>();

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
@@ -37,12 +38,12 @@ final class BuildOptions {
    * Whether the service is built without {@code --build}. Once it runs a built image, a registry's
    * may be older, or somebody else's.
    */
-  boolean isBuilt(String service, String stack, StackApi api, Terminal terminal) {
+  boolean isBuilt(String service, String stack, StackApi api, Consumer<String> say) {
     if (!fromRegistry
         && deployed(service, stack, api).flatMap(BuiltImages::storedImage).isPresent()
         && chosen.add(service)
         && !noBuild) {
-      terminal.printErr(
+      say.accept(
           service + " runs a built image, so it is built again: --from-registry pulls its image");
     }
     return chosen.contains(service);

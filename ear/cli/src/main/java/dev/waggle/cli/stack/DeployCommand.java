@@ -36,7 +36,8 @@ public final class DeployCommand extends StackCommand.WithTimeout {
               .orElseGet(new GitCommit(call.caller(), project.directory(), gitLimit)::describe);
       PlanOptions.Request request = options.load(project, call, api, logins, builder);
       return new Deployment(request.stack(), rollout, api, call.terminal(), logins)
-          .deploy(request.body().withMessage(message.join()), rollbackOnFailure);
+          .deploy(
+              request.body().withMessage(message.join()), request.beforeBuild(), rollbackOnFailure);
     }
   }
 }

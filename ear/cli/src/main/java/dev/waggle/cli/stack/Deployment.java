@@ -1,7 +1,5 @@
 package dev.waggle.cli.stack;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
@@ -31,11 +29,18 @@ record Deployment(
 
   /** The request is built twice: without a check for the plan, and with one for the write. */
   private record Write(
-      String planRoute, String route, Function<Optional<String>, Object> request) {}
+      String planRoute,
+      String route,
+      Function<Optional<String>, Object> request,
+      Optional<NewestRevision> beforeBuild) {}
 
-  int deploy(DeployRequest request, boolean rollbackOnFailure) {
+  int deploy(
+      DeployRequest request, Optional<NewestRevision> beforeBuild, boolean rollbackOnFailure) {
     StackDeployed deployed =
-        write(new Write("plan", "deploy", request::withCheck), options.check, shouldPrompt());
+        write(
+            new Write("plan", "deploy", request::withCheck, beforeBuild),
+            options.check,
+            shouldPrompt());
     int exit = follow(deployed);
     if (exit == Exit.FAILED && rollbackOnFailure && (deployed.changed() || isDeployUnconverged())) {
       new Deployment(stack, options, api.forRollback(), terminal, logins).undo(deployed.revision());
@@ -49,10 +54,7 @@ record Deployment(
 
   /** Detects a rerun CI job, which changes nothing but must still roll back the failed deploy. */
   private boolean isDeployUnconverged() {
-    return EngineJson.api()
-        .listFromJson(api.get(stack, "revisions").getBytes(UTF_8), RevisionSummary.class)
-        .stream()
-        .limit(1)
+    return api.newestRevision(stack).stream()
         .anyMatch(
             newest ->
                 newest.origin() == RevisionSummary.Origin.DEPLOY
@@ -95,7 +97,8 @@ record Deployment(
     return new Write(
         "rollback/plan",
         "rollback",
-        request.withRegistryAuth(logins.map(all -> all.of(registries(request))))::withCheck);
+        request.withRegistryAuth(logins.map(all -> all.of(registries(request))))::withCheck,
+        Optional.empty());
   }
 
   /** Only the swarm knows the images that a rollback returns to. */
@@ -140,12 +143,28 @@ record Deployment(
       terminal.printPlan(plan.lines());
       terminal.print("");
     }
+    // With --check the user has approved one plan, and a rerun job finds its own revision.
+    if (plan.hasChanges() && options.check.isEmpty()) {
+      write
+          .beforeBuild()
+          .flatMap(before -> before.change(api))
+          .ifPresent(change -> overtaken(change, prompt));
+    }
     if (prompt
         && plan.hasChanges()
         && !terminal.confirm("Apply this plan to " + api.swarm() + "?")) {
       throw new Failure("cancelled: nothing was changed");
     }
     return plan.stack();
+  }
+
+  private void overtaken(String change, boolean prompt) {
+    if (!prompt) {
+      throw new Failure(
+          "%s, so nothing was changed: see \"waggle stack history %s\". If your files should replace that, deploy again"
+              .formatted(change, stack));
+    }
+    terminal.printErr(change + ", and this plan would undo that");
   }
 
   private int follow(StackDeployed deployed) {

@@ -7,6 +7,7 @@ import dev.waggle.cli.command.Tty;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.stack.FileRunRequest;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.node.HttpAnswer;
@@ -33,6 +34,7 @@ final class OneOffRun {
   private static final int MAX_BLOCKED_POLLS = 200;
 
   private final RunRequest request;
+  private final RunSource.Chosen source;
   private final StackApi api;
   private final Terminal terminal;
   private final Polling polling;
@@ -47,8 +49,14 @@ final class OneOffRun {
     record State(String status, int exitCode) {}
   }
 
-  OneOffRun(RunRequest request, StackApi api, Terminal terminal, Polling polling) {
+  OneOffRun(
+      RunRequest request,
+      RunSource.Chosen source,
+      StackApi api,
+      Terminal terminal,
+      Polling polling) {
     this.request = request;
+    this.source = source;
     this.api = api;
     this.terminal = terminal;
     this.polling = polling;
@@ -66,7 +74,7 @@ final class OneOffRun {
     Runtime.getRuntime().addShutdownHook(onSignal);
     boolean detached = false;
     try {
-      api.call("POST", route("create"), EngineJson.api().toJson(request));
+      create();
       Task ready = await(TaskState.READY);
       if (!request.detach()) {
         return runAttached(ready);
@@ -94,6 +102,14 @@ final class OneOffRun {
       }
       Runtime.getRuntime().removeShutdownHook(onSignal);
     }
+  }
+
+  private void create() {
+    source
+        .project()
+        .ifPresentOrElse(
+            project -> api.createRun(source.stack(), new FileRunRequest(name, request, project)),
+            () -> api.call("POST", route("create"), EngineJson.api().toJson(request)));
   }
 
   private String route(String action) {

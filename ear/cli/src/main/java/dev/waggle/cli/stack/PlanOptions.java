@@ -13,7 +13,10 @@ import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSpecs;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,7 +36,13 @@ final class PlanOptions extends ComposeOptions {
 
   @Mixin final BuildOptions builds = new BuildOptions();
 
-  record Request(String stack, DeployRequest body) {}
+  /** For a run: the one service that needs its image. */
+  Optional<String> only = Optional.empty();
+
+  /**
+   * @param beforeBuild empty if nothing was built
+   */
+  record Request(String stack, DeployRequest body, Optional<NewestRevision> beforeBuild) {}
 
   Project project(Invocation call) {
     Failure.require(
@@ -51,7 +60,9 @@ final class PlanOptions extends ComposeOptions {
     Terminal terminal = call.terminal();
     String stack = name.orElseGet(() -> nameOf(project, terminal));
     Dialect chosen = dialectOr(api.dialect(stack));
-    project.alsoBuild(service -> builds.isBuilt(service, stack, api, terminal));
+    project.alsoBuild(
+        service ->
+            builds.isBuilt(service, stack, api, only.isEmpty() ? terminal::printErr : line -> {}));
     int stackRules = rules.map(Integer::valueOf).orElseGet(() -> api.rules(stack));
     LoadedStack loaded = services.load(project, stack, chosen, stackRules);
     if (loaded.isRefused()) {
@@ -89,6 +100,10 @@ final class PlanOptions extends ComposeOptions {
             .withRegistryAuth(logins.map(all -> all.of(registries)))
             .withStrict(strict)
             .withResolveImage(resolve.map(DeployRequest.ResolveImage::valueOf));
+    Optional<NewestRevision> beforeBuild =
+        loaded.builds().isEmpty() && loaded.unbuilt().isEmpty()
+            ? Optional.empty()
+            : Optional.of(NewestRevision.of(stack, api));
     while (builds.chooseRefused(loaded, request, api, terminal)) {
       loaded = project.load(stack, chosen, stackRules);
     }
@@ -100,8 +115,19 @@ final class PlanOptions extends ComposeOptions {
         stack,
         request.withImages(
             willBuild || builds.fromRegistry
-                ? Optional.of(builder.build(loaded, project.directory()))
-                : Optional.empty()));
+                ? Optional.of(images(loaded, project, builder))
+                : Optional.empty()),
+        willBuild ? beforeBuild : Optional.empty());
+  }
+
+  /** A service that a run does not need keeps the placeholder that the loader gave it. */
+  private Map<String, String> images(LoadedStack loaded, Project project, ImageBuilder builder) {
+    Set<String> all = loaded.builds().keySet();
+    Map<String, String> images =
+        new TreeMap<>(
+            builder.build(loaded, only.map(loaded::buildsFor).orElse(all), project.directory()));
+    all.forEach(one -> images.putIfAbsent(one, loaded.service(one).orElseThrow().imageOrEmpty()));
+    return images;
   }
 
   private String nameOf(Project project, Terminal terminal) {

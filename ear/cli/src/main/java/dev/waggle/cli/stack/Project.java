@@ -124,6 +124,13 @@ final class Project implements Sources {
     toBuild = toBuild.or(services);
   }
 
+  /** Enables these profiles, and those of the service if it needs them. */
+  void enable(List<String> profiles, String service, String stack, Dialect dialect) {
+    request = request.withProfiles(profiles);
+    request =
+        request.withProfiles(ComposeLoader.profilesFor(service, stack, dialect, request, this));
+  }
+
   @Override
   public BuiltImages images() {
     return BuiltImages.onClient(toBuild);

@@ -12,10 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "stack run")
 public final class RunCommand extends ContainerCommand {
+  @Mixin final RunSource source = new RunSource();
+
   @Option(names = "--rm")
   boolean remove;
 
@@ -33,8 +36,8 @@ public final class RunCommand extends ContainerCommand {
         "a run takes no requests: deploy a service for that",
         "-v|--volume",
         "add the volume to the service, or pipe the data through standard input",
-        "--build|--pull",
-        "a run takes the deployed image: use waggle stack deploy first");
+        "--pull",
+        "use --build, which takes the image that a deploy would");
   }
 
   @Override
@@ -49,10 +52,11 @@ public final class RunCommand extends ContainerCommand {
                         : Stream.ofNullable(call.caller().environment().get(entry))
                             .map(value -> entry + "=" + value))
             .toList();
+    RunSource.Chosen chosen = source.choose(stack, service, call, api);
     boolean hasTty = hasTty(call);
     RunRequest request =
         new RunRequest(
-            service(call, api).name(),
+            chosen.service(),
             command(),
             program,
             variables,
@@ -63,7 +67,7 @@ public final class RunCommand extends ContainerCommand {
             hasTty ? Optional.of(Tty.size()) : Optional.empty(),
             detach,
             !remove);
-    return new OneOffRun(request, api, call.terminal(), polling).run();
+    return new OneOffRun(request, chosen, api, call.terminal(), polling).run();
   }
 
   /** One empty word tells the engine to drop the image's entrypoint. */

@@ -13,7 +13,9 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.FileRunRequest;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackMemory;
@@ -52,7 +54,7 @@ final class StackApi {
   private boolean mayHaveWritten;
   private String writtenStack = "NAME";
 
-  private record Refusal(List<Note> notes) {}
+  private record Notes(List<Note> notes) {}
 
   StackApi(Connection connection, Terminal terminal, Polling polling, Duration timeout) {
     this.connection = connection;
@@ -101,6 +103,16 @@ final class StackApi {
     return defaults(stack).dialect();
   }
 
+  Optional<RevisionSummary> newestRevision(String stack) {
+    HttpAnswer answer = read("GET", stack, "revisions", "");
+    return answer.status() == 404
+        ? Optional.empty()
+        : EngineJson.api()
+            .listFromJson(body(answer).getBytes(UTF_8), RevisionSummary.class)
+            .stream()
+            .findFirst();
+  }
+
   int rules(String stack) {
     return defaults(stack).rules();
   }
@@ -118,6 +130,16 @@ final class StackApi {
 
   String plan(String stack, String route, Object request) {
     return body(read("POST", stack, route, EngineJson.api().toJson(request)));
+  }
+
+  /** Creates the job of a run from files, and prints the warnings. It is safe to repeat. */
+  void createRun(String stack, FileRunRequest request) {
+    HttpAnswer answer = read("POST", stack, "run", EngineJson.api().toJson(request));
+    if (!answer.isSuccess() && ErrorResponse.of(answer).isUnknownRoute()) {
+      throw new Failure(
+          "the leader is too old to run a service from its file: upgrade the managers, or deploy it first and leave out --build");
+    }
+    terminal.printErr(EngineJson.api().fromJson(body(answer), Notes.class).notes());
   }
 
   /** Returns the images that a plan's refusal blames on their registry. It may omit some. */
@@ -281,7 +303,7 @@ final class StackApi {
     }
     List<Note> notes =
         error.hasMessage()
-            ? EngineJson.api().fromJson(answer.body(), Refusal.class).notes()
+            ? EngineJson.api().fromJson(answer.body(), Notes.class).notes()
             : List.of();
     terminal.printErr(notes);
     requireNoError(notes);

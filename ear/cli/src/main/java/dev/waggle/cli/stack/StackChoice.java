@@ -32,6 +32,19 @@ final class StackChoice {
   @Option(names = "--env-file", paramLabel = "FILE")
   List<String> envFiles = new ArrayList<>();
 
+  private Optional<Project> project = Optional.empty();
+
+  /** Always the same, because a file from a pipe can be read only once. */
+  Project project(Invocation call) {
+    if (project.isEmpty()) {
+      ComposeOptions options = new ComposeOptions();
+      options.files = files;
+      options.envFiles = envFiles;
+      project = Optional.of(new Project(options, call.caller(), call.terminal().in()));
+    }
+    return project.orElseThrow();
+  }
+
   String name(Invocation call) {
     return stack.orElseGet(() -> nameOfProject(call));
   }
@@ -52,12 +65,7 @@ final class StackChoice {
   }
 
   private String nameOfProject(Invocation call) {
-    ComposeOptions options = new ComposeOptions();
-    options.files = files;
-    options.envFiles = envFiles;
-    LoadedStack loaded =
-        new Project(options, call.caller(), call.terminal().in())
-            .load(Optional.empty(), Dialect.COMPOSE);
+    LoadedStack loaded = project(call).load(Optional.empty(), Dialect.COMPOSE);
     // A file that was not read may have named another stack. The environment overrides all files.
     boolean inDoubt =
         !loaded.name().equals(call.caller().environment().get("COMPOSE_PROJECT_NAME"))

@@ -30,7 +30,8 @@ class DailyCommandsTest {
   void deployed() throws IOException {
     user = new Session(home);
     String service =
-        "{'ID':'%s','Spec':{'Name':'shop_%s','Labels':{'com.docker.stack.namespace':'shop'}}}";
+        "{'ID':'%s','Spec':{'Name':'shop_%s','Labels':{'com.docker.stack.namespace':'shop'},"
+            + "'TaskTemplate':{'ContainerSpec':{'Image':'nginx'}}}}";
     user.answer("status", Session.status(1, "converged"));
     user.answer(
         "/services",
@@ -154,6 +155,48 @@ class DailyCommandsTest {
     assertThat(user.sent(RUN + "create").get(0))
         .contains("HOME=" + home, "--rm=x")
         .doesNotContain("UNSET");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "app:2, app:1@sha256:HEX, true",
+    "app:1, app:1@sha256:HEX, false",
+    "docker.io/library/app, app:latest, false",
+    "app:${UNSET}, app:1, false"
+  })
+  void a_plain_run_says_if_the_file_has_another_image(String written, String runs, boolean said)
+      throws IOException {
+    user.file("compose.yaml", "services: {web: {image: '%s'}}".formatted(written));
+    user.answer(
+        "/services",
+        json(
+            200,
+            "[{'ID':'%s','Spec':{'Name':'shop_web','TaskTemplate':{'ContainerSpec':{'Image':'%s'}}}}]"
+                .formatted(WEB, runs.replace("HEX", "a".repeat(64)))));
+
+    assertThat(runUntil(COMPLETE, container("exited", 0))).as(user.err).isZero();
+
+    assertThat(user.err.contains("--build takes the file's")).as(user.err).isEqualTo(said);
+  }
+
+  @Test
+  void a_tool_enables_its_own_profile_and_needs_a_leader_that_knows_the_route() throws IOException {
+    String file =
+        "services: {web: {image: a}, tool: {image: a, profiles: [t]}, x: {env_file: gone, profiles: [x]}}";
+    user.input = file;
+    assertThat(user.type("run -c - -d --stack shop tool")).as(user.err).isEqualTo(1);
+    assertThat(user.err).contains("the leader is too old");
+
+    user.file("compose.yaml", file);
+    user.environment.put("COMPOSE_PROFILES", "own");
+    user.answer("run", json(200, "{'Notes':[{'Level':'warning','Text':'mind this'}]}"));
+    user.answer("/tasks", task("ready", ""), task("running", ""));
+    assertThat(user.type("run -d tool")).as(user.err).isZero();
+    assertThat(user.err).contains("mind this");
+    assertThat(user.sent("run").get(0)).contains("shop_tool", "\"Profiles\":[\"own\",\"t\"]");
+
+    assertThat(user.type("run tol")).isEqualTo(1);
+    assertThat(user.err).contains("no service tol: use one of db, web");
   }
 
   @Test

@@ -61,6 +61,66 @@ class StackBuildTest {
   }
 
   @Test
+  void a_run_builds_only_what_its_image_needs() throws IOException {
+    user.file(
+        "compose.yaml",
+        """
+        services:
+          base: {build: {target: base}}
+          web: {build: {target: web, additional_contexts: {b: "service:base"}}, image: app}
+          jobs: {image: app}
+          other: {build: {target: other}}
+        """);
+    user.answer("status", Session.status(1, "converged"));
+    String stored = Session.json(200, "{'aux':{'Name':'" + STORED + "','Size':1}}\n");
+    user.answer(Paths.IMAGES, Session.error(404, "No such image"), stored);
+
+    user.type("run --build jobs");
+
+    assertThat(builds()).hasSize(2).noneMatch(line -> line.contains("other"));
+    assertThat(user.sent("run").get(0)).contains("\"shop_web\":\"" + STORED, "\"shop_other\":");
+    assertThat(user.sent("deploy")).isEmpty();
+  }
+
+  private static String revision(int number) {
+    return Session.json(
+        200,
+        "[{'Number':%s,'CreatedAt':'2027-01-01T00:00:00Z','Message':'fix'}]".formatted(number));
+  }
+
+  @Test
+  void a_deploy_that_was_overtaken_while_it_built_is_refused() {
+    user.answer("revisions", revision(1), revision(2));
+    assertThat(user.type("deploy")).as(user.err).isEqualTo(1);
+    assertThat(user.err).contains("shop got revision 2 (fix) while", "deploy again");
+    assertThat(user.deploys()).isEmpty();
+
+    user.answer("revisions", revision(1), Session.NO_STACK);
+    assertThat(user.type("deploy")).isEqualTo(1);
+    assertThat(user.err).contains("shop was removed while");
+
+    user.answer("revisions", revision(1), revision(1), revision(2));
+    user.answer("deploy", Session.error(409, "changed since the plan"), Session.stored(3));
+    assertThat(user.type("deploy")).isEqualTo(1);
+    assertThat(user.deploys()).hasSize(1);
+  }
+
+  @Test
+  void an_overtaken_deploy_goes_on_if_it_is_approved_or_undoes_nothing() {
+    user.answer("revisions", revision(1), revision(2));
+    assertThat(user.type("deploy --check c1")).as(user.err).isZero();
+
+    user.onTerminal = true;
+    user.input = "y\n";
+    assertThat(user.type("deploy")).as(user.err).isZero();
+    assertThat(user.err).contains("this plan would undo that");
+
+    user.onTerminal = false;
+    user.answer("plan", Session.plan("c1", ""));
+    assertThat(user.type("deploy")).as(user.err).isZero();
+  }
+
+  @Test
   void each_build_has_its_own_tag_and_prints_to_standard_error() throws IOException {
     user.type("plan");
     user.type("plan --format json");

@@ -15,6 +15,7 @@ import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.StackName;
 import dev.waggle.model.stack.StackSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -41,6 +42,7 @@ public final class ProjectLoader implements Project.Reader {
   private final Assembly assembly;
   private final Variables variables;
   private final List<Node> inactive = new ArrayList<>();
+  private final Map<String, List<String>> enabling = new HashMap<>();
   private List<String> files = List.of();
   private String name = "";
 
@@ -100,6 +102,11 @@ public final class ProjectLoader implements Project.Reader {
   /** The services that have no active profile, by their names in the swarm. */
   public List<String> inactiveServices() {
     return inactive.stream().map(service -> name + "_" + service.name()).toList();
+  }
+
+  /** The active profiles, together with the service's own if it has no active one. */
+  public List<String> profilesFor(String service) {
+    return enabling.getOrDefault(service, request.profiles());
   }
 
   /** Returns the inputs that a stack revision stores. */
@@ -247,6 +254,9 @@ public final class ProjectLoader implements Project.Reader {
               .noneMatch(name -> name.isEmpty() || active.contains(name))) {
         context.notes.info(service, "is left out, because none of its profiles is active");
         inactive.add(service);
+        enabling.put(
+            service.name(),
+            Stream.concat(active.stream().sorted(), profiles.stream().map(Node::text)).toList());
         services.remove(service.name());
       }
     }

@@ -10,6 +10,9 @@ public final class OneOff {
   /** The name of the service that the job was made from. */
   public static final String SERVICE = Label.PREFIX + "one-off";
 
+  /** The stack of a job that was made from the Compose files. Its service need not exist. */
+  public static final String STACK = SERVICE + ".stack";
+
   /** Present if the job needs no client while it runs. */
   public static final String DETACHED = SERVICE + ".detached";
 
@@ -29,6 +32,10 @@ public final class OneOff {
 
   public static boolean is(Map<String, String> serviceLabels) {
     return serviceLabels.containsKey(SERVICE);
+  }
+
+  public static Optional<String> stack(Map<String, String> serviceLabels) {
+    return Optional.ofNullable(serviceLabels.get(STACK));
   }
 
   public static Optional<List<Integer>> size(Map<String, String> serviceLabels) {

@@ -6,6 +6,7 @@ import dev.waggle.manager.adapter.rest.stack.StacksResource;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.site.SiteStatus;
 import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.FileRunRequest;
 import dev.waggle.model.stack.RevisionChanges;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RevisionText;
@@ -122,6 +123,14 @@ final class StackOperations {
         .takes(RunRequest.class)
         .mayAnswer(409, "Without a command it would start a second server on data in use.")
         .answers(RunsResource.OneOffJob.class);
+    api.post(
+            STACK + "run",
+            "createRunFromFiles",
+            "Creates such a job from a service of these files. It changes no deployed service.")
+        .takes(FileRunRequest.class)
+        .mayAnswer(400, REFUSED)
+        .mayAnswer(409, "It would start a second server on data in use, or miss its data.")
+        .answers(StacksResource.CreatedRun.class);
     api.post(
             RUN + "start/{id}",
             "startRun",

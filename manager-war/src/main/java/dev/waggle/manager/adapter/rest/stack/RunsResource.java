@@ -3,6 +3,9 @@ package dev.waggle.manager.adapter.rest.stack;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Fields;
 import dev.waggle.manager.core.commands.service.OneOffCommands;
+import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.stack.RunRequest;
@@ -11,6 +14,7 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import java.util.Optional;
 
 /** The one-off jobs of {@code waggle stack run}. Docker's routes inspect and remove them. */
 @RestResource
@@ -20,17 +24,23 @@ public class RunsResource {
   public record OneOffJob(ServiceId id) {}
 
   private final Proposals proposals;
+  private final NodeDisks disks;
 
   @Inject
-  public RunsResource(Proposals proposals) {
+  public RunsResource(Proposals proposals, NodeDisks disks) {
+    this.disks = disks;
     this.proposals = proposals;
   }
 
   @POST
   @Path("create")
   public OneOffJob create(@PathParam("name") String name, byte[] body) {
-    return new OneOffJob(
-        proposals.submit(OneOffCommands.create(name, Fields.strict(body, RunRequest.class))));
+    RunRequest request = Fields.strict(body, RunRequest.class);
+    ClusterState state = proposals.read();
+    Optional<Inventory> inventory =
+        OneOffCommands.queryBefore(state, request)
+            .map(query -> disks.ask(state.nodes().values(), query));
+    return new OneOffJob(proposals.submit(OneOffCommands.create(name, request, inventory)));
   }
 
   @POST

@@ -11,6 +11,7 @@ import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
 import dev.waggle.manager.core.commands.stack.DataSurvey;
 import dev.waggle.manager.core.commands.stack.DesiredStack;
 import dev.waggle.manager.core.commands.stack.FailedLookups;
+import dev.waggle.manager.core.commands.stack.FileRun;
 import dev.waggle.manager.core.commands.stack.HidingVolumes;
 import dev.waggle.manager.core.commands.stack.ImagePins;
 import dev.waggle.manager.core.commands.stack.KeptInputs;
@@ -36,6 +37,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.FileRunRequest;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSpecs;
@@ -47,6 +49,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Turns the Compose files that a client has sent into a stack's desired state. */
@@ -108,6 +111,19 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
 
   /** Builds the deploy command. Queries the registries and nodes, which may take seconds. */
   public StackCommand command(HostEngine engine, NodeDisks disks, ImageFiles images) {
+    return StackCommand.deploy(
+        stack.name(),
+        new HidingVolumes(stack, images, disks).applyTo(wanted(engine, disks, any -> true)),
+        new StackCommand.Options(request.check(), request.message(), request.strict()),
+        new LogCodec());
+  }
+
+  /** The whole file decides what becomes of a service's data, but only one image is needed. */
+  public FileRun run(FileRunRequest run, HostEngine engine, NodeDisks disks) {
+    return new FileRun(stack.name(), wanted(engine, disks, run.run().service()::equals), run);
+  }
+
+  private DesiredStack wanted(HostEngine engine, NodeDisks disks, Predicate<String> needsImage) {
     Dialect dialect = request.dialect().orElseThrow();
     int rules = request.rules().orElseThrow();
     if (rules != StackMemory.AS_WRITTEN && rules != StackMemory.DATA_STAYS) {
@@ -121,7 +137,11 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
     SentLogins logins = SentLogins.of(request.registryAuth());
     ImagePins pins =
         new ImagePins(
-            stack, specs, request.resolveImage().orElse(DeployRequest.ResolveImage.ALWAYS), logins);
+            stack,
+            specs,
+            request.resolveImage().orElse(DeployRequest.ResolveImage.ALWAYS),
+            logins,
+            needsImage);
     Map<ImagePins.Lookup, HostEngine.Answer> found =
         new Registries(engine, REGISTRY_TIMEOUT).fetch(pins.lookups());
     List<Note> notes = new ArrayList<>(loaded.notes());
@@ -179,15 +199,9 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
             DataSurvey.NONE,
             loaded.inactive(),
             pins.checkedLogins(found));
-    DesiredStack adapted =
-        new StackData(
-                stack, loaded.binds(), bindSources(), request.directories().isPresent(), disks)
-            .applyTo(LoopbackPorts.fit(stack, wanted));
-    return StackCommand.deploy(
-        stack.name(),
-        new HidingVolumes(stack, images, disks).applyTo(adapted),
-        new StackCommand.Options(request.check(), request.message(), request.strict()),
-        new LogCodec());
+    return new StackData(
+            stack, loaded.binds(), bindSources(), request.directories().isPresent(), disks)
+        .applyTo(LoopbackPorts.fit(stack, wanted));
   }
 
   /** What the client has found. The console and older clients only send the files themselves. */

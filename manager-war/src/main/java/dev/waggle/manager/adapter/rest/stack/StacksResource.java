@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.rest.stack;
 
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Fields;
+import dev.waggle.manager.core.commands.stack.FileRun;
 import dev.waggle.manager.core.commands.stack.KeptInputs;
 import dev.waggle.manager.core.commands.stack.RestoredImages;
 import dev.waggle.manager.core.commands.stack.SentLogins;
@@ -20,7 +21,10 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.FileRunRequest;
+import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.RevisionChanges;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RevisionText;
@@ -51,6 +55,9 @@ import java.util.function.Function;
 public class StacksResource {
   /** The planned changes, and their effect on tasks. */
   public record PlannedStack(StackPlan stack, Plan forecast) {}
+
+  /** The job's service, and the warnings about what it was made from. */
+  public record CreatedRun(ServiceId id, List<Note> notes) {}
 
   /** A rollback is urgent, and needs no registry. */
   private static final Duration ROLLBACK_LOOKUP_TIMEOUT = Duration.ofSeconds(2);
@@ -85,7 +92,9 @@ public class StacksResource {
   @Path("plan")
   public Response plan(@PathParam("stack") String name, byte[] body) {
     return withFiles(
-        name, Fields.strict(body, DeployRequest.class).withCheck(Optional.empty()), this::dryRun);
+        name,
+        Fields.strict(body, DeployRequest.class).withCheck(Optional.empty()),
+        files -> dryRun(files.command(engine, disks, images)));
   }
 
   @POST
@@ -94,7 +103,20 @@ public class StacksResource {
     return withFiles(
         name,
         Fields.strict(body, DeployRequest.class),
-        command -> proposals.submit(command).answer());
+        files -> proposals.submit(files.command(engine, disks, images)).answer());
+  }
+
+  @POST
+  @Path("run")
+  public Response run(@PathParam("stack") String name, byte[] body) {
+    FileRunRequest request = Fields.strict(body, FileRunRequest.class);
+    return withFiles(
+        name,
+        request.project(),
+        files -> {
+          FileRun run = files.run(request, engine, disks);
+          return new CreatedRun(proposals.submit(run.command()), run.warnings());
+        });
   }
 
   @POST
@@ -202,7 +224,7 @@ public class StacksResource {
   }
 
   private Response withFiles(
-      String name, DeployRequest request, Function<StackCommand, Object> action) {
+      String name, DeployRequest request, Function<StackFiles, Object> action) {
     return deploys.run(
         () -> {
           Stack stack = Stack.named(proposals.read(), name).orThrow();
@@ -211,7 +233,7 @@ public class StacksResource {
             return files
                 .refusal()
                 .map(refusal -> Response.status(400).entity(refusal))
-                .orElseGet(() -> Response.ok(action.apply(files.command(engine, disks, images))))
+                .orElseGet(() -> Response.ok(action.apply(files)))
                 .build();
           } catch (RejectedException refused) {
             return Response.status(400)

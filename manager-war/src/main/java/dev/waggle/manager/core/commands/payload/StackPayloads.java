@@ -2,8 +2,10 @@ package dev.waggle.manager.core.commands.payload;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.ObjectRef;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.SpecFaults;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.ConfigId;
@@ -68,6 +70,31 @@ public final class StackPayloads {
         draft,
         ConfigCommands.newConfig(SpecNormalizer.config(config), context),
         context);
+  }
+
+  /**
+   * Returns the id of a secret or config with this content, for a run. New content is stored as a
+   * superseded version: its name does not find it, and it goes with its last user.
+   */
+  public static Verdict<String> lend(Draft draft, PayloadSpec sent, DecisionContext context) {
+    Draft trial = draft.fork();
+    put(trial, sent, context).orThrow();
+    String name = sent.nameOrEmpty();
+    return Verdict.accepted(
+        sent instanceof SecretSpec
+            ? lend(SecretCommands.SECRET, name, trial, draft, context)
+            : lend(ConfigCommands.CONFIG, name, trial, draft, context));
+  }
+
+  private static <I, T extends StoredObject & PayloadObject<T>> String lend(
+      PayloadKind<I, T> kind, String name, Draft trial, Draft draft, DecisionContext context) {
+    T wanted = kind.named().apply(trial.state(), name).orElseThrow();
+    if (draft.state().find(ObjectRef.of(wanted)).isEmpty()) {
+      Verdict.of(name, Features.require(draft, context, kind.replacement())).orThrow();
+      T current = kind.named().apply(draft.state(), name).orElse(wanted);
+      draft.put(wanted.supersededBy(current.key(), context.wallClock()));
+    }
+    return wanted.key();
   }
 
   private static <I, T extends StoredObject & PayloadObject<T>> Verdict<I> put(

@@ -1,6 +1,9 @@
 package dev.waggle.manager.core.commands.service;
 
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.write.Cause;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
@@ -9,37 +12,69 @@ import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.data.DataQuery;
 import java.util.Optional;
 
 /** The commands of {@code waggle stack run}. Each is safe to repeat. */
 public final class OneOffCommands {
   private OneOffCommands() {}
 
-  /** Creates the job. Its container is prepared, and waits for {@link #start}. */
   public static Command<ServiceId> create(String name, RunRequest request) {
+    return create(name, request, Optional.empty());
+  }
+
+  /**
+   * Creates the job. Its container is prepared, and waits for {@link #start}.
+   *
+   * @param inventory the answers to {@link #queryBefore}
+   */
+  public static Command<ServiceId> create(
+      String name, RunRequest request, Optional<Inventory> inventory) {
+    return once(
+        name,
+        (draft, context) ->
+            References.service(draft.state(), request.service())
+                .then(service -> createFrom(service, name, request, inventory, draft, context)));
+  }
+
+  /** A stopped service has no task that shows where its unpinned data is. */
+  public static Optional<DataQuery> queryBefore(ClusterState state, RunRequest request) {
+    return state
+        .serviceNamed(request.service())
+        .filter(service -> !service.spec().isJob() && !service.policies().pinned())
+        .filter(service -> state.streamTasksOf(service.id()).noneMatch(DesiredState::isWanted))
+        .map(service -> DataClaims.mounted(service.spec(), 1))
+        .filter(data -> !data.isEmpty())
+        .map(DataSearch::queryFor);
+  }
+
+  /** Makes the creation of a job safe to repeat. */
+  public static Command<ServiceId> once(String name, Command<ServiceId> create) {
     return Command.of(
         ServiceId::new,
         (draft, context) ->
-            draft.state().serviceNamed(name).filter(Service::isOneOff).isPresent()
-                ? renew(name).decide(draft, context)
-                : References.service(draft.state(), request.service())
-                    .then(
-                        service ->
-                            create(
-                                name,
-                                new OneOffSpec(draft.state(), service, request),
-                                draft,
-                                context)));
+            (draft.state().serviceNamed(name).filter(Service::isOneOff).isPresent()
+                    ? renew(name)
+                    : create)
+                .decide(draft, context));
   }
 
-  private static Verdict<ServiceId> create(
-      String name, OneOffSpec job, Draft draft, DecisionContext context) {
-    Service service = job.service();
+  /** Creates the job from a service, which need not be stored. */
+  public static Verdict<ServiceId> createFrom(
+      Service service,
+      String name,
+      RunRequest request,
+      Optional<Inventory> inventory,
+      Draft draft,
+      DecisionContext context) {
+    OneOffSpec job = new OneOffSpec(draft.state(), service, request);
     Optional<Rejection> refusal =
         job.contestedData()
             .map(
@@ -48,12 +83,13 @@ public final class OneOffCommands {
                         "%s, and a second server could damage the data: give a command, or use waggle stack exec"
                             .formatted(data)))
             .or(() -> Features.require(draft, context, Feature.ONE_OFF));
-    return Verdict.of(job.named(name), refusal)
+    return Verdict.of(new OneOffNode(draft.state(), service, inventory), refusal)
+        .then(OneOffNode::choose)
         .then(
-            spec ->
+            node ->
                 ServiceCommands.create(
                     Cause.CREATE,
-                    SpecCheck.validate(spec, false),
+                    SpecCheck.validate(job.named(name, node), false),
                     service.bookkeeping().registryAuth(),
                     draft,
                     context));

@@ -1,25 +1,17 @@
 package dev.waggle.manager.core.commands.service;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.DataClaims;
-import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.TaskData;
-import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.object.Task;
-import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.MountKind;
 import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.policy.VolumeRules;
 import dev.waggle.model.policy.WriterIdentity;
-import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.Resources;
 import dev.waggle.model.spec.container.ContainerSpec;
@@ -32,11 +24,12 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.RunRequest;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -59,7 +52,7 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
   private static final Driver NO_LOG =
       new Driver(Optional.of("none"), Optional.empty(), Extra.NONE);
 
-  ServiceSpec named(String name) {
+  ServiceSpec named(String name, Optional<Node> node) {
     TaskSpec template = service.spec().taskTemplateOrEmpty();
     // The node of the data may have no room for the service's CPU and memory a second time.
     Resources reserved =
@@ -72,7 +65,7 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
         template
             .withContainerSpec(container(template.containerOrEmpty()))
             .withRestartPolicy(NO_RESTART)
-            .withPlacement(placement(template.placementOrDefault()))
+            .withPlacement(placement(template.placementOrDefault(), node))
             .withResources(
                 template.resources().map(own -> own.withReservations(Optional.of(reserved))))
             .withLogDriver(request.detach() ? template.logDriver() : Optional.of(NO_LOG))
@@ -88,9 +81,16 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
 
   private Map<String, String> labels() {
     Map<String, String> labels = new TreeMap<>(service.spec().labelsOrEmpty());
-    labels
-        .keySet()
-        .removeIf(key -> !key.equals(Label.RUN.key()) || service.policies().run().isEmpty());
+    Set<String> kept = new HashSet<>();
+    service.policies().run().ifPresent(any -> kept.add(Label.RUN.key()));
+    if (isFromFile() && service.policies().pinned()) {
+      // No deployed service may pin this data yet, and the next run or deploy must find it.
+      kept.addAll(List.of(Label.VOLUMES.key(), Label.VOLUMES_BINDS.key()));
+    }
+    labels.keySet().retainAll(kept);
+    if (isFromFile()) {
+      labels.put(OneOff.STACK, service.stack().orElseThrow());
+    }
     labels.put(OneOff.SERVICE, service.name());
     if (!service.dataPolicy().followsPins()) {
       labels.put(Label.VOLUMES.key(), VolumeRules.PER_NODE);
@@ -106,6 +106,10 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
     }
     request.size().ifPresent(size -> labels.put(OneOff.SIZE, size));
     return labels;
+  }
+
+  private boolean isFromFile() {
+    return !state.services().contains(service.id());
   }
 
   /** Whether it does all that a scheduled run does. Any override could make it do less. */
@@ -155,36 +159,12 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
         mount.source().map(any -> LocalData.sourceOf(service.name(), mount, 1)));
   }
 
-  private Placement placement(Placement own) {
+  private static Placement placement(Placement own, Optional<Node> node) {
     return own.withConstraints(
         Stream.concat(
                 own.constraintsOrEmpty().stream(),
-                node().map(node -> "node.id==" + node.id().value()).stream())
+                node.map(one -> "node.id==" + one.id().value()).stream())
             .toList());
-  }
-
-  /** A node where the service has run has its image and unpinned data. Pins need no constraint. */
-  private Optional<Node> node() {
-    List<LocalData> data = DataClaims.mounted(service.spec(), 1);
-    if (VolumePins.of(state).tiedData(service, 1).stream().anyMatch(data::contains)) {
-      return Optional.empty();
-    }
-    boolean needsData = !data.isEmpty() && service.dataPolicy().followsPins();
-    return state.tasksOf(service.id()).stream()
-        .filter(task -> new TaskData(state, task).hasRun())
-        .sorted(
-            Comparator.comparingLong(Task::slot)
-                .thenComparingLong(task -> -task.bookkeeping().createdAtMillis()))
-        .flatMap(task -> task.nodeId().flatMap(state.nodes()::get).stream())
-        .filter(DataGroup.allowedFor(List.of(service.spec())))
-        .filter(node -> needsData || isAvailable(node))
-        .findFirst();
-  }
-
-  private static boolean isAvailable(Node node) {
-    return node.status().state() == NodeState.READY
-        && node.spec().availabilityOrDefault() == Availability.ACTIVE
-        && node.supports(Feature.ONE_OFF);
   }
 
   /** Says who runs the same program on data that the run would serve, as "db is using data". */
@@ -215,7 +195,20 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
         WriterIdentity.of(service.name(), spec.labelsOrEmpty(), spec.taskTemplateOrEmpty(), any);
     WriterIdentity its =
         WriterIdentity.of(other.serviceName(), other.serviceLabels(), other.taskTemplate(), any);
-    return own.isTwinOf(its) || own.hasImageOf(its);
+    // A tool, such as a migration, shares the image of the application, but has its own command.
+    ContainerSpec container = spec.taskTemplateOrEmpty().containerOrEmpty();
+    ContainerSpec others = other.taskTemplate().containerOrEmpty();
+    boolean isTool =
+        state.serviceNamed(service.name()).isEmpty()
+            && !wordsOf(container).isEmpty()
+            && !wordsOf(container).equals(wordsOf(others));
+    return own.isTwinOf(its) || (own.hasImageOf(its) && !isTool);
+  }
+
+  private static List<String> wordsOf(ContainerSpec container) {
+    return Stream.of(container.command(), container.args())
+        .flatMap(words -> words.orElse(List.of()).stream())
+        .toList();
   }
 
   /** The volumes and paths on which the run starts the service's own program. */

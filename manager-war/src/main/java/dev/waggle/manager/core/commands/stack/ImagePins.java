@@ -18,14 +18,18 @@ import dev.waggle.model.validation.ImageReference;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Pins images to digests as {@code docker stack deploy} does, so that switching between the two
  * commands restarts nothing.
+ *
+ * @param isAsked selects the services whose images may be looked up
  */
-public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode, SentLogins sent) {
+public record ImagePins(
+    Stack stack, StackSpecs specs, ResolveImage mode, SentLogins sent, Predicate<String> isAsked) {
   /** A digest lookup at a registry. */
   public record Lookup(String image, List<String> logins) {
     @Override
@@ -44,6 +48,7 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode, SentLo
             || (mode == ResolveImage.CHANGED && deployedWithImage(spec).isEmpty());
     String image = spec.imageOrEmpty();
     return needsLookup
+            && isAsked.test(spec.nameOrEmpty())
             && ImageReference.repository(image).isPresent()
             && !StoredImageName.isReserved(image)
         ? Optional.of(new Lookup(image, logins(spec)))

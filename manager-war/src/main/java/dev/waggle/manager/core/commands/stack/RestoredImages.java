@@ -29,7 +29,8 @@ public record RestoredImages(Stack stack, StackPlan plan, SentLogins logins) {
                         && ImageReference.hasDigest(spec.imageOrEmpty()))
             .toList();
     StackSpecs specs = new StackSpecs(restored, List.of(), List.of(), List.of());
-    return new ImagePins(stack, specs, DeployRequest.ResolveImage.CHANGED, logins).lookups();
+    return new ImagePins(stack, specs, DeployRequest.ResolveImage.CHANGED, logins, any -> true)
+        .lookups();
   }
 
   public StackPlan planWithWarnings(Map<ImagePins.Lookup, HostEngine.Answer> answers) {

@@ -81,7 +81,7 @@ record StackWriter(
         lines.lines());
   }
 
-  private void writeNetwork(NetworkSpec spec) {
+  void writeNetwork(NetworkSpec spec) {
     String name = spec.nameOrEmpty();
     NetworkSpec stored =
         draft.state().networks().stream()

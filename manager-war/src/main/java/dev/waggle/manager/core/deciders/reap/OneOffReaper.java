@@ -17,8 +17,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Removes a one-off job when its lease expires, or its service is removed. Leases are soft state,
- * as heartbeats are: no client could renew without a leader, so a new leader grants the full time.
+ * Removes a one-off job when its lease expires, or its service or stack is removed. Leases are soft
+ * state, as heartbeats are: no client could renew without a leader, so a new leader grants the full
+ * time.
  */
 public final class OneOffReaper implements Decider {
   private static final Duration LEASE = Duration.ofMinutes(1);
@@ -43,15 +44,18 @@ public final class OneOffReaper implements Decider {
           known == null || known == NEVER || renewed
               ? newExpiry(state, job, context.clusterMillis())
               : known;
-      if (expiry <= context.clusterMillis()
-          || state
-              .serviceNamed(job.spec().labelsOrEmpty().getOrDefault(OneOff.SERVICE, ""))
-              .isEmpty()) {
+      if (expiry <= context.clusterMillis() || !hasOrigin(state, job.spec().labelsOrEmpty())) {
         draft.remove(job);
       } else {
         expiries.put(id, expiry);
       }
     }
+  }
+
+  private static boolean hasOrigin(ClusterState state, Map<String, String> labels) {
+    return OneOff.stack(labels)
+        .map(state::hasStack)
+        .orElseGet(() -> state.serviceNamed(labels.getOrDefault(OneOff.SERVICE, "")).isPresent());
   }
 
   private static long newExpiry(ClusterState state, Service job, long nowMillis) {

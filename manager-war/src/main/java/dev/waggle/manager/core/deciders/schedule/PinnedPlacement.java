@@ -118,7 +118,7 @@ final class PinnedPlacement {
   private Map<NodeId, Integer> affinities(Task task) {
     Optional<Service> service = new TaskData(state, task).service();
     return service
-        .flatMap(Service::stack)
+        .flatMap(own -> own.stack().or(() -> OneOff.stack(own.spec().labelsOrEmpty())))
         .map(stack -> stacks.computeIfAbsent(stack, this::affinityOf).of(service.get()))
         .orElse(Map.of());
   }

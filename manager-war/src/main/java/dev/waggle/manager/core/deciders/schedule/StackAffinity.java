@@ -48,7 +48,11 @@ final class StackAffinity {
 
   /** Returns how much the service prefers each node; negative if it avoids it. */
   Map<NodeId, Integer> of(Service service) {
-    Set<String> peers = peersOf(service).flatMap(Set::stream).collect(Collectors.toSet());
+    // A run is no member of a cluster, and the services that need its data are likely to be here.
+    Set<String> peers =
+        service.isOneOff()
+            ? Set.of()
+            : peersOf(service).flatMap(Set::stream).collect(Collectors.toSet());
     Map<NodeId, Integer> affinities = new HashMap<>(peers.isEmpty() ? allowed : Map.of());
     for (String key : peers.isEmpty() ? together : peers) {
       pins.holder(LocalData.volume(key))

@@ -12,6 +12,7 @@ import dev.waggle.model.spec.container.CredentialSpec;
 import dev.waggle.model.spec.container.Privileges;
 import dev.waggle.model.spec.container.SecretReference;
 import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -76,6 +77,15 @@ public final class PayloadReferences {
         spec,
         orNamed(name -> state.secretNamed(name).map(Secret::key)),
         orNamed(name -> state.configNamed(name).map(Config::key)));
+  }
+
+  /** Sets the ids of the secrets and configs that the maps have by name. */
+  public static ServiceSpec withIds(
+      ServiceSpec spec, Map<String, String> secrets, Map<String, String> configs) {
+    return mapIds(
+        spec,
+        (id, name) -> Optional.ofNullable(secrets.get(name)).or(() -> id),
+        (id, name) -> Optional.ofNullable(configs.get(name)).or(() -> id));
   }
 
   private static NewId orNamed(Function<String, Optional<String>> named) {

@@ -1,0 +1,104 @@
+package dev.waggle.cli.stack;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.image.ImageBuilder;
+import dev.waggle.compose.LoadedStack;
+import dev.waggle.compose.convert.BuiltImages;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackName;
+import dev.waggle.model.validation.ImageReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
+
+/** What a run is made from: the deployed service, or the files. */
+final class RunSource {
+  @Option(names = "--build")
+  boolean build;
+
+  @Option(names = "--profile", paramLabel = "NAME")
+  List<String> profiles = new ArrayList<>();
+
+  @Option(names = "--resolve-image", paramLabel = "always|changed|never")
+  Optional<String> resolveImage = Optional.empty();
+
+  @Option(names = "--with-registry-auth")
+  boolean withRegistryAuth;
+
+  /**
+   * @param service its name in the swarm
+   * @param project empty for a run of the deployed service
+   */
+  record Chosen(String stack, String service, Optional<DeployRequest> project) {}
+
+  /** If the files are chosen, this builds the service's image. */
+  Chosen choose(StackChoice choice, String typed, Invocation call, StackApi api) {
+    String stack = choice.name(call);
+    List<Service> all = choice.services(call, api, List.of());
+    List<String> names = List.of(stack + "_" + typed, typed);
+    Optional<Service> deployed =
+        names.stream()
+            .flatMap(name -> all.stream().filter(one -> one.name().equals(name)))
+            .findFirst();
+    String service = deployed.map(Service::name).orElse(names.get(0));
+    Project project = choice.project(call);
+    Dialect dialect = api.dialect(stack);
+    project.enable(profiles, StackName.shortName(stack, service), stack, dialect);
+    LoadedStack loaded = project.load(Optional.of(stack), dialect);
+    Optional<ServiceSpec> written = loaded.service(service);
+    if (deployed.isPresent() && !build) {
+      written.ifPresent(spec -> noteOtherImage(spec, deployed.get().spec(), call.terminal()));
+      return new Chosen(stack, service, Optional.empty());
+    }
+    if (written.isEmpty()) {
+      call.terminal().printErr(loaded.notes().stream().filter(Note::isError).toList());
+      throw new Failure(
+          deployed.isPresent()
+              ? "the Compose file has no service %s: leave out --build to run it as it is deployed"
+                  .formatted(typed)
+              : "stack %s has no service %s: use one of %s, or one of its Compose file"
+                  .formatted(
+                      stack,
+                      typed,
+                      all.stream().map(StackChoice::shortName).collect(Collectors.joining(", "))));
+    }
+    PlanOptions options = new PlanOptions();
+    options.name = Optional.of(stack);
+    options.only = Optional.of(service);
+    options.build = build;
+    options.resolveImage = resolveImage;
+    project.alsoBuild(any -> build);
+    Optional<DockerLogins> logins =
+        withRegistryAuth ? Optional.of(new DockerLogins(call)) : Optional.empty();
+    try (ImageBuilder builder = new ImageBuilder(call, api.connection(), false)) {
+      return new Chosen(
+          stack, service, Optional.of(options.load(project, call, api, logins, builder).body()));
+    }
+  }
+
+  /** Only a build would tell whether a service without {@code image} has changed. */
+  private static void noteOtherImage(ServiceSpec written, ServiceSpec deployed, Terminal terminal) {
+    String image = written.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, "");
+    String running =
+        BuiltImages.storedImage(deployed)
+            .map(stored -> deployed.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, stored))
+            .orElse(deployed.imageOrEmpty());
+    String compared = ImageReference.hasDigest(image) ? running : running.replaceFirst("@.*", "");
+    if (ImageReference.repository(image).isPresent()
+        && BuiltImages.storedImage(written).filter(image::equals).isEmpty()
+        && !ImageReference.key(image).equals(ImageReference.key(compared))) {
+      terminal.printErr(
+          "the file has the image %s, but this run takes the deployed %s: --build takes the file's"
+              .formatted(image, compared));
+    }
+  }
+}
