@@ -114,7 +114,7 @@ class ImageArchivesTest {
     read(image.tar());
     image.files.remove(image.layerNames.get(0));
     assertThatThrownBy(() -> read(image.tar()))
-        .hasMessageContainingAll("layer 1 is missing", "buildx");
+        .hasMessageContainingAll("layer 1 is missing", "package docker-buildx");
   }
 
   @ParameterizedTest
