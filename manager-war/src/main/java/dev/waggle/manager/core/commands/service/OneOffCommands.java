@@ -17,6 +17,7 @@ import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.data.DataQuery;
@@ -41,6 +42,7 @@ public final class OneOffCommands {
         name,
         (draft, context) ->
             References.service(draft.state(), request.service())
+                .then(service -> Verdict.accepted(service.withSpec(Stopped.start(service.spec()))))
                 .then(service -> createFrom(service, name, request, inventory, draft, context)));
   }
 

@@ -11,6 +11,7 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.lookup.UsedPayloads;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.stack.DeployRequest;
@@ -152,6 +153,18 @@ class FileRunTest {
     end();
     run(file(WEB), "web");
     assertThat(world.nodesOf("once")).containsExactly(node);
+  }
+
+  @Test
+  void a_stopped_global_service_runs() {
+    deploy(file("web: {image: a, deploy: {mode: global}}"));
+    world.deploy(Stopped.stop(world.stored("shop_web").spec()));
+    world.pass(10);
+
+    runDeployed("web");
+
+    assertThat(world.running("once")).hasSize(1);
+    assertThat(world.running("shop_web")).isEmpty();
   }
 
   @Test
