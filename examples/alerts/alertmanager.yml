@@ -22,7 +22,7 @@ inhibit_rules:
     equal: [service]
   # These alerts end without a leader, though nothing is resolved.
   - source_matchers: [alertname=WaggleStateUnknown]
-    target_matchers: ['alertname=~"Waggle(Service|Site|Job|Update|Quorum).*"']
+    target_matchers: ['alertname=~"Waggle(Service|Site|Job|Update|Quorum|TwoManagers).*"']
 
 receivers: # setup adds heartbeat and people
   - name: nobody

@@ -148,19 +148,30 @@ groups:
         annotations:
           summary: "Managers of {{ $labels.job }} that do not count for the quorum: {{ $value }}"
           description: "See docker node ls, and run waggle doctor on the leader."
-      # Removing the lost one of three managers mends nothing, and neither does an election.
+      # An election mends nothing, so the alert outlasts one.
       - alert: WaggleQuorumAtRisk
         expr: |
           last_over_time(min by (job) (
             waggle_quorum_margin
-            and waggle_managers > 1
+            and waggle_managers > 2
             and on (job, instance) (waggle_manager_leader == 1)
           )[90s:15s]) <= 0
         for: 5m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.job }} loses its quorum if one more manager fails"
-          description: "Start the missing managers, or demote and replace them. With only two, add a third."
+          description: "Start the missing managers, or demote and replace them."
+      # Nothing has failed, so it wakes nobody. But two are worse than one, also when a lost third was removed.
+      - alert: WaggleTwoManagers
+        expr: |
+          last_over_time(max by (job) (
+            waggle_managers and on (job, instance) (waggle_manager_leader == 1)
+          )[90s:15s]) == 2
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} has two managers, and stops if either fails"
+          description: "Add a third with docker node promote, or keep one with docker node demote."
       - alert: WaggleFrequentElections
         expr: max by (job) (changes((waggle_manager_term > 0)[30m:30s])) > 5
         for: 5m

@@ -420,24 +420,44 @@ tests:
         eval_time: 30m
         exp_samples: []
 
-  - name: the quorum stays at risk through an election, and when the lost third manager is removed
+  - name: the quorum stays at risk through an election, and a warning remains when the lost third manager is removed
     interval: 1m
     input_series:
       - series: 'waggle_manager_leader{job="waggle",instance="a"}'
-        values: 1x9 0 1x30
+        values: 1x9 0 1x50
       - series: 'waggle_managers{job="waggle",instance="a"}'
-        values: 3x14 2x9 3x15
+        values: 3x14 2x24 3x20
       - series: 'waggle_managers_reachable{job="waggle",instance="a"}'
-        values: 2x24 3x15
+        values: 2x39 3x20
       - series: 'waggle_quorum_margin{job="waggle",instance="a"}'
-        values: 0x24 1x15
+        values: 0x39 1x20
     promql_expr_test:
-      - expr: count_over_time(ALERTS{alertstate="firing",alertname="WaggleQuorumAtRisk"}[15m30s]) > bool 15
-        eval_time: 24m
+      - expr: count_over_time(ALERTS{alertstate="firing",alertname="WaggleQuorumAtRisk"}[7m30s]) > bool 7
+        eval_time: 14m
         exp_samples:
           - {labels: '{alertname="WaggleQuorumAtRisk",alertstate="firing",job="waggle",severity="critical"}', value: 1}
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 35m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="WaggleTwoManagers",alertstate="firing",job="waggle",severity="warning"}', value: 1}
       - expr: ALERTS
-        eval_time: 30m
+        eval_time: 45m
+        exp_samples: []
+
+  - name: one manager is no alert, and neither is its growth to three
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_leader{job="waggle",instance="a"}'
+        values: 1x60
+      - series: 'waggle_managers{job="waggle",instance="a"}'
+        values: 1x29 2x9 3x20
+      - series: 'waggle_managers_reachable{job="waggle",instance="a"}'
+        values: 1x29 2x9 3x20
+      - series: 'waggle_quorum_margin{job="waggle",instance="a"}'
+        values: 0x39 1x20
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertstate="firing"}[1h])
+        eval_time: 60m
         exp_samples: []
 
   - name: a site that is down is one alert; a release, one manager's trouble and a cut-off manager are none

@@ -142,6 +142,34 @@ const ipv6 = () =>
       </div>`,
   );
 
+/** @param {boolean} on */
+function changeEncryption(on) {
+  formDialog({
+    title: "Change encryption",
+    confirm: "Save",
+    intro: "A node without WireGuard gets no task of an encrypted network.",
+    fields: [onOrOff("Encrypt", "Encryption", on)],
+    submit: async ({ Encrypt }) => {
+      await request("POST", SETTINGS, { Encrypt: Encrypt === "on" });
+      toast(`Encryption is ${Encrypt}`);
+    },
+  });
+}
+
+/** An older leader has no such setting. */
+const encryption = () =>
+  loaded(
+    read(SETTINGS),
+    ({ Encrypt }) =>
+      html`<div class="card value">
+        <div>
+          <strong id="encrypt">${Encrypt ? "On" : "Off"}</strong>
+          <p class="muted">Networks that exist stay as they are.</p>
+        </div>
+        ${action("Change", () => changeEncryption(Encrypt), { role: "administrator", of: "encryption", off: Encrypt === undefined ? "Upgrade all managers first." : "" })}
+      </div>`,
+  );
+
 /** @param {boolean} on @param {number} minutes */
 function changeCleanup(on, minutes) {
   formDialog({
@@ -255,6 +283,7 @@ export function settingsPage({ query }) {
   ${setting("Rebalancing", "Moves tasks to nodes that have fewer, for each service where that is safe.", rebalance())}
   ${setting("Image clean-up", "Nodes remove images that they have pulled and that no service needs.", cleanup())}
   ${setting("IPv6", "Published ports answer on IPv6, on each node that has such an address.", ipv6())}
+  ${setting("Encryption", "Deploys create encrypted networks.", encryption())}
   ${setting("Managers", "Each manager's version, compared with the one that serves this page.", managers())}
   ${setting("History", "How far the history of this manager reaches back.", reach())}
   ${may("administrator") ? access() : nothing}

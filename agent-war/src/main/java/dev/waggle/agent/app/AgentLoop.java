@@ -362,7 +362,8 @@ final class AgentLoop
                 member.isPresent(),
                 swarm.hasSession(),
                 tasks.tasks().size(),
-                ports.networks().report().map(NetworkReport::troubles).orElse(List.of())));
+                ports.networks().report().map(NetworkReport::troubles).orElse(List.of()),
+                ports.networks().leftovers()));
     return swarm.hasSession() && notReady.isEmpty() && !faults.engineAway();
   }
 

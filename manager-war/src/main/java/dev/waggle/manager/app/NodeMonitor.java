@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Collects health checks and metrics from the parts of a node. Thread-safe. */
@@ -103,6 +104,11 @@ final class NodeMonitor implements Monitor {
   @Override
   public List<String> warnings() {
     return node.get().registries().warnings();
+  }
+
+  @Override
+  public Optional<String> leftovers() {
+    return queryAgent().leftovers();
   }
 
   /** Uses a socket in the data directory, because the agent is a separate application. */

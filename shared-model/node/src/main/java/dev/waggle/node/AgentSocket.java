@@ -53,16 +53,18 @@ public final class AgentSocket {
    * @param session whether the agent has a session with the leader
    * @param tasks the number of its tasks
    * @param troubles problems of its networks, such as an unreachable machine
+   * @param leftovers a warning if the rules of an earlier node still serve ports on this host
    */
   public record Condition(
       Optional<String> notReady,
       boolean member,
       boolean session,
       int tasks,
-      List<String> troubles) {
+      List<String> troubles,
+      Optional<String> leftovers) {
     /** The status of an agent that is not available. */
     public static Condition down(String why) {
-      return new Condition(Optional.of(why), false, false, 0, List.of());
+      return new Condition(Optional.of(why), false, false, 0, List.of(), Optional.empty());
     }
   }
 

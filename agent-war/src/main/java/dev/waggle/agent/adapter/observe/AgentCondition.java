@@ -37,7 +37,12 @@ public class AgentCondition {
     }
     String why = "the agent has made no progress for " + ageSeconds + " s: check its disk";
     return new Condition(
-        Optional.of(why), last.member(), last.session(), last.tasks(), last.troubles());
+        Optional.of(why),
+        last.member(),
+        last.session(),
+        last.tasks(),
+        last.troubles(),
+        last.leftovers());
   }
 
   /** Registers an essential thread that is never restarted. */

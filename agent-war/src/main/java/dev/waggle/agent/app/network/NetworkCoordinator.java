@@ -116,12 +116,14 @@ public final class NetworkCoordinator {
    * @param networks the table in effect, without the networks that are not ready
    * @param unready the reason for each network that is not ready
    * @param fault why a newer table could not be applied
+   * @param leftovers the warning about an earlier node's ports
    */
   record AppliedState(
       Optional<String> unsupported,
       Optional<DesiredNetworks> networks,
       Map<NetworkId, String> unready,
       Optional<String> fault,
+      Optional<String> leftovers,
       Optional<NetworkReport> report) {}
 
   /** Sets the listener that is called, on any thread, when {@link #report} changes. */
@@ -132,6 +134,11 @@ public final class NetworkCoordinator {
   /** Returns the network report for the next heartbeat. */
   public synchronized Optional<NetworkReport> report() {
     return applied.flatMap(AppliedState::report).map(report -> report.withLeases(leases));
+  }
+
+  /** Warns of an earlier node's ports. Unlike the report, this needs no swarm. */
+  public synchronized Optional<String> leftovers() {
+    return applied.flatMap(AppliedState::leftovers);
   }
 
   /**

@@ -62,6 +62,7 @@ public final class NetworkKeeper implements AutoCloseable {
   private Map<NetworkId, String> unready = Map.of();
   private Optional<String> fault = Optional.empty();
   private Optional<String> leftovers = Optional.empty();
+  private boolean canTellLeftovers;
   private List<String> logged = List.of();
   private long appliedIndex;
   private long appliedHints;
@@ -158,9 +159,7 @@ public final class NetworkKeeper implements AutoCloseable {
         formerNetworks.ifPresent(
             this::clear); // a standalone container may have kept a bridge in use
       }
-      if (repair || changed) {
-        findLeftovers(desired);
-      }
+      findLeftovers(desired, repair || changed);
       fault = Optional.empty();
     } catch (NetworkFailure e) {
       fault = Optional.of(e.text());
@@ -182,7 +181,8 @@ public final class NetworkKeeper implements AutoCloseable {
     List<String> troubles = troubles(desired);
     Optional<NetworkReport> report = desired.self().map(self -> report(self, desired, troubles));
     coordinator.setApplied(
-        new AppliedState(host.missingSupport(desired.self()), inEffect, unready, fault, report));
+        new AppliedState(
+            host.missingSupport(desired.self()), inEffect, unready, fault, leftovers, report));
     if (now - writeAtNanos >= 0) {
       saveNetworks();
     }
@@ -219,12 +219,18 @@ public final class NetworkKeeper implements AutoCloseable {
     return joined || endedNetworks.isPresent();
   }
 
-  /** Skipped while a member has no table, since it cannot tell its own rules from leftovers. */
-  private void findLeftovers(Desired desired) {
-    leftovers =
-        host.supportsNetworks() && (latestNetworks.isPresent() || desired.left())
-            ? plane.leftovers(latestNetworks.map(DesiredNetworks::swarm))
-            : Optional.empty();
+  /**
+   * A node cannot tell its own rules from leftovers before it has a table, or knows that it is in
+   * no swarm. It looks as soon as it can: a join may replace the rules before the next repair.
+   */
+  private void findLeftovers(Desired desired, boolean again) {
+    boolean couldTell = canTellLeftovers;
+    canTellLeftovers = host.supportsNetworks() && (latestNetworks.isPresent() || desired.left());
+    if (!canTellLeftovers) {
+      leftovers = Optional.empty();
+    } else if (again || !couldTell) {
+      leftovers = plane.leftovers(latestNetworks.map(DesiredNetworks::swarm));
+    }
   }
 
   private void clear(DesiredNetworks wanted) {

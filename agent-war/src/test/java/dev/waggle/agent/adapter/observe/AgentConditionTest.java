@@ -14,7 +14,7 @@ class AgentConditionTest {
   void a_loop_that_hangs_is_not_ready_until_it_goes_on() {
     AtomicLong nanos = new AtomicLong();
     AgentCondition condition = new AgentCondition(nanos::get);
-    Condition well = new Condition(Optional.empty(), true, true, 3, List.of());
+    Condition well = new Condition(Optional.empty(), true, true, 3, List.of(), Optional.empty());
     condition.set(well);
 
     nanos.set(TimeUnit.SECONDS.toNanos(29));

@@ -104,6 +104,20 @@ class NetworkKeeperTest {
   }
 
   @Test
+  void a_node_in_no_swarm_warns_of_an_earlier_one_without_waiting_for_a_repair() {
+    await()
+        .atMost(BUDGET)
+        .until(() -> coordinator.report().isPresent()); // the first repair is over
+    leftovers = Optional.of("run waggle clean");
+
+    coordinator.updateNode(Optional.empty(), false, List.of(), Set.of());
+
+    // The report ends in the round that learns of the leave.
+    await().atMost(BUDGET).until(() -> coordinator.report().isEmpty());
+    assertThat(coordinator.leftovers()).contains("run waggle clean");
+  }
+
+  @Test
   void a_table_that_is_not_in_effect_is_not_acknowledged_and_its_tasks_say_why_they_wait()
       throws InterruptedException {
     failing = true;

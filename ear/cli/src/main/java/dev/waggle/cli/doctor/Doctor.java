@@ -45,6 +45,7 @@ final class Doctor {
       findings.addAll(new MeshNeeds(machine).check());
       UserChain.check(machine).ifPresent(findings::add);
       findings.addAll(new TaskPaths(machine, swarm).check());
+      findings.addAll(PlainOverlays.check(swarm.table()));
     }
     findings.addAll(new OwnPorts(machine, options, swarm).check(node.isRunning()));
     findings.add(Disk.check(data));

@@ -64,6 +64,7 @@ public class SwarmSection {
     if (!local.warnings().isEmpty()) {
       section.put("Warnings", local.warnings());
     }
+    monitor.leftovers().ifPresent(warning -> warn(section, "WARNING: " + warning));
     if (local.controlAvailable() && local.error().isEmpty()) {
       describeCluster(section);
     }

@@ -26,5 +26,12 @@ public final class OverlayLabels {
   /** Marks an extra ingress network of the swarm, which only adds addresses to the first one. */
   public static final String EXTENSION = "dev.waggle.ingress.extension";
 
+  /**
+   * On the swarm, {@code on} is the setting. It is a label because an older leader keeps labels,
+   * but would drop a field without a word. On a network, {@code off} opts out: Docker's option
+   * cannot, since it counts whatever its value is.
+   */
+  public static final String ENCRYPT = "dev.waggle.encrypt";
+
   private OverlayLabels() {}
 }

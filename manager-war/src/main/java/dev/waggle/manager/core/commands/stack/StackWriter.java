@@ -11,6 +11,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.NodeNames;
 import dev.waggle.model.meta.Words;
+import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -127,7 +128,7 @@ record StackWriter(
       notes.add(
           Note.warning(
                   "network %s is encrypted, so its tasks cannot run on %s: install wireguard-tools there, and see \"waggle doctor\". A network with the label %s=off needs none"
-                      .formatted(network, NodeNames.of(lacking), DefaultEncryption.LABEL))
+                      .formatted(network, NodeNames.of(lacking), OverlayLabels.ENCRYPT))
               .asAdvice());
     }
   }

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.deciders.network;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.policy.Label;
+import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.cluster.ClusterSpec;
@@ -17,29 +17,23 @@ import java.util.TreeMap;
  * version honours that option, and nothing asks the setting again once the network exists.
  */
 public final class DefaultEncryption {
-  /**
-   * On the swarm, {@code on} is the setting. It is a label because an older leader keeps labels,
-   * but would drop a field without a word. On a network, {@code off} opts out: Docker's option
-   * cannot, since it counts whatever its value is.
-   */
-  public static final String LABEL = Label.PREFIX + "encrypt";
-
   private DefaultEncryption() {}
 
   public static boolean isOn(ClusterState state) {
     return state.cluster().stream()
-        .anyMatch(cluster -> "on".equals(cluster.spec().labelsOrEmpty().get(LABEL)));
+        .anyMatch(
+            cluster -> "on".equals(cluster.spec().labelsOrEmpty().get(OverlayLabels.ENCRYPT)));
   }
 
   public static ClusterSpec set(ClusterSpec spec, boolean on) {
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
-    labels.compute(LABEL, (key, old) -> on ? "on" : null);
+    labels.compute(OverlayLabels.ENCRYPT, (key, old) -> on ? "on" : null);
     return spec.withLabels(Optional.of(labels));
   }
 
   /** Returns the spec to store. Any client's deploy is known by the label of its stack. */
   public static NetworkSpec applied(ClusterState state, NetworkSpec spec) {
-    String choice = spec.labelsOrEmpty().get(LABEL);
+    String choice = spec.labelsOrEmpty().get(OverlayLabels.ENCRYPT);
     return isOn(state) && spec.labelsOrEmpty().containsKey(Labels.STACK) && !"off".equals(choice)
         ? encrypted(spec)
         : spec;

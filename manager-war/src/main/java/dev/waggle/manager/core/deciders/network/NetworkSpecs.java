@@ -55,9 +55,9 @@ public final class NetworkSpecs {
     SpecFaults.throwIfPresent(SpecValidator.network(spec));
     checkOptions(spec);
     require(
-        spec.labelsOrEmpty().getOrDefault(DefaultEncryption.LABEL, "off").equals("off"),
+        spec.labelsOrEmpty().getOrDefault(OverlayLabels.ENCRYPT, "off").equals("off"),
         "the label "
-            + DefaultEncryption.LABEL
+            + OverlayLabels.ENCRYPT
             + " can only be off. The option encrypted turns encryption on");
     // Each engine makes a network of these drivers by itself, and has its own rules for it.
     if (!hasHostDriver(spec)) {

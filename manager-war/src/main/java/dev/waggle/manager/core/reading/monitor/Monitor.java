@@ -25,4 +25,7 @@ public interface Monitor {
 
   /** What the background checks have found, for {@code docker info}. */
   List<String> warnings();
+
+  /** Warns, also outside a swarm, if an earlier node's ports are still open on this host. */
+  Optional<String> leftovers();
 }
