@@ -15,6 +15,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -51,29 +52,37 @@ public record DesiredStack(
 
   /** Runs a write. A rejection is rethrown with the object's name or its line in the file. */
   <R> R attempt(String type, String name, Supplier<? extends Verdict<? extends R>> write) {
+    return attempt(type, name, write, refusal -> "");
+  }
+
+  <R> R attempt(
+      String type,
+      String name,
+      Supplier<? extends Verdict<? extends R>> write,
+      Function<Rejection, String> remedy) {
     try {
       return write.get().orThrow();
     } catch (RejectedException refused) {
       Note place = type.equals("service") ? places.get(name) : null;
       String why = refused.rejection().reason();
+      String advice = inactiveHint(why).orElseGet(() -> remedy.apply(refused.rejection()));
       throw new RejectedException(
           Rejection.badParameter(
               (place == null ? type + " " + name + ": " : place.format())
                   + why
-                  + inactiveHint(why)));
+                  + (advice.isEmpty() ? "" : ". " + advice)));
     }
   }
 
   /** Explains a conflict, as over a port, with a service that the user expects to be gone. */
-  private String inactiveHint(String why) {
+  private Optional<String> inactiveHint(String why) {
     return inactive.stream()
         .filter(name -> why.contains("service '" + name + "'"))
         .findFirst()
         .map(
             name ->
-                ". That service has no active profile, so it stays even with --prune: run \"docker service rm "
+                "That service has no active profile, so it stays even with --prune: run \"docker service rm "
                     + name
-                    + "\" first")
-        .orElse("");
+                    + "\" first");
   }
 }

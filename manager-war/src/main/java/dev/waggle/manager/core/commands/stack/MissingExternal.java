@@ -55,6 +55,7 @@ record MissingExternal(String type, String name) {
     return type.equals("network")
         ? "network %1$s not found. Create it with \"docker network create -d overlay --opt encrypted %1$s\""
             .formatted(name)
-        : type + " not found: " + name + ". Create what is external before you deploy";
+        : "%1$s not found: %2$s. It is external, so run \"docker %1$s create %2$s FILE\" first"
+            .formatted(type, name);
   }
 }

@@ -34,7 +34,7 @@ final class RollbackTarget {
     if (request.from().filter(from -> from != stack.newestNumber()).isPresent()) {
       throw new RejectedException(
           Rejection.conflict(
-              "revision %s is no longer the newest of stack %s: nothing was rolled back"
+              "revision %s is no longer the newest of stack %s: nothing was rolled back. Choose a revision from \"waggle stack history\""
                   .formatted(request.from().get(), stack.name())));
     }
     StackRevision target =

@@ -237,7 +237,8 @@ record ServicesWriter(
                   step.spec(),
                   wanted.logins().forImageOf(step.spec()),
                   wanted.target().isPresent(),
-                  context));
+                  context),
+          refusal -> Remedies.ofService(draft.state(), step.spec(), refusal));
     }
     if (wanted.target().isPresent()
         && !step.spec().isJob()

@@ -151,7 +151,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
 
     DesiredStack next = wanted.apply(draft.state());
     if (next.services().isEmpty()) {
-      throw refusal("the stack would have no service: remove it with \"docker stack rm\"");
+      throw refusal(
+          "the stack would have no service: give --profile, or remove it with \"docker stack rm\"");
     }
     StackWriter.Written written = StackWriter.write(draft, context, before, next);
     Optional<Long> target = next.target().map(StackRevision::number);

@@ -91,7 +91,11 @@ record StackWriter(
             .findFirst()
             .orElse(null);
     if (stored == null) {
-      wanted.attempt("network", name, () -> NetworkCommands.create(spec).decide(draft, context));
+      wanted.attempt(
+          "network",
+          name,
+          () -> NetworkCommands.create(spec).decide(draft, context),
+          Remedies::ofNetwork);
       List<StackPlan.Field> fields = List.of();
       if (DefaultEncryption.isEncrypted(DefaultEncryption.applied(draft.state(), spec))) {
         fields = List.of(StackFields.hidden("Encrypted", Action.CREATE));
@@ -138,7 +142,7 @@ record StackWriter(
     String type = secret ? "secret" : "config";
     String name = spec.nameOrEmpty();
     PayloadSpec oldSpec = StackPayloads.current(draft.state(), secret, name).orElse(null);
-    wanted.attempt(type, name, () -> StackPayloads.put(draft, spec, context));
+    wanted.attempt(type, name, () -> StackPayloads.put(draft, spec, context), Remedies::ofPayload);
     PayloadSpec newSpec = StackPayloads.current(draft.state(), secret, name).orElseThrow();
     if (oldSpec == null) {
       changes.add(

@@ -16,6 +16,8 @@ import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.manager.core.membership.cluster.SecretDrivers;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.RegistryError;
 import dev.waggle.model.image.Blob;
 import dev.waggle.model.image.ImageContent;
@@ -43,6 +45,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The stack {@code shop}, deployed from text as the REST resource does it. */
@@ -71,6 +74,11 @@ public final class Shop {
           image: web:1
           depends_on: [migrate]
       """;
+
+  /** An option, a command, or a clause that begins with an order. */
+  private static final Pattern REMEDY =
+      Pattern.compile(
+          " --\\w|\"(docker|waggle) |[.:;] (?i:add|change|choose|copy|correct|deploy|give|make|name|plan|publish|remove|rename|set|start|try|upgrade|write) ");
 
   final PolicyWorld world = new PolicyWorld();
   final Registry registry = new Registry();
@@ -181,23 +189,25 @@ public final class Shop {
   }
 
   StackPlan plan(String yaml) {
-    return command("shop", request(yaml))
-        .decide(new Draft(world.state()), world.now())
-        .orThrow()
-        .plan()
-        .orElseThrow();
+    return decide(command("shop", request(yaml)), new Draft(world.state())).plan().orElseThrow();
   }
 
   StackCommand.Done submit(StackCommand command) {
     List<StackCommand.Done> done = new ArrayList<>();
-    world.change(
-        draft ->
-            done.add(
-                command
-                    .by("anna @ " + Clusters.nodeId("n1"))
-                    .decide(draft, world.now())
-                    .orThrow()));
+    world.change(draft -> done.add(decide(command.by("anna @ " + Clusters.nodeId("n1")), draft)));
     return done.get(0);
+  }
+
+  /** Whichever test provokes a refusal, it must say what resolves it. */
+  private StackCommand.Done decide(Command<StackCommand.Done> command, Draft draft) {
+    try {
+      return command.decide(draft, world.now()).orThrow();
+    } catch (RejectedException refused) {
+      if (!REMEDY.matcher(refused.rejection().reason()).find()) {
+        throw new AssertionError("a refusal names no way out", refused);
+      }
+      throw refused;
+    }
   }
 
   StackCommand.Done deploy(DeployRequest request) {

@@ -166,7 +166,17 @@ class StackDeployTest {
         .containsExactly(82L);
     assertThatThrownBy(
             () -> shop.submit(shop.command("other", shop.request(two.formatted(83, "", 81, "")))))
-        .hasMessageContaining("already in use");
+        .hasMessageContainingAll("already in use", "another number in ports");
+  }
+
+  @Test
+  void a_subnet_that_is_taken_is_refused_with_the_key_to_change() {
+    String file =
+        "{services: {web: {image: web}}, networks: {default: {ipam: {config: [{subnet: 10.9.0.0/24}]}}}}";
+    shop.deploy(file);
+
+    assertThatThrownBy(() -> shop.submit(shop.command("other", shop.request(file))))
+        .hasMessageContainingAll("network other_default", "overlaps", "ipam");
   }
 
   @Test
