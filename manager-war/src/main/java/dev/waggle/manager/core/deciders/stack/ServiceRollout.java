@@ -87,6 +87,11 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
           wanted,
           waitReason(slots)
               .or(() -> SpecProof.waitReason(state, service))
+              .or(
+                  () ->
+                      service.hold().isEmpty() && ImageWait.of(service).isEmpty()
+                          ? TaskWait.of(state, service)
+                          : Optional.empty())
               .orElseGet(this::updateMessage));
     }
     if (wanted == 0 && Place.isGlobal(service)) {
@@ -115,7 +120,12 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
                             ? ""
                             : " was stopped, and its restart policy allows no other")))
         .orElseGet(
-            () -> progress(Rollout.PROGRESSING, ready, wanted, waitReason(slots).orElse("")));
+            () ->
+                progress(
+                    Rollout.PROGRESSING,
+                    ready,
+                    wanted,
+                    waitReason(slots).or(() -> TaskWait.of(state, service)).orElse("")));
   }
 
   private Part ofStopped() {

@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 public final class IdealAgents {
 
   static final long STOP_MILLIS = 1_000;
-  static final long JOB_MILLIS = 2_000;
+  private static final long JOB_MILLIS = 2_000;
 
   private final ClusterState real;
   private final SpecProof proof = new SpecProof();

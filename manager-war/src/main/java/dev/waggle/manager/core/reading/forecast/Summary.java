@@ -1,7 +1,6 @@
 package dev.waggle.manager.core.reading.forecast;
 
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
-import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.meta.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,9 +43,6 @@ final class Summary {
       return sentences;
     }
     addTaskCounts(sentences);
-    if (start > 0) {
-      sentences.add(durationSentence());
-    }
     if (replaced > 0 && effects.minRunning() > 0) {
       int before = effects.services().stream().mapToInt(ServiceEffect::runningBefore).sum();
       sentences.add(
@@ -118,46 +114,6 @@ final class Summary {
       return ", all at once";
     }
     return ", " + (atOnce == 1 ? "one" : atOnce) + " at a time";
-  }
-
-  private String durationSentence() {
-    boolean hasJob =
-        effects.services().stream()
-            .anyMatch(e -> e.service().spec().isJob() && e.starts().findAny().isPresent());
-    boolean hasLoss =
-        managers.isPresent()
-            && effects.withRequest().requestNodes().stream()
-                .anyMatch(node -> NodeStanding.isLost(effects.withRequest().latest(), node));
-    return "%s about %s if %s%s."
-        .formatted(
-            hasLoss ? "Once the leader has noticed the loss, it takes" : "It takes",
-            Words.roughly(effects.duration()),
-            assumedStarts(),
-            hasJob ? " and a job's task is done in " + IdealAgents.JOB_MILLIS / 1_000 + " s" : "");
-  }
-
-  private String assumedStarts() {
-    List<StartTimes> all =
-        effects.services().stream()
-            .filter(effect -> effect.starts().findAny().isPresent())
-            .map(effect -> effect.trace().startTimes())
-            .distinct()
-            .toList();
-    if (all.size() > 1 && replaced == 0) {
-      long slowest = all.stream().mapToLong(StartTimes::usual).max().orElseThrow();
-      return "each task starts within " + slowest / 1_000 + " s";
-    }
-    if (all.size() != 1) {
-      return "tasks start as quickly as last time";
-    }
-    StartTimes times = all.get(0);
-    boolean waitsForCheck = replaced > 0 && !isMove && times.first() > times.usual();
-    return "each task starts in "
-        + times.usual() / 1_000
-        + " s"
-        + (waitsForCheck
-            ? " and the first passes its health check after " + times.first() / 1_000 + " s"
-            : "");
   }
 
   /** Returns the button's label: "Start 3 tasks" if one verb covers the plan, else the title. */

@@ -20,8 +20,10 @@ import dev.waggle.model.stack.Reason;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackStatus;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.TaskStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +55,33 @@ class StackStatusTest {
     world.newLeader(Duration.ZERO);
     shop.converge();
     assertThat(world.dueMillis()).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_wait_names_the_node_and_what_it_does(boolean isUpdate) {
+    if (isUpdate) {
+      shop.rollOut(ONE.formatted("").replace("web:1", "web:0"));
+    }
+    world.hang(task -> true);
+    shop.deploy(ONE.formatted(""));
+    world.pass(2);
+    assertThat(part("shop_web").text()).matches("on n\\d: waiting for the node to take the task");
+
+    report(
+        status -> status.withState(TaskState.PREPARING).withMessage("pulling the image: 1 of 3"));
+    assertThat(part("shop_web").text()).endsWith(": pulling the image: 1 of 3");
+
+    report(status -> status.withState(TaskState.STARTING));
+    assertThat(part("shop_web").text()).containsAnyOf("any health check", "to become healthy");
+  }
+
+  private void report(UnaryOperator<TaskStatus> change) {
+    world.change(
+        draft ->
+            world.tasks("shop_web").stream()
+                .filter(task -> !task.state().isTerminal())
+                .forEach(task -> draft.put(task.withStatus(change.apply(task.status())))));
   }
 
   @ParameterizedTest

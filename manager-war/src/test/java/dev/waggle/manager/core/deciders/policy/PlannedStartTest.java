@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.ServiceFixture;
-import dev.waggle.manager.core.state.decision.AllOrNone;
-import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.container.Healthcheck;
 import dev.waggle.model.task.TaskState;
@@ -30,8 +28,8 @@ class PlannedStartTest {
     return world.tasks("web").stream().filter(task -> task.state() == state).toList();
   }
 
-  private String duration(ServiceFixture next) {
-    return world.forecast().plan(world.write(spec(next))).summary().get(1);
+  private long seconds(ServiceFixture next) {
+    return world.forecast().plan(world.write(spec(next))).takes().toSeconds();
   }
 
   @BeforeEach
@@ -42,8 +40,7 @@ class PlannedStartTest {
 
   @Test
   void a_plan_uses_the_last_real_start() {
-    assertThat(duration(web.image("web:2")))
-        .isEqualTo("It takes about 22 s if each task starts in 7 s.");
+    assertThat(seconds(web.image("web:2"))).isEqualTo(22);
   }
 
   @Test
@@ -52,22 +49,12 @@ class PlannedStartTest {
         EngineJson.api().fromJson("{\"Test\":[\"CMD\",\"true\"]}", Healthcheck.class);
 
     assertThat(
-            duration(
+            seconds(
                 web.task(
                     task ->
                         task.withContainerSpec(
                             task.containerOrEmpty().withHealthcheck(Optional.of(check))))))
-        .isEqualTo(
-            "It takes about 45 s if each task starts in 7 s and the first passes its health check after 30 s.");
-  }
-
-  @Test
-  void a_plan_that_only_starts_tasks_speaks_of_no_last_time() {
-    Command<?> both =
-        AllOrNone.of(List.of(world.write(spec(web.replicas(4))), world.write(spec(service("db")))));
-
-    assertThat(world.forecast().plan(both).summary())
-        .anyMatch(line -> line.endsWith("if each task starts within 7 s."));
+        .isEqualTo(45);
   }
 
   @Test
@@ -76,6 +63,6 @@ class PlannedStartTest {
     List.of(40, 4, 4).forEach(this::startWaitingTasksIn);
     world.pass(10);
 
-    assertThat(duration(web.image("web:3"))).startsWith("It takes about 49 s");
+    assertThat(seconds(web.image("web:3"))).isEqualTo(49);
   }
 }

@@ -90,10 +90,8 @@ class PlanTest {
     assertThat(plan.action()).isEqualTo("Replace 5 tasks");
     assertThat(changes(plan)).containsExactly("web: Image alpine → alpine:2");
     assertThat(plan.summary())
-        .containsExactly(
-            "5 tasks are replaced, one at a time.",
-            "It takes about 15 s if each task starts in 2 s.",
-            "Never fewer than 4 of 5 run.");
+        .containsExactly("5 tasks are replaced, one at a time.", "Never fewer than 4 of 5 run.");
+    assertThat(plan.takes()).hasSeconds(15);
     assertThat(plan.nodesExact()).isTrue();
   }
 
@@ -110,10 +108,8 @@ class PlanTest {
     Plan plan = plan(swarm(running(paced, 5)), image("web", "alpine:2"));
 
     assertThat(plan.summary())
-        .containsExactly(
-            "5 tasks are replaced, 2 at a time.",
-            "It takes about 2 min if each task starts in 2 s.",
-            "Never fewer than 5 of 5 run.");
+        .containsExactly("5 tasks are replaced, 2 at a time.", "Never fewer than 5 of 5 run.");
+    assertThat(plan.takes().toMinutes()).isEqualTo(2);
     assertThat(plan.exact()).isTrue();
     assertThat(plan.nodesExact()).as("depends on which of two tasks starts first").isFalse();
   }
