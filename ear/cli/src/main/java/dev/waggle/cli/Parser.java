@@ -8,6 +8,7 @@ import dev.waggle.model.meta.Spelling;
 import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -18,15 +19,20 @@ import picocli.CommandLine.ParseResult;
 /** Parses a command's arguments with picocli, whose own errors would quote secret values. */
 record Parser(CommandSpec model) {
   Subcommand parse(List<String> words) {
+    boolean clusters = model.name().matches("stack (exec|run|logs)");
+    if (clusters) {
+      // As an option, "--" would begin a cluster: --use-aliases would be "-u se-aliases".
+      model.remove(model.findOption("--"));
+    }
     model
         .parser()
         .expandAtFiles(false)
         .overwrittenOptionsAllowed(true)
         .allowOptionsAsOptionParameters(true)
-        .posixClusteredShortOptionsAllowed(model.name().matches("stack (exec|run|logs)"))
+        .posixClusteredShortOptionsAllowed(clusters)
         .stopAtPositional(model.userObject() instanceof ContainerCommand)
         .unmatchedArgumentsAllowed(true)
-        .endOfOptionsDelimiter("\0"); // so that options after "--" are still parsed
+        .endOfOptionsDelimiter(clusters ? "--" : "\0"); // others parse options after "--", too
     ParseResult result;
     try {
       result = model.commandLine().parseArgs(words.toArray(String[]::new));
@@ -105,8 +111,14 @@ record Parser(CommandSpec model) {
         ((Subcommand) model.userObject())
             .alternatives().entrySet().stream()
                 .filter(row -> name.matches(row.getKey()))
-                .map(row -> "; " + row.getValue())
+                .map(Map.Entry::getValue)
                 .findAny()
+                .or(
+                    () ->
+                        model.name().startsWith("stack ")
+                            ? ComposeAdvice.load().ofOption(model.name(), name)
+                            : Optional.empty())
+                .map(text -> "; " + text)
                 .orElseGet(() -> suggestion(name, model.optionsMap().keySet()));
     return Failure.usage("unknown option" + detail + advice);
   }

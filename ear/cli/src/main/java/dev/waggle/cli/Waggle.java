@@ -41,6 +41,7 @@ import java.nio.file.InvalidPathException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -100,16 +101,11 @@ public final class Waggle {
   private static final String DOCKER_COMMANDS =
       "(service|secret|config|network|swarm|context|system|container|plugin)( [a-z-]+)?"
           + "|image (build|history|import|inspect|load|prune|pull|push|save|tag)"
-          + "|inspect|info|events|stats|login|volume (create|inspect|prune|update)"
+          + "|inspect|info|login|volume (create|inspect|prune|update)"
           + "|node (ls|list|ps|inspect|update|promote|demote|rm|remove)";
 
-  /** What to type instead of Compose's commands, keyed by a regular expression. */
-  private static final Map<String, String> COUNTERPARTS =
-      Map.of(
-          "stack (up|create|pull)", "use \"waggle stack deploy\"",
-          "stack (build|push)", "use \"waggle stack deploy --build\"",
-          "stack scale", "use \"docker service scale STACK_SERVICE=N\"",
-          "stack (top|stats)", "use \"waggle top --stack NAME\"");
+  /** Any other word after {@code up} is taken for Compose's. */
+  private static final String UP_WORDS = "--nodes(=.*)?|[\\d-]*";
 
   private Waggle() {}
 
@@ -134,8 +130,10 @@ public final class Waggle {
     boolean known = commands.containsKey(name) || !commandsIn(name).isEmpty();
     Failure failure;
     try {
+      if (!commands.containsKey(name)) {
+        refuseCompose(oneWord.matches("stack|compose") ? rest.subList(1, rest.size()) : rest);
+      }
       for (String typed : List.of(twoWords, oneWord)) {
-        COUNTERPARTS.forEach((verbs, advice) -> Failure.require(!typed.matches(verbs), advice));
         Failure.require(
             !typed.matches(DOCKER_COMMANDS),
             "use \"docker " + typed + "\", with DOCKER_HOST or a context set to a Waggle node");
@@ -153,6 +151,12 @@ public final class Waggle {
             known ? commandsIn(name) : Help.topics());
       }
       List<String> arguments = rest.subList(name.equals(oneWord) ? 1 : 2, rest.size());
+      if (name.equals("up") && !arguments.stream().allMatch(word -> word.matches(UP_WORDS))) {
+        throw Failure.usage(
+            UpCommand.MEANING
+                + ". For Compose's up, "
+                + ComposeAdvice.load().ofLine(rest).orElseThrow());
+      }
       return adapt.apply(new Parser(model(name)).parse(arguments)).run(call);
     } catch (Failure e) {
       failure = e;
@@ -170,12 +174,19 @@ public final class Waggle {
     return failure.status;
   }
 
+  private static void refuseCompose(List<String> words) {
+    Optional<String> advice = ComposeAdvice.load().ofLine(words);
+    Failure.require(advice.isEmpty(), advice.orElse(""));
+  }
+
   private static Failure unknown(String typed, List<String> known) {
     if (!typed.isEmpty() && !commandsIn(typed).isEmpty()) {
       return Failure.usage("use one of: " + String.join(", ", known));
     }
-    String guess = commands().containsKey("stack " + typed) ? "stack " + typed : typed;
-    return Failure.usage("unknown command: " + typed + Parser.suggestion(guess, known));
+    if (typed.equals("compose")) {
+      return Failure.usage("use one of: " + String.join(", ", commandsIn("stack")));
+    }
+    return Failure.usage("unknown command: " + typed + Parser.suggestion(typed, known));
   }
 
   /** All commands by their names, such as {@code stack deploy}. */

@@ -81,7 +81,7 @@ class WaggleTest {
   @ParameterizedTest
   @CsvSource({
     "stakc deploy, Did you mean stack?",
-    "deploy, Did you mean stack deploy?",
+    "deploy, waggle stack deploy",
     "stack delpoy, Did you mean stack deploy?",
     "help bakcup, Did you mean backup?",
     "console list, Did you mean console ls?",
@@ -150,6 +150,6 @@ class WaggleTest {
 
   @Test
   void an_option_in_the_place_of_a_command_is_named_without_its_value() {
-    Typed.run(home, "stack --password=secret deploy").failed(2, "stack --password (");
+    Typed.run(home, "stack --password=secret").failed(2, "stack --password (");
   }
 }

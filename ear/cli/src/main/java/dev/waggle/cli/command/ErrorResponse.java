@@ -35,6 +35,13 @@ public final class ErrorResponse extends IOException {
     return message;
   }
 
+  /**
+   * The message without the gRPC prefix, which Docker's API has, and which tells a user nothing.
+   */
+  public String plain() {
+    return message.replaceFirst("^rpc error: code = \\w+ desc = ", "");
+  }
+
   public int status() {
     return status;
   }
@@ -50,8 +57,11 @@ public final class ErrorResponse extends IOException {
 
   /** Whether a retry may succeed. As in Docker, only its text marks a 500 as temporary. */
   public boolean isTemporary() {
-    return isUnavailable()
-        || message.matches("(?s).*(does not have a leader|lost leader status|deadline exceeded).*");
+    return isUnavailable() || lacksLeader();
+  }
+
+  public boolean lacksLeader() {
+    return message.matches("(?s).*(does not have a leader|lost leader status|deadline exceeded).*");
   }
 
   /** Returns whether the status is 503, as without a leader. A write may still be applied. */

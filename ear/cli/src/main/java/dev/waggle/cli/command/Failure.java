@@ -65,7 +65,7 @@ public final class Failure extends RuntimeException {
     }
     return new Failure(
         error.hasMessage()
-            ? error.getMessage()
+            ? error.plain()
             : "the node responded with status " + error.status() + ": see its log");
   }
 

@@ -5,6 +5,7 @@ import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.SwarmCommand;
+import dev.waggle.cli.stack.StackChoice;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.protocol.Paths;
 import java.util.List;
@@ -26,11 +27,15 @@ public final class ExplainCommand extends SwarmCommand {
     Failure.require(
         rebalance == service.isEmpty(), "explain needs either one service or --rebalance");
     try (Connection leader = target.localFirst(call)) {
-      String path = Paths.EXPLAIN_SERVICE.replace("{id}", service);
       List<String> lines =
           rebalance
               ? leader.get(Paths.REBALANCE, RebalanceAnswer.class).lines()
-              : leader.get(path, ServiceAnswer.class).lines();
+              : leader
+                  .get(
+                      Paths.EXPLAIN_SERVICE.replace(
+                          "{id}", StackChoice.fullName(call, leader, service)),
+                      ServiceAnswer.class)
+                  .lines();
       for (String line : lines) { // a server's terminal may show only ASCII
         call.terminal().print(line.replace("→", "->").replace(Printable.ELLIPSIS, "..."));
       }

@@ -1,14 +1,16 @@
 package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.DockerCli;
+import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.stack.Reason;
+import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.Paths;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,10 +24,15 @@ import picocli.CommandLine.Spec;
 public abstract class DockerStackCommand extends StackCommand {
   @Spec CommandSpec model = CommandSpec.create();
 
-  abstract List<String> stacks(Invocation call);
+  abstract List<String> stacks(Invocation call, StackApi api);
 
   /** The options that {@code docker} gets beyond the user's. */
   List<String> defaults(StackApi api, List<String> stacks) {
+    return List.of();
+  }
+
+  /** What {@code docker}'s output does not tell. */
+  List<String> remarks(StackApi api, List<String> stacks) {
     return List.of();
   }
 
@@ -39,11 +46,13 @@ public abstract class DockerStackCommand extends StackCommand {
             .forEach(value -> docker.add(option.longestName() + "=" + value));
       }
     }
-    List<String> stacks = stacks(call);
+    List<String> stacks = stacks(call, api);
     api.call("GET", Paths.SETTINGS, ""); // fails at Docker's own swarm, whose stacks are not meant
     docker.addAll(defaults(api, stacks));
     docker.addAll(stacks);
-    return new DockerCli(call.caller(), api.connection()).run(docker);
+    int status = new DockerCli(call.caller(), api.connection()).run(docker);
+    remarks(api, stacks).forEach(call.terminal()::printErr);
+    return status;
   }
 
   @Command(name = "stack ls")
@@ -52,7 +61,7 @@ public abstract class DockerStackCommand extends StackCommand {
     String format = "";
 
     @Override
-    List<String> stacks(Invocation call) {
+    List<String> stacks(Invocation call, StackApi api) {
       return List.of();
     }
   }
@@ -75,8 +84,8 @@ public abstract class DockerStackCommand extends StackCommand {
     boolean quiet;
 
     @Override
-    List<String> stacks(Invocation call) {
-      return List.of(name.orElseGet(() -> stack.name(call)));
+    List<String> stacks(Invocation call, StackApi api) {
+      return List.of(stack.name(call, name));
     }
   }
 
@@ -85,43 +94,90 @@ public abstract class DockerStackCommand extends StackCommand {
     private static final List<TaskState> CURRENT =
         List.of(TaskState.READY, TaskState.RUNNING, TaskState.COMPLETE);
 
+    /** The one service that is meant, by its full name. */
+    private Optional<String> service = Optional.empty();
+
     @Option(names = "--no-trunc")
     boolean noTrunc;
 
     @Option(names = "--no-resolve")
     boolean noResolve;
 
+    /** As in Compose, "ps web" lists a service, unless a stack has that name. */
+    @Override
+    List<String> stacks(Invocation call, StackApi api) {
+      if (name.filter(word -> word.matches(PATH_SAFE) && api.status(word).isEmpty()).isPresent()) {
+        Optional<String> own = stack.stack.or(() -> StackChoice.ofProject(call));
+        service =
+            own.map(one -> one + "_" + name.get())
+                .filter(full -> StackChoice.exists(api.connection(), full));
+        if (service.isPresent()) {
+          return List.of(own.orElseThrow());
+        }
+      }
+      return super.stacks(call, api);
+    }
+
+    private boolean isTable() {
+      return format.isEmpty() && !quiet;
+    }
+
     @Override
     List<String> defaults(StackApi api, List<String> stacks) {
       List<String> options = new ArrayList<>();
-      if (format.isEmpty() && !quiet) {
-        options.add("--format=table {{.Name}}\\t{{.Node}}\\t{{.CurrentState}}\\t{{.Error}}");
+      if (isTable()) {
+        options.add("--no-trunc"); // or docker cuts the errors
+        options.add(
+            "--format=table "
+                + (noTrunc ? "{{.Name}}.{{.ID}}" : "{{.Name}}")
+                + "\\t{{.Node}}\\t{{.CurrentState}}\\t{{.Error}}");
       }
+      service.ifPresent(full -> options.add("--filter=service=" + full));
       // If all tasks have ended, their errors say more than "nothing found in stack".
       if (filters.isEmpty()
-          && api.list("/tasks", "label", Labels.STACK + "=" + stacks.get(0), Task.class).stream()
+          && service
+              .map(api::tasksOf)
+              .orElseGet(
+                  () -> api.list("/tasks", "label", Labels.STACK + "=" + stacks.get(0), Task.class))
+              .stream()
               .anyMatch(task -> CURRENT.contains(task.desiredState()))) {
         CURRENT.forEach(state -> options.add("--filter=desired-state=" + state.apiName()));
       }
       return options;
     }
+
+    /** The current task of a crash loop has no error, and may even run. */
+    @Override
+    List<String> remarks(StackApi api, List<String> stacks) {
+      return stacks.stream()
+          .filter(one -> isTable() && filters.isEmpty() && one.matches(PATH_SAFE))
+          .flatMap(one -> api.status(one).stream())
+          .flatMap(status -> status.services().stream())
+          .filter(part -> part.state() != Rollout.CONVERGED || part.has(Reason.STOPPED))
+          .filter(part -> !part.text().isEmpty())
+          .filter(part -> service.orElse(part.name()).equals(part.name()))
+          .map(part -> part.name() + ": " + part.text())
+          .toList();
+    }
   }
 
   @Command(name = "stack rm")
   public static final class Rm extends DockerStackCommand {
-    @Parameters(arity = "1..*", paramLabel = "NAME")
+    @Parameters(paramLabel = "NAME")
     List<String> names = new ArrayList<>();
 
     @Option(names = {"-d", "--detach"})
     boolean detach;
 
     @Override
-    public Map<String, String> alternatives() {
-      return Map.of("-v|--volumes", "use waggle stack down -v");
-    }
-
-    @Override
-    List<String> stacks(Invocation call) {
+    List<String> stacks(Invocation call, StackApi api) {
+      // Compose's rm removes only ended containers, so that habit must not find the stack.
+      if (names.isEmpty()) {
+        throw Failure.usage(
+            "stack rm removes a whole stack, so it needs the name: waggle stack rm "
+                + StackChoice.ofProject(call).orElse("NAME")
+                + ". Ended containers are removed without it");
+      }
       return names;
     }
   }

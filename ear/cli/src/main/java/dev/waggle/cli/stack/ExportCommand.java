@@ -2,19 +2,23 @@ package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Matches;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "stack export")
 public final class ExportCommand extends StackCommand {
 
-  @Parameters(index = "0", paramLabel = "NAME")
-  @Matches(regex = NAME, expected = "a name from \"docker stack ls\"")
-  String stack = "";
+  @Mixin final StackChoice choice = new StackChoice();
+
+  @Parameters(index = "0", arity = "0..1", paramLabel = "NAME")
+  @Matches(regex = NAME, expected = "a name from \"waggle stack ls\"")
+  Optional<String> name = Optional.empty();
 
   @Override
   int run(Invocation call, StackApi api) {
-    call.terminal().printDocument(api.get(stack, "export"));
+    call.terminal().printDocument(api.get(choice.name(call, name), "export"));
     return Exit.DONE;
   }
 }

@@ -9,7 +9,9 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.model.stack.RevisionChanges;
 import dev.waggle.model.stack.RevisionSummary;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -18,9 +20,11 @@ public final class HistoryCommand extends StackCommand {
 
   private static final String CHANGES = "changes/details";
 
-  @Parameters(index = "0", paramLabel = "NAME")
-  @Matches(regex = NAME, expected = "a name from \"docker stack ls\"")
-  String stack = "";
+  @Mixin final StackChoice choice = new StackChoice();
+
+  @Parameters(index = "0", arity = "0..1", paramLabel = "NAME")
+  @Matches(regex = NAME, expected = "a name from \"waggle stack ls\"")
+  Optional<String> name = Optional.empty();
 
   @Option(names = "--format", paramLabel = "text|json")
   String format = "";
@@ -30,6 +34,7 @@ public final class HistoryCommand extends StackCommand {
 
   @Override
   int run(Invocation call, StackApi api) {
+    String stack = choice.name(call, name);
     Terminal terminal = call.terminal();
     String json = api.get(stack, changes && format.equals("json") ? CHANGES : "revisions");
     if (format.equals("json")) {

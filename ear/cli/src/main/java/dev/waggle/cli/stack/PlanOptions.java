@@ -65,6 +65,12 @@ final class PlanOptions extends ComposeOptions {
             builds.isBuilt(service, stack, api, only.isEmpty() ? terminal::printErr : line -> {}));
     int stackRules = rules.map(Integer::valueOf).orElseGet(() -> api.rules(stack));
     LoadedStack loaded = services.load(project, stack, chosen, stackRules);
+    String namesake = stack + "_" + stack;
+    if (name.isPresent()
+        && (loaded.places().containsKey(namesake) || loaded.inactive().contains(namesake))) {
+      refuseService(stack, project, api);
+      loaded = services.load(project, stack, chosen, stackRules);
+    }
     if (loaded.isRefused()) {
       report(loaded, terminal);
     }
@@ -128,6 +134,19 @@ final class PlanOptions extends ComposeOptions {
             builder.build(loaded, only.map(loaded::buildsFor).orElse(all), project.directory()));
     all.forEach(one -> images.putIfAbsent(one, loaded.service(one).orElseThrow().imageOrEmpty()));
     return images;
+  }
+
+  /** After {@code docker compose up web}, "deploy web" would start a second copy of the project. */
+  private void refuseService(String typed, Project project, StackApi api) {
+    String own = project.load(Optional.empty(), dialectOr(Dialect.COMPOSE)).name();
+    if (!own.equals(typed)
+        && own.matches(StackCommand.PATH_SAFE)
+        && api.status(typed).isEmpty()
+        && api.status(own).isPresent()) {
+      throw new Failure(
+          "%1$s is a service of the stack %2$s, and a deploy takes a stack's name. Use --only %1$s. For a second stack named %1$s, set COMPOSE_PROJECT_NAME=%1$s"
+              .formatted(typed, own));
+    }
   }
 
   private String nameOf(Project project, Terminal terminal) {

@@ -9,19 +9,28 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "stack rollback")
 public final class RollbackCommand extends StackCommand.WithTimeout {
+  private static final String NUMBER = "[1-9]\\d{0,17}";
+
   @Mixin final RolloutOptions rollout = new RolloutOptions();
 
-  @Parameters(index = "0", paramLabel = "NAME")
-  @Matches(regex = NAME, expected = "a name from \"docker stack ls\"")
-  String stack = "";
+  @Mixin final StackChoice choice = new StackChoice();
+
+  @Parameters(index = "0", arity = "0..1", paramLabel = "NAME")
+  @Matches(regex = NAME, expected = "a name from \"waggle stack ls\"")
+  Optional<String> name = Optional.empty();
 
   @Parameters(index = "1", arity = "0..1", paramLabel = "REVISION")
-  @Matches(regex = "[1-9]\\d{0,17}", expected = "a revision from \"waggle stack history\"")
+  @Matches(regex = NUMBER, expected = "a revision from \"waggle stack history\"")
   Optional<String> revision = Optional.empty();
 
   @Override
   int run(Invocation call, StackApi api) {
+    // In "rollback 3" the number is a revision, unless a stack has that name.
+    boolean isRevision =
+        revision.isEmpty()
+            && name.filter(word -> word.matches(NUMBER) && api.status(word).isEmpty()).isPresent();
+    String stack = choice.name(call, isRevision ? Optional.empty() : name);
     return new Deployment(stack, rollout, api, call.terminal(), logins(call))
-        .rollBack(revision.map(Long::valueOf));
+        .rollBack((isRevision ? name : revision).map(Long::valueOf));
   }
 }

@@ -77,7 +77,7 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
     advice(stack, pending).forEach(terminal::printErr);
     throw new Failure(
         Exit.UNKNOWN,
-        "timed out, and revision " + revision + " still rolls out: see docker stack ps " + stack);
+        "timed out, and revision " + revision + " still rolls out: see waggle stack ps " + stack);
   }
 
   private int reportSuccess(StackStatus current, boolean isFresh) {

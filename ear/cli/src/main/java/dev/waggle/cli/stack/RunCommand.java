@@ -8,7 +8,6 @@ import dev.waggle.compose.convert.CommandWords;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.RunRequest;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -28,17 +27,6 @@ public final class RunCommand extends ContainerCommand {
   @Option(names = "--entrypoint", paramLabel = "COMMAND")
   @Matches(regex = "(?s).*", expected = "a command")
   Optional<String> entrypoint = Optional.empty();
-
-  @Override
-  public Map<String, String> alternatives() {
-    return Map.of(
-        "-[pP]|--publish|--service-ports|--use-aliases",
-        "a run takes no requests: deploy a service for that",
-        "-v|--volume",
-        "add the volume to the service, or pipe the data through standard input",
-        "--pull",
-        "use --build, which takes the image that a deploy would");
-  }
 
   @Override
   int run(Invocation call, StackApi api) {

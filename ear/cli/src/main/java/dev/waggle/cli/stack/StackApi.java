@@ -45,6 +45,10 @@ final class StackApi {
   private static final Pattern TRANSIENT =
       Pattern.compile("leader|deadline exceeded|being prepared");
 
+  private static final int QUIET_POLLS = 30;
+  private static final String NO_LEADER =
+      "the managers have no leader yet. To elect one, more than half of them must be online";
+
   private final Connection connection;
   private final Terminal terminal;
   private final Polling polling;
@@ -254,7 +258,9 @@ final class StackApi {
   }
 
   private HttpAnswer send(String method, String path, String json, boolean writes) {
-    for (boolean first = true; ; first = false) {
+    // An election or a restart is over sooner than a message about it would help.
+    long quietUntil = System.nanoTime() + polling.pause().multipliedBy(QUIET_POLLS).toNanos();
+    for (boolean said = false; ; ) {
       String problem;
       try {
         HttpAnswer answer =
@@ -265,7 +271,8 @@ final class StackApi {
         if (!retry) {
           return answer;
         }
-        problem = ErrorResponse.of(answer).getMessage();
+        ErrorResponse error = ErrorResponse.of(answer);
+        problem = error.lacksLeader() ? NO_LEADER : error.plain();
       } catch (IOException e) {
         mayHaveWritten |= writes;
         problem = "no answer from " + swarm() + " (" + e.getMessage() + ")";
@@ -276,8 +283,9 @@ final class StackApi {
       if (!deadline.awaitNextPoll()) {
         throw new Failure("timed out: " + problem);
       }
-      if (first) {
-        terminal.printErr("trying again: " + problem);
+      if (!said && System.nanoTime() - quietUntil > 0) {
+        said = true;
+        terminal.printErr("waiting: " + problem);
       }
     }
   }

@@ -1,14 +1,17 @@
 package dev.waggle.cli.stack;
 
+import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Matches;
 import dev.waggle.compose.LoadedStack;
+import dev.waggle.json.EngineJson;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.StackName;
+import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,7 +22,7 @@ import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
 /** The options that name a deployed stack. By default it is the one that a deploy would write. */
-final class StackChoice {
+public final class StackChoice {
   @Option(names = "--stack", paramLabel = "NAME")
   @Matches(regex = StackCommand.NAME, expected = "a name from \"waggle stack ls\"")
   Optional<String> stack = Optional.empty();
@@ -64,19 +67,59 @@ final class StackChoice {
     }
   }
 
+  /** For a command that also takes the name as an argument. */
+  String name(Invocation call, Optional<String> argument) {
+    return argument.orElseGet(() -> name(call));
+  }
+
+  /** Returns the stack of the project in this directory, if there is one. */
+  public static Optional<String> ofProject(Invocation call) {
+    try {
+      return nameOf(new StackChoice().load(call), call);
+    } catch (InvalidPathException e) {
+      return Optional.empty(); // explain runs in the user's locale, and needs no project
+    }
+  }
+
+  /** Resolves a short name in the project's directory. A service of just that name comes first. */
+  public static String fullName(Invocation call, Connection swarm, String service) {
+    return ofProject(call)
+        .map(stack -> stack + "_" + service)
+        .filter(full -> exists(swarm, full) && !exists(swarm, service))
+        .orElse(service);
+  }
+
+  /** Compares the name, because the route also takes the start of an id, such as "db". */
+  static boolean exists(Connection swarm, String service) {
+    return swarm
+        .tryGet("/services/" + service, Connection.TIMEOUT)
+        .filter(json -> EngineJson.api().fromJson(json, Service.class).name().equals(service))
+        .isPresent();
+  }
+
   private String nameOfProject(Invocation call) {
-    LoadedStack loaded = project(call).load(Optional.empty(), Dialect.COMPOSE);
+    LoadedStack loaded = load(call);
+    Optional<String> name = nameOf(loaded, call);
+    if (name.isEmpty()) {
+      call.terminal().printErr(loaded.notes());
+      throw Failure.usage(
+          "cannot tell the stack: correct the error, run this in the project's directory, or give --stack NAME");
+    }
+    return name.get();
+  }
+
+  private LoadedStack load(Invocation call) {
+    return project(call).load(Optional.empty(), Dialect.COMPOSE);
+  }
+
+  private static Optional<String> nameOf(LoadedStack loaded, Invocation call) {
     // A file that was not read may have named another stack. The environment overrides all files.
     boolean inDoubt =
         !loaded.name().equals(call.caller().environment().get("COMPOSE_PROJECT_NAME"))
             && loaded.notes().stream()
                 .anyMatch(note -> note.isError() && note.key().matches("|name"));
-    if (inDoubt || !loaded.name().matches(StackCommand.PATH_SAFE)) {
-      call.terminal().printErr(loaded.notes());
-      throw Failure.usage(
-          "cannot tell the stack: correct the error, run this in the project's directory, or give --stack NAME");
-    }
-    return loaded.name();
+    return Optional.of(loaded.name())
+        .filter(name -> !inDoubt && name.matches(StackCommand.PATH_SAFE));
   }
 
   /** Returns the services with these short or full names, or all of them for no name. */

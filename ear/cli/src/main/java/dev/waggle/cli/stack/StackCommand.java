@@ -36,12 +36,9 @@ abstract class StackCommand extends SwarmCommand {
     return Map.of(
         "--orchestrator", "leave it out",
         "--skip-interpolation", "write $$ for a dollar sign that is no variable",
-        "--dry-run", "use waggle stack plan",
         "--context", "set DOCKER_CONTEXT",
         "-H|--host", "set DOCKER_HOST",
-        "--tls.*", "set DOCKER_TLS_VERIFY and DOCKER_CERT_PATH",
-        "-p|--project-name", "give the stack's name as the last argument",
-        "--remove-orphans", "use --prune");
+        "--tls.*", "set DOCKER_TLS_VERIFY and DOCKER_CERT_PATH");
   }
 
   @Override

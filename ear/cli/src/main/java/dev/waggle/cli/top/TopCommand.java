@@ -5,6 +5,7 @@ import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.SwarmCommand;
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.stack.StackChoice;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.usage.UsageAnswer;
@@ -51,6 +52,7 @@ public final class TopCommand extends SwarmCommand {
             ? Screen.of(call.settings().getOrDefault("stdout", ""))
             : Optional.empty();
     try (Connection connection = target.dockerTarget(call.caller())) {
+      query.service = query.service.map(name -> StackChoice.fullName(call, connection, name));
       show(connection.get(query.path()), terminal, screen);
       // Java ignores SIGPIPE, so only checkError() ends a watch whose pipe was closed.
       while (watch && !terminal.out().checkError() && awaitRefresh.getAsBoolean()) {

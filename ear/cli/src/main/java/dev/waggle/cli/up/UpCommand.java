@@ -3,12 +3,16 @@ package dev.waggle.cli.up;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.Subcommand;
+import java.io.File;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "up")
 public final class UpCommand implements Subcommand {
+  public static final String MEANING =
+      "\"waggle up\" starts a swarm on this machine, to try Waggle";
 
   @Option(names = "--nodes", paramLabel = "N")
   @Matches(regex = "[1-9]?", expected = "a number from 1 to 9")
@@ -16,6 +20,10 @@ public final class UpCommand implements Subcommand {
 
   @Override
   public int run(Invocation call) throws InterruptedException {
+    if (Stream.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml")
+        .anyMatch(name -> new File(call.caller().workingDirectory(), name).exists())) {
+      call.terminal().printErr(MEANING + ". To run this project, use \"waggle stack deploy\"");
+    }
     new Up(call, nodes.filter(text -> !text.isEmpty()).map(Integer::valueOf)).runUntilStopped();
     return 0;
   }

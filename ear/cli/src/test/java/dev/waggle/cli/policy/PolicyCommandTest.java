@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.cli.Typed;
 import dev.waggle.testing.FakeNode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -121,6 +123,19 @@ class PolicyCommandTest {
   @Test
   void a_node_that_does_not_run_is_one_line() {
     Typed.run(directory.resolve("none"), "settings").failed(1, "start the node");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"other, shop_db", "db, db"})
+  void a_short_name_is_the_projects_unless_a_service_has_it(String found, String explained)
+      throws IOException {
+    Files.writeString(
+        directory.resolve("compose.yaml"), "{name: shop, services: {db: {image: db}}}");
+    String service = "{'ID':'" + "db".repeat(12) + "1','Spec':{'Name':'%s'}}";
+
+    waggle("explain db", ok(service.formatted("shop_db")), ok(service.formatted(found)), ok("{}"));
+
+    assertThat(requests.get(2)).startsWith("GET /waggle/v1/services/" + explained + "/explain ");
   }
 
   @Test

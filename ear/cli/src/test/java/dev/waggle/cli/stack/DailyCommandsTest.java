@@ -96,6 +96,13 @@ class DailyCommandsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"-- db ls -- a", "db -- ls -- a", "db ls -- a"})
+  void two_dashes_end_the_options(String words) {
+    assertThat(user.type("exec " + words)).as(user.err).isEqualTo(7);
+    assertThat(home.resolve("docker.words")).content().endsWith(TASK + " ls -- a\n");
+  }
+
+  @ParameterizedTest
   @CsvSource({"exec --index 1 web sh, web.1 is not running", "logs wbe, 'one of db, web'"})
   void what_is_missing_is_named(String line, String said) {
     assertThat(user.type(line)).isEqualTo(1);
@@ -120,7 +127,7 @@ class DailyCommandsTest {
     user.type("ps");
     assertThat(words)
         .content()
-        .contains("state=ready", "state=running", "state=complete", "--format=table {{.Name}}");
+        .contains("state=ready", "state=running", "state=complete", "--no-trunc --format=table");
 
     user.type("ps -q -f desired-state=shutdown");
     assertThat(words).content().doesNotContain("running", "--format");
@@ -128,6 +135,24 @@ class DailyCommandsTest {
     user.answer("/tasks", json(200, "[{'ID':'%s','DesiredState':'shutdown'}]".formatted(TASK)));
     user.type("ps --format json");
     assertThat(words).content().endsWith("stack ps --format=json shop\n");
+  }
+
+  @Test
+  void ps_takes_a_service_and_tells_of_its_crash_loop() {
+    user.answer("/waggle/v1/settings", json(200, "{}"));
+    user.answer("/waggle/v1/stacks/web/status", Session.NO_STACK);
+    user.answer(
+        "/services/shop_web", json(200, "{'ID':'%s','Spec':{'Name':'shop_web'}}".formatted(WEB)));
+    user.answer("status", Session.status(1, "progressing", "keeps failing: exit 3"));
+
+    user.type("ps web");
+    assertThat(home.resolve("docker.words"))
+        .content()
+        .contains("=service=shop_web ")
+        .endsWith(" shop\n");
+    assertThat(user.err).contains("shop_web: keeps failing: exit 3");
+    user.type("ps -q");
+    assertThat(user.err).isEmpty();
   }
 
   @Test

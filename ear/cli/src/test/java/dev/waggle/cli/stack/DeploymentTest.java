@@ -23,7 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DeploymentTest {
-  private static final String NO_LEADER = error(500, "The swarm does not have a leader.");
+  private static final String NO_LEADER =
+      error(500, "rpc error: code = Unknown desc = The swarm does not have a leader.");
   private static final String OUTDATED = error(409, "stack shop has changed since the plan");
 
   private final Session user;
@@ -38,6 +39,29 @@ class DeploymentTest {
 
   private static String backTo(int target) {
     return json(200, "{'Stack':{'Dialect':'compose','Check':'r','Target':" + target + "}}");
+  }
+
+  @Test
+  void a_short_election_prints_nothing() {
+    user.pause = Duration.ofMillis(500);
+    user.answer("export", NO_LEADER, Session.json(200, "{}"));
+
+    assertThat(user.type("export")).isZero();
+    assertThat(user.err).isEmpty();
+  }
+
+  @Test
+  void a_long_election_is_named_once_in_plain_words() {
+    Stream<String> answers =
+        Stream.concat(
+            Stream.generate(() -> NO_LEADER).limit(60), Stream.of(Session.json(200, "{}")));
+    user.answer("export", answers.toArray(String[]::new));
+
+    assertThat(user.type("export")).isZero();
+    assertThat(user.err.lines())
+        .singleElement()
+        .asString()
+        .startsWith("waggle: waiting: the managers have no leader");
   }
 
   @Test

@@ -35,6 +35,7 @@ final class Session {
   final List<String> requests = new CopyOnWriteArrayList<>();
   String input = "";
   boolean onTerminal;
+  Duration pause = Duration.ofMillis(1);
   Duration shortestRequest = Duration.ofMinutes(1);
   String out = "";
   String err = "";
@@ -89,8 +90,7 @@ final class Session {
                       onTerminal,
                       onTerminal)),
               command -> {
-                ((StackCommand) command).polling =
-                    new Polling(Duration.ofMillis(1), shortestRequest);
+                ((StackCommand) command).polling = new Polling(pause, shortestRequest);
                 if (command instanceof DeployCommand deploy) {
                   deploy.gitLimit = Duration.ofMinutes(1);
                 }

@@ -261,16 +261,56 @@ class StackCommandTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"history, revisions", "export, export", "rollback, rollback/plan"})
+  void a_verb_finds_the_stack_of_the_project(String verb, String route) {
+    user.type(verb);
+    assertThat(user.sent(route)).hasSize(1);
+  }
+
+  @Test
+  void a_lone_number_is_a_revision_unless_a_stack_has_that_name() {
+    user.answer("/waggle/v1/stacks/3/status", Session.NO_STACK);
+    user.type("rollback 3");
+    assertThat(user.sent("rollback/plan")).singleElement().asString().contains("\"Revision\":3");
+
+    user.answer("/waggle/v1/stacks/3/status", Session.status(1, "converged"));
+    user.type("rollback 3");
+    assertThat(user.sent("/waggle/v1/stacks/3/rollback/plan")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, false, '', true",
+    "false, false, '', false",
+    "true, true, '', false",
+    "true, false, web, false"
+  })
+  void a_service_of_a_deployed_project_is_no_name_for_a_new_stack(
+      boolean hasShop, boolean hasWeb, String variable, boolean refused) {
+    String deployed = Session.status(1, "converged");
+    user.answer("status", hasShop ? deployed : Session.NO_STACK);
+    user.answer("/waggle/v1/stacks/web/status", hasWeb ? deployed : Session.NO_STACK);
+    if (!variable.isEmpty()) {
+      user.environment.put("COMPOSE_PROJECT_NAME", variable);
+    }
+
+    user.type("deploy web");
+
+    assertThat(user.err.contains("set COMPOSE_PROJECT_NAME=web")).isEqualTo(refused);
+    assertThat(user.sent("/waggle/v1/stacks/web/plan")).hasSize(refused ? 0 : 1);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "up -d, waggle stack deploy",
-    "down, waggle stack rm",
-    "restart web, docker service update --force",
+    "rm, needs the name: waggle stack rm shop",
+    "rm -v, removes the whole stack",
     "exec web, needs a command",
     "run -p 80 web, takes no requests",
     "run --entrypoint a|b web, shell operator",
     "logs --since monday, like 10m",
     "apply, waggle help stack",
-    "deploy --remove-orphans, use --prune",
+    "deploy --remove-orphans, --prune",
     "deploy --timeout 5, like 90s",
     "deploy -c, needs a value",
     "deploy -c - -c -, only one file",
@@ -279,7 +319,6 @@ class StackCommandTest {
     "deploy --dialect x, compose|docker",
     "deploy -d --rollback-on-failure, leave out --detach",
     "history ../x, needs a name",
-    "rollback, needs a name",
     "rollback shop last, needs a revision"
   })
   void wrong_usage_says_what_to_do(String line, String advice) {
