@@ -80,17 +80,23 @@ class DataIT {
   }
 
   @Test
-  void the_volume_of_an_image_in_a_new_stack_outlasts_an_update_and_stack_rm() {
+  void the_volume_of_an_image_in_a_new_stack_outlasts_all_but_down_with_volumes() {
     manager.checkOut("diary.yaml", "/srv/diary");
     manager.run("cd /srv/diary; RELEASE=1 " + DEPLOY);
     manager.run("cd /srv/diary; RELEASE=2 " + DEPLOY);
     manager.run("docker stack rm --detach=false diary");
     manager.run("cd /srv/diary; RELEASE=3 " + DEPLOY);
 
-    String task = "diary_app.1.$(docker service ps -q --no-trunc diary_app)";
-    assertThat(manager.run("docker exec " + task + " cat /data/releases").lines())
-        .containsExactly("1", "2", "3");
-    manager.run("docker stack rm diary");
+    String stack = "cd /srv/diary; RELEASE=4 waggle stack ";
+    manager.run(stack + "stop");
+    assertThat(manager.run("docker service ps diary_app")).doesNotContain("Running");
+    manager.run(stack + "start");
+    assertThat(manager.run(stack + "exec -T app cat /data/releases").lines())
+        .containsExactly("1", "2", "3", "3");
+
+    assertThat(manager.run(1, stack + "down -v")).contains("volume diary_app.1.data-", "--yes");
+    manager.run(stack + "down -v --yes");
+    assertThat(manager.run("waggle volume ls; docker stack ls")).doesNotContain("diary");
   }
 
   private void runUnderCompose() {

@@ -45,7 +45,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
 
   /** Returns the search for tasks whose data is neither located nor known to be new. */
   public static Optional<DataSearch> ofWaiting(ClusterState state) {
-    if (!(state.hasUnassignedTasks() || state.services().stream().anyMatch(SearchAhead::isUpdating))
+    if (!(state.hasUnassignedTasks() || SearchAhead.updating(state).findAny().isPresent())
         || (state.nodes().stream().allMatch(node -> NodePins.oldCopies(node).isEmpty())
             && state.servicesWithPolicies().stream()
                 .noneMatch(

@@ -14,21 +14,27 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The search for the data that an update adds to a slot, before the old task stops. Its result
  * holds for one round only, so an update never acts on an old answer.
  */
 record SearchAhead(Task old, Service service, DataGroup group, List<LocalData> unlocated) {
-  static boolean isUpdating(Service service) {
+  static Stream<Service> updating(ClusterState state) {
+    return state.updatingServices().stream()
+        .flatMap(id -> state.services().get(id).stream())
+        .filter(SearchAhead::isUpdating);
+  }
+
+  private static boolean isUpdating(Service service) {
     return service.bookkeeping().updateRun().isPresent()
         && service.hold().isEmpty()
         && service.dataPolicy().followsPins();
   }
 
   static List<SearchAhead> all(ClusterState state, VolumePins pins) {
-    return state.services().stream()
-        .filter(SearchAhead::isUpdating)
+    return updating(state)
         .flatMap(
             service ->
                 state

@@ -15,7 +15,6 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -100,9 +99,12 @@ public record RecipeProxy(ClusterState state, Service service) {
         .noneMatch(
             name ->
                 List.of("web", "websecure").contains(name)
-                    || options.stream()
-                        .map(option -> option.toLowerCase(Locale.ROOT))
-                        .anyMatch(option -> option.startsWith("--entrypoints." + name + ".")));
+                    || options.stream().anyMatch(option -> defines(option, name)));
+  }
+
+  private static boolean defines(String option, String entryPoint) {
+    String prefix = "--entrypoints." + entryPoint + ".";
+    return option.regionMatches(true, 0, prefix, 0, prefix.length());
   }
 
   /** Returns the service's sites at this proxy. */

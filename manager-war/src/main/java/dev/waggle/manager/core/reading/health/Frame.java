@@ -84,6 +84,10 @@ public record Frame(
     if (all == 0) {
       return "There are no services yet.";
     }
+    long stopped = survey.services().stream().filter(ServiceHealth::isStopped).count();
+    if (healthy == all && stopped > 0) {
+      return Words.of(stopped, all, "service", "is stopped", "are stopped") + ".";
+    }
     if (healthy == all) {
       return all == 1 ? "1 service runs as wanted." : "All " + all + " services run as wanted.";
     }

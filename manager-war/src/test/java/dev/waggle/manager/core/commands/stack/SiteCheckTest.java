@@ -238,6 +238,10 @@ class SiteCheckTest {
     setUpHttps(HTTPS.replace("ports:", "command: [\"--entryPoints.https.address=:8443\"], ports:"));
     deploy(other, answer(Kind.NO_ROUTE, 404));
     assertThat(last.sites()).isEmpty();
+
+    setUpHttps(HTTPS.replace("ports:", "command: [\"--entryPoints.myApi.address=:8443\"], ports:"));
+    deploy(other.replace("entrypoints: https", "entrypoints: myApi"), answer(Kind.NO_ROUTE, 404));
+    assertThat(last.sites()).isEmpty();
   }
 
   @Test
