@@ -13,6 +13,8 @@ passphrase_file: /etc/waggle-backup.passphrase
 nodes: "{{ groups.all | map('extract', hostvars) | selectattr('waggle_node', 'defined') | map(attribute='waggle_node') }}"
 members: "{{ nodes | selectattr('swarm') }}"
 swarms: "{{ members | map(attribute='swarm') | unique }}"
+newcomers: "{{ nodes | selectattr('state', 'eq', 'inactive') | map(attribute='host') }}"
+founders: "{{ groups.all | reject('in', groups.workers | default([])) }}"
 outdated: "{{ (nodes | selectattr('upgrading') + nodes | rejectattr('current')) | unique }}"
 manager: "{{ nodes | selectattr('has_leader') | first }}"
 docker: docker -H unix://{{ waggle_node.socket }}
@@ -23,7 +25,6 @@ ssh_host: >-
   }}{{ ':' ~ ansible_port if ansible_port | default(22, true) | int != 22 else '' }}
 # The machine's own end of the connection, so behind NAT its private address.
 ssh_address: "{{ (ansible_facts.env.SSH_CONNECTION | default('')).split()[2] | default('') }}"
-address: >-
-  {{ advertise | default(waggle_node.advertise) or (
-       ssh_address if ssh_address in ansible_facts.all_ipv4_addresses or '[' in ssh_host
-       else ansible_facts.default_ipv4.address | default(ssh_address)) }}
+# Without the option the machines keep what they have, and new ones get the same.
+firewall_asked: "{{ firewall | default(nodes | map(attribute='firewall') | select | first | default('off')) | string | lower }}"
+firewall_choice: "{{ {'true': 'on', 'yes': 'on', 'false': 'off', 'no': 'off'}.get(firewall_asked, firewall_asked) }}"

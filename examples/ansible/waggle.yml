@@ -1,11 +1,14 @@
 ---
 # Makes the listed machines one swarm, or upgrades it. Safe to repeat. Always list all machines of the swarm.
 #
-#   ansible-playbook -u root -i 10.0.0.1,10.0.0.2,10.0.0.3 waggle.yml -e package=waggle_VERSION_amd64.deb
+#   ansible-playbook -u root -i 203.0.113.1, waggle.yml -e package=waggle_VERSION_amd64.deb
+#
+# One address needs the comma. To add machines, add their addresses.
 #
 #   -e advertise=eth1     the interface or address for the swarm's traffic
+#   -e firewall=on        closes the swarm's ports to all but its machines; in place of on, list further addresses
 #   -e autolock=true      turns autolock on
-#   -e key_dir=DIR        where to keep the backups' passphrase and the unlock key (~/.config/waggle)
+#   -e key_dir=DIR        where to keep a backup, its passphrase and the unlock key (~/.config/waggle)
 #   --tags install        only installs and starts the nodes, as a restore needs them
 #
 # Machines in the inventory's group `workers` join as workers, all others as managers.
@@ -71,9 +74,14 @@
         msg: >-
           Container logs can fill this disk. Set max-size in log-opts of /etc/docker/daemon.json, and builder.gc.enabled
           for the build cache. Then restart Docker, one machine at a time. Only new containers get the limit.
+    # Last, because it takes minutes of processor time. A node runs without it, and uses it from its next start.
+    - name: Prepare faster starts in the background
+      tags: install
+      ansible.builtin.script: prepare
+      changed_when: false
     - name: Say how to go on
       when: inventory_hostname == manager.host
       ansible.builtin.debug:
         msg:
-          - The swarm is ready. Keep a copy of {{ swarm_key_dir }}, or you cannot restore its backups.
+          - The swarm is ready. Keep a copy of {{ swarm_key_dir }}, which has its newest backup and the passphrase.
           - export DOCKER_HOST=ssh://{{ ansible_facts.user_id }}@{{ ssh_host }}

@@ -26,3 +26,20 @@
 
     - name: Turn the backup timer on
       ansible.builtin.systemd: {name: waggle-backup.timer, state: started, enabled: true}
+
+- name: Fetch a backup
+  when: inventory_hostname == manager.host
+  block:
+    # After a join, too: a backup knows only the nodes of its time.
+    - name: Take a backup of a new or larger swarm
+      vars:
+        joins: "{{ ansible_play_hosts | map('extract', hostvars, 'joined') | select('changed') }}"
+      ansible.builtin.script: backup {{ swarms[0] | quote }} {{ 'new' if joins else 'any' }}
+      register: backup
+      changed_when: "'taken' in backup.stdout_lines"
+
+    - name: Copy the newest backup to the laptop
+      ansible.builtin.fetch:
+        src: "{{ backup.stdout_lines | last }}"
+        dest: "{{ swarm_key_dir }}/{{ backup.stdout_lines | last | basename | regex_search('^swarm-[\\w-]+[.]bak$') }}"
+        flat: true

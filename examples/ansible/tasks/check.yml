@@ -7,22 +7,23 @@
     fail_msg: "{{ '--check is not supported.' if ansible_check_mode else 'Name an existing file: -e package=waggle_VERSION_amd64.deb' }}"
     quiet: true
 
-# Else ssh waits for hours if a machine dies in a long task.
+# Else ssh waits for hours if a machine dies in a long task. Compressing the package again (-C) only takes time.
 - name: Let ssh notice a lost machine
   ansible.builtin.set_fact:
     ansible_ssh_args: >-
-      {{ ansible_ssh_args | default(lookup('ansible.builtin.config', 'ssh_args', plugin_type='connection', plugin_name='ssh')) }}
+      {{ ansible_ssh_args | default(lookup('ansible.builtin.config', 'ssh_args', plugin_type='connection', plugin_name='ssh')
+         | regex_replace('^-C ', '')) }}
       -o ServerAliveInterval=20
 
 - name: Install Python
-  ansible.builtin.script: install
+  ansible.builtin.script: install python
   register: python
   changed_when: "'installed' in python.stdout_lines"
 
 - name: Make a directory for the package
   ansible.builtin.file: {path: "{{ cache }}", state: directory, mode: "0755"}
 
-- name: Copy the package
+- name: Copy the package to the machines
   ansible.builtin.copy:
     src: "{{ package | expanduser | realpath }}"
     dest: "{{ cache }}/waggle.deb"

@@ -1,18 +1,24 @@
 ---
+- name: Install Docker and buildx where they are missing
+  ansible.builtin.script: install engine
+  register: engine
+  changed_when: "'installed' in engine.stdout_lines"
+
 # Members wait for their turn in upgrade.yml, unless they have no node that could run.
-- name: Install the package, which takes some minutes
+- name: Install the package
   when:
     - not waggle_node.current
     - not waggle_node.swarm or not waggle_node.installed or (waggle_node.upgrading and not waggle_node.running)
   ansible.builtin.script: install {{ cache }}/waggle.deb
+  environment: {WAGGLE_PREPARE: later}
 
 - name: Start the node
   ansible.builtin.import_tasks: start.yml
 
-- name: Find the login user and the addresses
+- name: Find the login user
   become: false
   ansible.builtin.setup:
-    gather_subset: ["!all", "!min", env, user, network]
+    gather_subset: ["!all", "!min", env, user]
 
 - name: Let the login user use the node
   when: ansible_facts.user_id != 'root'

@@ -6,7 +6,7 @@
 - name: Remove the node that this machine replaces
   loop: >-
     {{ listed.json | rejectattr('Status.State', 'eq', 'ready') | selectattr('Status.Addr', 'defined')
-       | selectattr('Status.Addr', 'in', ansible_facts.all_ipv4_addresses + [address])
+       | selectattr('Status.Addr', 'in', waggle_addresses.own + [waggle_addresses.host])
        | map(attribute='ID') | reject('in', nodes | map(attribute='id')) }}
   when: waggle_node.state != 'pending'
   delegate_to: "{{ manager.host }}"
@@ -20,10 +20,10 @@
 - name: Join
   when: waggle_node.state == 'inactive'
   block:
-    - name: Check the way to the manager
+    - name: Check the way to the managers
       ansible.builtin.import_tasks: doctor.yml
       vars:
-        doctor_options: --peer {{ manager.address }}
+        doctor_options: --peer {{ nodes | selectattr('has_leader') | map(attribute='address') | map('quote') | join(' --peer ') }}
 
     - name: Read the join token
       delegate_to: "{{ manager.host }}"
@@ -43,7 +43,11 @@
         method: POST
         timeout: 120
         body_format: json
-        body: {JoinToken: "{{ token.stdout }}", RemoteAddrs: ["{{ manager.address }}"], AdvertiseAddr: "{{ address }}", ListenAddr: "0.0.0.0:2377"}
+        body:
+          JoinToken: "{{ token.stdout }}"
+          RemoteAddrs: ["{{ manager.address }}"]
+          AdvertiseAddr: "{{ waggle_addresses.advertise }}"
+          ListenAddr: 0.0.0.0:2377
       register: joined
       changed_when: true
       failed_when: false

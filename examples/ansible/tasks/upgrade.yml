@@ -31,7 +31,7 @@
     - name: Note the upgrade, so that the next run finishes it first
       ansible.builtin.file: {path: "{{ cache }}/upgrading", state: touch, mode: "0644"}
 
-    - name: Install the package, which restarts the node
+    - name: Install the package, which takes some minutes and then restarts the node
       ansible.builtin.script: install {{ cache }}/waggle.deb
 
 - name: Require that the node has started
