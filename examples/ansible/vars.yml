@@ -25,6 +25,7 @@ ssh_host: >-
   }}{{ ':' ~ ansible_port if ansible_port | default(22, true) | int != 22 else '' }}
 # The machine's own end of the connection, so behind NAT its private address.
 ssh_address: "{{ (ansible_facts.env.SSH_CONNECTION | default('')).split()[2] | default('') }}"
-# Without the option the machines keep what they have, and new ones get the same.
-firewall_asked: "{{ firewall | default(nodes | map(attribute='firewall') | select | first | default('off')) | string | lower }}"
+# Without the option all machines get what the managers have.
+firewall_kept: "{{ nodes | selectattr('host', 'in', founders) | map(attribute='firewall') | select | first | default('off') }}"
+firewall_asked: "{{ firewall | default(firewall_kept) | string | lower }}"
 firewall_choice: "{{ {'true': 'on', 'yes': 'on', 'false': 'off', 'no': 'off'}.get(firewall_asked, firewall_asked) }}"
