@@ -47,7 +47,9 @@ record OneOffNode(ClusterState state, Service service, Optional<Inventory> inven
     Predicate<Node> hasData =
         node -> copies.stream().anyMatch(one -> one.filled().containsKey(node.id()));
     Predicate<Node> isSilent =
-        node -> inventory.filter(all -> !all.reports().containsKey(node.id())).isPresent();
+        node ->
+            !data.isEmpty()
+                && inventory.filter(all -> !all.reports().containsKey(node.id())).isPresent();
     Optional<Node> chosen =
         Stream.of(
                 formerNodes().filter(hasData.or(isSilent)),
@@ -55,10 +57,13 @@ record OneOffNode(ClusterState state, Service service, Optional<Inventory> inven
                 formerNodes())
             .flatMap(nodes -> nodes.filter(suits))
             .findFirst();
+    if (chosen.isPresent() || !needsData) {
+      return Verdict.accepted(chosen);
+    }
     return Verdict.of(
         chosen,
         DataSearch.nodesOf(state).stream()
-            .filter(suits.and(isSilent).and(any -> needsData && chosen.isEmpty()))
+            .filter(suits.and(isSilent))
             .findFirst()
             .map(
                 node ->

@@ -14,7 +14,6 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
-import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
@@ -98,8 +97,7 @@ public record FileRun(String stack, DesiredStack wanted, FileRunRequest request)
                     service,
                     request.name(),
                     request.run(),
-                    Optional.of(wanted.survey().inventory())
-                        .filter(all -> !DataClaims.mounted(spec, 1).isEmpty()),
+                    Optional.of(wanted.survey().inventory()),
                     draft,
                     context));
   }
