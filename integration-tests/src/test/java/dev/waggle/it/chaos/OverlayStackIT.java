@@ -6,6 +6,7 @@ import static dev.waggle.it.chaos.OverlaySwarm.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.it.compat.Command;
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
 import java.io.IOException;
@@ -230,6 +231,41 @@ class OverlayStackIT {
       assertThat(secret.end()).contains("handshake").doesNotContain("clear");
     }
     swarm.docker("service rm the_vault");
+  }
+
+  @Test
+  void the_cable_shows_a_query_of_postgresql_until_the_setting_encrypts_new_stacks() {
+    Path tree = hosts.directory(1).resolve("postgres.tar");
+    Command.of("tools/postgres-tree", tree.toString()).run().required();
+    for (int host : ALL) {
+      swarm.engine(host).docker("import -c 'USER postgres' " + tree + " postgres:local").required();
+    }
+    String file = " -c src/test/resources/overlay/orders.yml ";
+    swarm.docker("stack deploy --resolve-image never" + file + "plain");
+    swarm.waggle(1, "settings encrypt=on");
+    try {
+      swarm.docker("stack deploy --resolve-image never" + file + "sealed");
+
+      assertThat(packetsWithQuery("plain")).contains("clear");
+      assertThat(packetsWithQuery("sealed")).doesNotContain("clear");
+    } finally {
+      swarm.waggle(1, "settings encrypt=off");
+      swarm.docker("stack rm plain sealed");
+    }
+  }
+
+  /** Sends a query from the second machine to the first, and searches the cable for it. */
+  private static String packetsWithQuery(String stack) {
+    String card = "card_4111_of_" + stack;
+    swarm.awaitTasks(stack + "_client", 2);
+    try (Background wire = swarm.sniff(2, card);
+        Background control = swarm.sniff(2, "shop_db")) {
+      String query = "psql -h db -Atc \"select '%s'\"".formatted(card);
+      soon(() -> assertThat(swarm.in(2, stack + "_client", query)).contains(card));
+      swarm.ask(2, "shop_web", "db:80"); // later packets, so the capture has had its time
+      control.awaitPrinted("clear");
+      return wire.end();
+    }
   }
 
   @Test

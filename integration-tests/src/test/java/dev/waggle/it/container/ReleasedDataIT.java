@@ -163,7 +163,8 @@ class ReleasedDataIT {
     List<String> services = stored(version, "services").findValuesAsText("Name");
     UnixHttp api = new UnixHttp(data.resolve("waggle.sock"));
     if (services.contains("store_api")) {
-      assertThat(answer(api, "/waggle/v1/settings")).isEqualTo(stored(version, "settings"));
+      assertThat(answer(api, "/waggle/v1/settings"))
+          .isEqualTo(((ObjectNode) stored(version, "settings")).put("Encrypt", false));
       assertThat(answer(api, "/waggle/v1/stacks/store/revisions"))
           .isEqualTo(stored(version, "revisions"));
       plan("1ff6247", "store", data).required();

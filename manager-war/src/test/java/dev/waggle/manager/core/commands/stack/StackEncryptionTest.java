@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
@@ -80,6 +81,9 @@ class StackEncryptionTest {
       StackPlan plan = shop.plan(FILE);
       assertThat(plan.changes()).isEmpty();
       assertThat(plan.notes()).isEmpty();
+      StackPlan exported = shop.plan(StackFiles.export(shop.stack()));
+      assertThat(exported.changes()).isEmpty();
+      assertThat(exported.notes()).noneMatch(note -> note.strict().isError());
     }
     shop.rollOut(FILE.replace("web:1", "web:2"));
 
@@ -88,6 +92,16 @@ class StackEncryptionTest {
     assertThat(lines(back.changes())).containsExactly("update shop_web Image");
     assertThat(back.notes()).noneMatch(note -> note.strict().isError());
     assertThat(encrypted()).hasSize(first ? 1 : 0);
+  }
+
+  @Test
+  void a_rollback_encrypts_a_plain_network_that_it_has_to_create_again() {
+    shop.rollOut(FILE);
+    encrypt(true);
+    shop.rollOut(withNetwork("{name: shop_default2}"));
+    world.submit(NetworkCommands.prune((created, labels) -> true));
+
+    assertThat(lines(shop.rollBack().changes())).contains("create shop_default Encrypted");
   }
 
   @Test
