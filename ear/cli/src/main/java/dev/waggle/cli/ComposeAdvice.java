@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * @param rows by {@code VERB}, {@code VERB OPTION}, or {@code OPTION} for any verb
  */
 record ComposeAdvice(Map<String, String> rows) {
+  /** Stands in the table for a word that is no option. */
+  static final String ARGUMENT = "SERVICE";
+
   private static final String CONTAINERS =
       ". \"waggle stack ps --no-trunc\" names the containers and their nodes";
 
@@ -64,8 +67,7 @@ record ComposeAdvice(Map<String, String> rows) {
 
   private Stream<String> ofOptions(String verb, List<String> words) {
     return words.stream()
-        .filter(word -> word.startsWith("-"))
-        .map(word -> word.split("=", 2)[0])
+        .map(word -> word.startsWith("-") ? word.split("=", 2)[0] : ARGUMENT)
         .flatMap(
             option ->
                 row(verb + option)

@@ -104,7 +104,11 @@ record Parser(CommandSpec model) {
     // These commands do not echo the word, because it may be a passphrase.
     String detail = model.name().matches("backup|restore|rejoin") ? "" : ": " + name;
     if (!word.startsWith("-")) {
-      String hint = suggestion(model.name() + " " + word, Waggle.commandsIn(model.name()));
+      String hint =
+          composeAdvice(ComposeAdvice.ARGUMENT)
+              .map(text -> "; " + text)
+              .orElseGet(
+                  () -> suggestion(model.name() + " " + word, Waggle.commandsIn(model.name())));
       return Failure.usage("unexpected argument" + detail + hint);
     }
     String advice =
@@ -113,14 +117,16 @@ record Parser(CommandSpec model) {
                 .filter(row -> name.matches(row.getKey()))
                 .map(Map.Entry::getValue)
                 .findAny()
-                .or(
-                    () ->
-                        model.name().startsWith("stack ")
-                            ? ComposeAdvice.load().ofOption(model.name(), name)
-                            : Optional.empty())
+                .or(() -> composeAdvice(name))
                 .map(text -> "; " + text)
                 .orElseGet(() -> suggestion(name, model.optionsMap().keySet()));
     return Failure.usage("unknown option" + detail + advice);
+  }
+
+  private Optional<String> composeAdvice(String option) {
+    return model.name().startsWith("stack ")
+        ? ComposeAdvice.load().ofOption(model.name(), option)
+        : Optional.empty();
   }
 
   /** Returns ". Did you mean X?" if a candidate is similar, or else an empty string. */

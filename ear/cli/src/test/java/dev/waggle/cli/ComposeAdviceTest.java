@@ -46,8 +46,8 @@ class ComposeAdviceTest {
     ROWS.forEach(
         (typed, advice) -> {
           String line = typed.replaceFirst("^(up|build) ", "deploy ").replaceFirst("^-", "ls -");
-          // A deploy has --detach, too.
-          if (typed.contains("-") && !line.matches("deploy (-d|--detach)")) {
+          // A deploy has --detach and --check, too.
+          if (typed.contains("-") && !line.matches("deploy (-d|--detach|--check)")) {
             Typed.run(home, "stack " + line + " web").failed(2, advice);
           }
         });
@@ -78,6 +78,8 @@ class ComposeAdviceTest {
     "compose -f prod.yaml up, Options follow the verb. -f: use",
     "build --no-cache --build-arg=A=hunter2, no_cache: true",
     "stack -p hunter2 logs -f, COMPOSE_PROJECT_NAME\" (see",
+    "compose down web, stack stop SERVICE",
+    "stack down web, stack stop SERVICE",
     "compose, one of: stack config"
   })
   void a_whole_line_is_answered_without_its_values(String line, String said) {

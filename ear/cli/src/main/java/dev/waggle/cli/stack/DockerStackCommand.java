@@ -3,6 +3,7 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.DockerCli;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
+import dev.waggle.json.EngineJson;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.stack.Reason;
@@ -156,8 +157,18 @@ public abstract class DockerStackCommand extends StackCommand {
           .filter(part -> part.state() != Rollout.CONVERGED || part.has(Reason.STOPPED))
           .filter(part -> !part.text().isEmpty())
           .filter(part -> service.orElse(part.name()).equals(part.name()))
-          .map(part -> part.name() + ": " + part.text())
+          .map(part -> part.name() + ": " + crashLoop(api, part.name()).orElse(part.text()))
           .toList();
+    }
+
+    /** The status of a paused update has only its first failure. */
+    private static Optional<String> crashLoop(StackApi api, String service) {
+      record Failing(long failures) {}
+      record Report(Optional<String> why, Optional<Failing> failing) {}
+      return api.tryGet(Paths.EXPLAIN_SERVICE.replace("{id}", service))
+          .map(json -> EngineJson.api().fromJson(json, Report.class))
+          .filter(report -> report.failing().isPresent())
+          .flatMap(Report::why);
     }
   }
 

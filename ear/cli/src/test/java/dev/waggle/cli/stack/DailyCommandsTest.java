@@ -151,6 +151,11 @@ class DailyCommandsTest {
         .contains("=service=shop_web ")
         .endsWith(" shop\n");
     assertThat(user.err).contains("shop_web: keeps failing: exit 3");
+    user.answer(
+        "/waggle/v1/services/shop_web/explain",
+        json(200, "{'Why':'paused, and fails 6 times','Failing':{'Failures':6}}"));
+    user.type("ps");
+    assertThat(user.err).contains("shop_web: paused, and fails 6 times");
     user.type("ps -q");
     assertThat(user.err).isEmpty();
   }
