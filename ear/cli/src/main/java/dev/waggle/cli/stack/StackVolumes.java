@@ -29,6 +29,8 @@ import java.util.stream.Stream;
  * @param unknown why there may be more
  */
 record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown) {
+  private static final String NOT_MOUNTED =
+      "no deployed service mounts it. To delete it, run this again afterwards";
 
   /** Without services the file says what the stack had. Otherwise it can only spare volumes. */
   static StackVolumes find(
@@ -46,16 +48,19 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
     StackVolumes found = new StackVolumes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     for (Copy row : listing.rows()) {
       List<Mount> mounts = mountsOf(row, specs);
-      if (row.name().startsWith("/")
-          || (mounts.isEmpty()
-              && AnonymousVolumes.serviceOf(row.name()).filter(names::contains).isEmpty())) {
+      List<Mount> inFile = mountsOf(row, declared);
+      boolean isMounted =
+          !mounts.isEmpty()
+              || AnonymousVolumes.serviceOf(row.name()).filter(names::contains).isPresent();
+      if (row.name().startsWith("/") || (!isMounted && inFile.isEmpty())) {
         continue;
       }
       Optional<String> reason =
-          Stream.concat(mounts.stream(), mountsOf(row, declared).stream())
+          Stream.concat(mounts.stream(), inFile.stream())
               .flatMap(mount -> whyNotOwn(stack, mount).stream())
               .findFirst()
-              .or(() -> otherUser(row, names));
+              .or(() -> otherUser(row, names))
+              .or(() -> isMounted ? Optional.empty() : Optional.of(NOT_MOUNTED));
       if (reason.isPresent()) {
         found.spared.add(shown(row) + " stays: " + reason.get());
       } else if (row.state() == Presence.PRESENT || row.state() == Presence.EMPTY) {

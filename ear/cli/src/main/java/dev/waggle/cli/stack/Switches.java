@@ -36,7 +36,7 @@ record Switches(String stack, StackApi api, Terminal terminal) {
       List<String> all = left.stream().map(Service::name).toList();
       List<String> free = all.stream().filter(name -> !needed.contains(name)).toList();
       List<String> wave = free.isEmpty() ? all : free;
-      List<Part> parts = follow(send("stop", wave), 1);
+      List<Part> parts = follow(send("stop", wave), true);
       if (!parts.stream()
           .allMatch(
               part ->
@@ -60,13 +60,16 @@ record Switches(String stack, StackApi api, Terminal terminal) {
    */
   int start(String verb, List<String> names) {
     List<String> chosen = send(verb, names);
-    List<Part> parts = follow(chosen, STEADY_POLLS);
+    List<Part> parts = follow(chosen, false);
     if (parts.stream().anyMatch(part -> part.state() == Rollout.FAILED)) {
       new RolloutFollower(api, terminal, terminal::print).printFailures(stack, parts);
       return Exit.FAILED;
     }
     if (parts.stream().anyMatch(part -> part.has(Reason.STOPPED))) {
       throw new Failure(Exit.UNKNOWN, "somebody has stopped the stack again: see waggle stack ps");
+    }
+    if (parts.size() < chosen.size()) {
+      throw new Failure(Exit.UNKNOWN, "somebody has removed a service: see waggle stack ps");
     }
     for (Service service :
         api.list("/services", "label", Labels.STACK + "=" + stack, Service.class)) {
@@ -102,8 +105,8 @@ record Switches(String stack, StackApi api, Terminal terminal) {
     return api.write(stack, verb, new ServiceNames(names), ServiceNames.class).services();
   }
 
-  /** Returns the services' states once one has failed, or all have converged that many times. */
-  private List<Part> follow(List<String> names, int polls) {
+  /** Returns the services' states once the wait is over. A failure ends a start, but no stop. */
+  private List<Part> follow(List<String> names, boolean isStop) {
     Map<String, String> said = new HashMap<>();
     for (int steady = 0; ; ) {
       List<Part> parts =
@@ -119,7 +122,10 @@ record Switches(String stack, StackApi api, Terminal terminal) {
         }
       }
       steady = parts.stream().allMatch(part -> part.state() == Rollout.CONVERGED) ? steady + 1 : 0;
-      if (steady >= polls || parts.stream().anyMatch(part -> part.state() == Rollout.FAILED)) {
+      if (isStop
+          ? parts.stream().noneMatch(part -> part.state() == Rollout.PROGRESSING)
+          : steady >= STEADY_POLLS
+              || parts.stream().anyMatch(part -> part.state() == Rollout.FAILED)) {
         return parts;
       }
       if (!api.awaitNextPoll()) {

@@ -137,6 +137,37 @@ class SwitchesTest {
   }
 
   @Test
+  void a_failed_service_does_not_end_the_wait_for_a_stop() {
+    String failed =
+        json(
+            200,
+            """
+            [{'Name':'shop_db','State':'failed','Wanted':0},
+             {'Name':'shop_web','State':'progressing','Reasons':['stopped']}]
+            """);
+    user.answer("stop", names("db", "web"));
+    user.answer("progress", failed, both("converged", "stopped"));
+    assertThat(user.type("stop web")).isZero();
+    assertThat(user.requests).endsWith("POST stop", "GET progress", "GET progress");
+  }
+
+  @Test
+  void a_service_that_is_removed_meanwhile_has_not_started() {
+    user.answer("progress", json(200, "[]"));
+    assertThat(user.type("start")).isEqualTo(Exit.UNKNOWN);
+  }
+
+  @Test
+  void a_volume_that_only_the_file_names_is_not_left_in_silence() throws IOException {
+    user.file(
+        "compose.yaml", "services: {tool: {image: a, volumes: ['old:/d']}}\nvolumes: {old: {}}");
+    user.answer(Paths.LOCAL_VOLUMES, volumes("", row("shop_old", "shop_db")));
+    assertThat(user.type("down -v --yes")).isZero();
+    assertThat(user.out).contains("volume shop_old on n1 stays: no deployed service mounts it");
+    assertThat(user.sent(REMOVAL)).isEmpty();
+  }
+
+  @Test
   void a_task_that_fails_at_once_has_not_started() {
     user.answer("progress", both("converged"), both("progressing"), both("failed"));
     assertThat(user.type("start")).isEqualTo(Exit.FAILED);

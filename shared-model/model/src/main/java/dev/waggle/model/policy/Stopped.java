@@ -81,6 +81,11 @@ public final class Stopped {
             constraints(spec).stream().filter(one -> !one.equals(NOWHERE)));
   }
 
+  /** The replicas that the service has while it runs. */
+  public static long replicas(ServiceSpec spec) {
+    return start(spec).replicas();
+  }
+
   private static List<String> constraints(ServiceSpec spec) {
     return spec.taskTemplateOrEmpty().placementOrDefault().constraintsOrEmpty();
   }

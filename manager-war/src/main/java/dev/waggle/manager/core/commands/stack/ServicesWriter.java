@@ -138,8 +138,7 @@ record ServicesWriter(
         "a service with this name exists, and is not of this stack: remove it, or choose another name");
     MissingExternal.refusal(state, spec, wanted.services()).ifPresent(why -> refuseIf(true, why));
     spec =
-        PolicyRules.keepReplicas(
-            spec, running.map(old -> Stopped.start(old.spec()).replicas()).orElse(0L));
+        PolicyRules.keepReplicas(spec, running.map(old -> Stopped.replicas(old.spec())).orElse(0L));
     if (running.isEmpty()) {
       return new Step(spec, running, StackFields.ofNew(spec));
     }

@@ -14,13 +14,16 @@ import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.ServiceNames;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -48,9 +51,13 @@ public enum StackSwitch {
 
   private String apply(Draft draft, DecisionContext context, Stack stack, List<String> named) {
     Map<String, Service> chosen = new TreeMap<>();
+    Set<String> seen = new HashSet<>();
     for (Service service :
         named.isEmpty() ? stack.services() : named.stream().map(one -> find(stack, one)).toList()) {
-      choose(stack, service, chosen);
+      if (!service.isOneOff()) {
+        chosen.put(service.name(), service);
+        addStoppedDependencies(stack, service, chosen, seen);
+      }
     }
     for (Service service : chosen.values()) {
       boolean isNamed = named.contains(service.name());
@@ -60,7 +67,8 @@ public enum StackSwitch {
       if (this == STOP || Stopped.is(service.spec())) {
         ServiceSpec spec =
             this == STOP ? Stopped.stop(service.spec()) : Stopped.start(service.spec());
-        if (!spec.equals(service.spec()) && !(this == STOP && isComplete)) {
+        boolean isInRun = service.cron().flatMap(CronState::run).isPresent();
+        if ((isInRun || !spec.equals(service.spec())) && !(this == STOP && isComplete)) {
           SpecWrite.of(Cause.STOP_OR_START, draft, context, service, spec).store().orThrow();
         }
       } else if (service.spec().isJob()
@@ -77,14 +85,16 @@ public enum StackSwitch {
     return String.join(" ", chosen.keySet());
   }
 
-  private void choose(Stack stack, Service service, Map<String, Service> chosen) {
-    if (!service.isOneOff()
-        && chosen.putIfAbsent(service.name(), service) == null
-        && this != STOP) {
+  /** Also those behind a dependency that is not stopped, such as a migration that is complete. */
+  private void addStoppedDependencies(
+      Stack stack, Service service, Map<String, Service> chosen, Set<String> seen) {
+    if (this != STOP && seen.add(service.name())) {
+      if (Stopped.is(service.spec())) {
+        chosen.put(service.name(), service);
+      }
       service.policies().dependsOn().stream()
           .flatMap(name -> stack.service(name).stream())
-          .filter(needed -> Stopped.is(needed.spec()))
-          .forEach(needed -> choose(stack, needed, chosen));
+          .forEach(needed -> addStoppedDependencies(stack, needed, chosen, seen));
     }
   }
 

@@ -13,6 +13,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.policy.VolumeRules;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.UpdateOrder;
@@ -31,7 +32,8 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
 
   /** Returns the data that ties the service's first slots to their nodes. */
   public List<LocalData> pinningData() {
-    return LongStream.rangeClosed(1, Math.min(MAX_SLOTS, Math.max(1, service.spec().replicas())))
+    return LongStream.rangeClosed(
+            1, Math.min(MAX_SLOTS, Math.max(1, Stopped.replicas(service.spec()))))
         .boxed()
         .flatMap(slot -> pins.tiedData(service, slot).stream())
         .distinct()

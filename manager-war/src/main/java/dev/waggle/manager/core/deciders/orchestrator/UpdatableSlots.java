@@ -9,6 +9,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Stopped;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -16,8 +17,8 @@ import java.util.TreeMap;
 
 /**
  * The places that a rolling update visits, each with its current tasks: the slots of a replicated
- * service, or the nodes of a global one. Jobs have none, since a changed job runs again. Paused and
- * ineligible nodes are left to the orchestrator.
+ * service, or the nodes of a global one. Stopped services have none, nor have jobs, which run
+ * again. Paused and ineligible nodes are left to the orchestrator.
  */
 public final class UpdatableSlots {
   private static final RestartRule RULE = new RestartRule();
@@ -32,7 +33,7 @@ public final class UpdatableSlots {
    */
   public static SortedMap<Place, List<Task>> of(
       ClusterState state, Service service, long nowMillis) {
-    if (service.spec().isReplicated()) {
+    if (service.spec().isReplicated() && !Stopped.is(service.spec())) {
       return ofSlots(state, service, nowMillis);
     }
     return service.spec().isGlobal() ? ofNodes(state, service, nowMillis) : new TreeMap<>();

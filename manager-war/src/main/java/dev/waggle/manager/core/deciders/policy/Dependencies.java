@@ -20,6 +20,7 @@ import dev.waggle.model.object.service.Hold;
 import dev.waggle.model.object.service.JobStatus;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.policy.Schedule;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import java.time.Instant;
@@ -42,6 +43,7 @@ public record Dependencies(
     long nowMillis,
     Map<String, Optional<Unready>> cache) {
   private static final int MAX_TEXT_LENGTH = 400;
+  private static final String STOPPED = "it is stopped, and waggle stack start starts it";
 
   public Dependencies(ClusterState state, Predicate<NodeId> takesTasks, long nowMillis) {
     this(state, takesTasks, nowMillis, new HashMap<>());
@@ -212,7 +214,8 @@ public record Dependencies(
 
   private Optional<String> whyJobUnready(Service job) {
     if (job.isRunClosed()) {
-      return Optional.empty();
+      // A stop may have cut a migration short.
+      return Stopped.is(job.spec()) ? Optional.of(STOPPED) : Optional.empty();
     }
     if (job.jobStatus().flatMap(JobStatus::lastExecution).isEmpty()) {
       return Optional.of("it has not run yet");
@@ -237,6 +240,9 @@ public record Dependencies(
         && state.tasksOf(service.id()).stream()
             .anyMatch(task -> UpdateRetry.isDone(state, task) && qualifies.test(task))) {
       return Optional.empty(); // a one-shot service that has completed
+    }
+    if (Stopped.is(service.spec())) {
+      return Optional.of(STOPPED);
     }
     if (wanted.stream().noneMatch(this::isRunning)) {
       return Optional.of(

@@ -14,6 +14,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.Release;
 import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
 import java.util.Optional;
@@ -67,6 +68,7 @@ public final class ReleaseRules {
 
   private static boolean isOnlyScaled(Service old, Service next) {
     return old.spec().replicas() != next.spec().replicas()
+        && !Stopped.is(next.spec())
         && TaskStaleness.isSameRelease(old, next)
         && old.spec().updateOrDefault().equals(next.spec().updateOrDefault())
         && old.bookkeeping().registryAuth().equals(next.bookkeeping().registryAuth());

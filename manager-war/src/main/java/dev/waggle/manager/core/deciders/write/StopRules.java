@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
@@ -18,20 +19,19 @@ final class StopRules {
 
   private StopRules() {}
 
-  /** A failure that is noticed after the stop must not start the service. */
+  /**
+   * A failure that is noticed after the stop must not start the service. But each write of a client
+   * runs a job without a schedule, which is then stopped no longer.
+   */
   static Service keepStopped(SpecWrite write, Service next) {
     return switch (write.cause()) {
       case AUTO_ROLLBACK ->
           Stopped.is(write.before().spec()) ? next.withSpec(Stopped.stop(next.spec())) : next;
-      case CREATE,
-          UPDATE,
-          ADJUST,
-          REPLACE_SECRET,
-          AUTOSCALE,
-          STOP_OR_START,
-          ROLLBACK,
-          STACK_ROLLBACK ->
-          next;
+      case UPDATE, ADJUST ->
+          next.spec().isJob() && !next.spec().labelsOrEmpty().containsKey(Label.CRON.key())
+              ? next.withSpec(Stopped.start(next.spec()))
+              : next;
+      case CREATE, REPLACE_SECRET, AUTOSCALE, STOP_OR_START, ROLLBACK, STACK_ROLLBACK -> next;
     };
   }
 
@@ -40,7 +40,9 @@ final class StopRules {
     boolean isStopped = Stopped.is(next.spec());
     return switch (write.cause()) {
       case CREATE, REPLACE_SECRET, AUTOSCALE, AUTO_ROLLBACK -> next;
-      case UPDATE, ADJUST, STOP_OR_START, ROLLBACK, STACK_ROLLBACK ->
+      // A job may have been run by hand since its stop.
+      case STOP_OR_START -> isStopped ? stop(write, next) : start(write, next);
+      case UPDATE, ADJUST, ROLLBACK, STACK_ROLLBACK ->
           isStopped == Stopped.is(write.before().spec())
               ? next
               : isStopped ? stop(write, next) : start(write, next);
@@ -55,7 +57,8 @@ final class StopRules {
           .filter(task -> wouldHinderStart(write, task))
           .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.REMOVE, write.context())));
     }
-    return next;
+    // All tasks are new, so they decide, and not the failure of one before the stop.
+    return next.isUpdatePaused() ? next.withoutUpdateStatus() : next;
   }
 
   private static Service stop(SpecWrite write, Service next) {

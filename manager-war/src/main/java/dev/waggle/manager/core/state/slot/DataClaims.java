@@ -4,6 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Policies;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -60,11 +61,13 @@ public final class DataClaims {
     return slots(spec).flatMap(slot -> mounted(spec, slot).stream()).distinct().toList();
   }
 
-  /** Returns the slots that mount distinct data. Usually that is only the first. */
+  /**
+   * Returns the slots that mount distinct data. Usually that is only the first. A stop keeps them.
+   */
   public static Stream<Long> slots(ServiceSpec spec) {
-    boolean sameMounts = spec.replicas() <= 1 || mounted(spec, 1).equals(mounted(spec, 2));
-    return LongStream.rangeClosed(
-            1, sameMounts ? 1 : Math.min(spec.replicas(), VolumePins.MAX_ON_A_NODE))
+    long replicas = Stopped.replicas(spec);
+    boolean sameMounts = replicas <= 1 || mounted(spec, 1).equals(mounted(spec, 2));
+    return LongStream.rangeClosed(1, sameMounts ? 1 : Math.min(replicas, VolumePins.MAX_ON_A_NODE))
         .boxed();
   }
 

@@ -6,6 +6,9 @@ import static dev.waggle.manager.core.commands.stack.StackSwitch.STOP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.manager.core.deciders.data.DataAdvice;
+import dev.waggle.manager.core.deciders.data.Disks;
+import dev.waggle.manager.core.deciders.data.UnusedPins;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.StackFields;
 import dev.waggle.manager.core.deciders.stack.StackReport;
@@ -13,8 +16,12 @@ import dev.waggle.manager.core.reading.health.Authors;
 import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Reason;
 import dev.waggle.model.stack.Rollout;
@@ -63,6 +70,7 @@ class StackSwitchTest {
         "volumes: [/data]"
       })
   void a_start_undoes_a_stop(String more) {
+    Disks.upgrade(world);
     shop.rollOut(web(more));
     shop.disks.settle(world);
     ServiceSpec spec = world.stored(WEB).spec();
@@ -271,6 +279,171 @@ class StackSwitchTest {
     assertThat(survey.services()).allMatch(one -> one.health() == Health.IDLE);
     assertThat(survey.stacks().get(0).text()).isEqualTo("2 of 2 services are stopped");
     assertThat(world.warnings()).isEmpty();
+  }
+
+  @Test
+  void the_volumes_of_all_slots_stay_in_use() {
+    Disks.upgrade(world);
+    shop.deploy(
+        web("scale: 3, volumes: ['slot:/d']") + "\nvolumes: {slot: {name: 'm{{.Task.Slot}}'}}");
+    shop.disks.settle(world);
+    shop.converge();
+    List<LocalData> pinned = pinningData(WEB);
+    type(STOP);
+    UnusedPins unused = new UnusedPins(world.state());
+    assertThat(world.state().nodes().stream().flatMap(node -> unused.of(node).stream())).isEmpty();
+    assertThat(pinningData(WEB)).hasSize(3).isEqualTo(pinned);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"restart: always", "restart: 'no'"})
+  void an_anonymous_volume_is_found_again(String restart) {
+    Disks.upgrade(world);
+    shop.deploy(web(restart + ", volumes: [/data]"));
+    shop.disks.settle(world);
+    String volume = AnonymousVolumes.name(WEB, 1, "/data");
+    List<String> nodes = world.nodesOf(WEB);
+    shop.disks.fill(volume, nodes.get(0));
+    Disks.report(world, WEB, task -> volume);
+    type(STOP);
+    shop.disks.settle(world);
+    world.set(nodes.get(0), Availability.DRAIN);
+    type(START);
+    shop.disks.settle(world);
+    assertThat(world.running(WEB)).isEmpty();
+    world.set(nodes.get(0), Availability.ACTIVE);
+    shop.disks.settle(world);
+    assertThat(world.nodesOf(WEB)).isEqualTo(nodes);
+  }
+
+  private List<LocalData> pinningData(String service) {
+    return new DataAdvice(world.state(), VolumePins.of(world.state()), world.stored(service))
+        .pinningData();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"restart: always", "restart: 'no'"})
+  void an_update_starts_no_task_of_a_stopped_service(String restart) {
+    shop.rollOut(web(restart));
+    type(STOP);
+    shop.setImage(WEB, "web:2");
+    world.pass(60);
+    assertThat(world.tasks(WEB)).hasSize(1);
+    type(START);
+    assertThat(world.starts()).containsExactly("web:1", "web:2");
+  }
+
+  @Test
+  void a_start_reaches_through_a_job_that_is_complete() {
+    shop.rollOut(
+        Shop.WITH_JOB.replace(
+            "  migrate:\n", "  db: {image: db}\n  migrate:\n    depends_on: [db]\n"));
+    type(STOP);
+    type(START, WEB);
+    assertThat(world.running(DB)).hasSize(1);
+    assertThat(world.starts()).containsOnlyOnce("migrate:1");
+  }
+
+  @Test
+  void a_migration_that_is_stopped_half_way_lets_no_release_start() {
+    shop.rollOut(Shop.WITH_JOB);
+    shop.deploy(Shop.WITH_JOB.replace(":1", ":2"));
+    world.pass(5);
+    type(STOP, "shop_migrate");
+    world.pass(60);
+    assertThat(world.starts()).doesNotContain("web:2");
+    assertThat(part(WEB).text()).contains("it is stopped");
+    type(START);
+    world.end(world.running("shop_migrate"), TaskState.COMPLETE);
+    world.pass(20);
+    assertThat(world.starts()).contains("web:2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", labels: {dev.waggle.cron: '0 * * * *'}"})
+  void a_stop_ends_a_run_that_was_forced_since_the_last(String schedule) {
+    shop.deploy(web("deploy: {mode: replicated-job" + schedule + "}"));
+    world.pass(5);
+    type(STOP);
+    world.force(WEB);
+    world.pass(5);
+    assertThat(world.running(WEB)).hasSize(1);
+    type(STOP);
+    assertThat(part(WEB).text()).isEqualTo("stopped");
+  }
+
+  @Test
+  void a_stopped_job_that_was_run_by_hand_does_not_run_again() {
+    shop.deploy(Shop.WITH_JOB);
+    world.pass(5);
+    type(STOP);
+    world.force("shop_migrate");
+    world.pass(5);
+    world.end(world.running("shop_migrate"), TaskState.COMPLETE);
+    type(START);
+    assertThat(world.running("shop_migrate")).isEmpty();
+    assertThat(world.running(WEB)).hasSize(1);
+  }
+
+  @Test
+  void a_change_while_stopped_does_not_scale_the_last_good_release() {
+    String file = web("deploy: {replicas: 2, update_config: {failure_action: rollback}}");
+    shop.rollOut(file);
+    shop.deploy(file.replace("web:1", "web:2"));
+    type(STOP);
+    shop.setImage(WEB, "web:2");
+    assertThat(world.stored(WEB).lastGood().orElseThrow().spec().replicas()).isEqualTo(2);
+    shop.deploy(file.replace("web:1", "web:3"));
+    world.pass(2);
+    shop.crash(WEB);
+    world.pass(60);
+    assertThat(world.running(WEB)).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"restart: always", "restart: 'no'"})
+  void data_without_a_pin_is_found_again(String restart) {
+    shop.rules = Optional.of(1);
+    shop.rollOut(web(restart + ", volumes: ['data:/d']") + "\nvolumes: {data: {}}");
+    List<String> nodes = world.nodesOf(WEB);
+    type(STOP);
+    world.deploy(
+        world
+            .stored(WEB)
+            .spec()
+            .withName("other")
+            .withLabels(Map.of())
+            .withReplicas(1)
+            .withTaskTemplate(
+                world
+                    .stored(WEB)
+                    .spec()
+                    .taskTemplateOrEmpty()
+                    .withContainerSpec(
+                        world
+                            .stored(WEB)
+                            .spec()
+                            .taskTemplateOrEmpty()
+                            .containerOrEmpty()
+                            .withMounts(List.of()))));
+    world.pass(600);
+    assertThat(world.nodesOf("other")).isEqualTo(nodes);
+    type(START);
+    assertThat(world.nodesOf(WEB)).isEqualTo(nodes);
+  }
+
+  @Test
+  void a_start_is_not_failed_by_an_update_that_had_paused() {
+    shop.rollOut(PAIR);
+    shop.deploy(PAIR.replace("db:1", "db:2"));
+    world.pass(2);
+    shop.crash(DB);
+    assertThat(world.status(DB)).startsWith("paused");
+    type(STOP);
+    world.submit(START.command("shop", new ServiceNames(List.of())));
+    assertThat(List.of(part(DB), part(WEB))).allMatch(part -> part.state() == Rollout.PROGRESSING);
+    world.pass(60);
+    assertThat(List.of(part(DB), part(WEB))).allMatch(part -> part.state() == Rollout.CONVERGED);
   }
 
   @Test
