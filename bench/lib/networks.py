@@ -19,12 +19,12 @@ CHANGES = 10
 SECOND = 10 ** 9
 
 
-def server(name, port, replicas=1):
+def server(name, port, replicas=1, network="app"):
     return {
         "Name": name,
         "TaskTemplate": {
             "ContainerSpec": {"Image": "traffic:latest", "Args": ["traffic", "serve", "80"]},
-            "Networks": [{"Target": "app"}]},
+            "Networks": [{"Target": network}]},
         "Mode": {"Replicated": {"Replicas": replicas}},
         "EndpointSpec": {"Ports": [{"PublishedPort": port, "TargetPort": 80}]},
     }
@@ -81,9 +81,9 @@ class Bench(Clients):
         self.client = "/proc/%d/ns/net" % self.start("client", 8081, CLIENT)["Pid"]
         self.until_answered(8080)
 
-    def start(self, name, port, host):
+    def start(self, name, port, host, network="app"):
         """Starts a service of one task on that host; returns the state of its container."""
-        spec = server(name, port)
+        spec = server(name, port, network=network)
         spec["TaskTemplate"]["Placement"] = {"Constraints": ["node.hostname==" + self.hosts.name(host)]}
         self.api.post("/services/create", spec)
         try:
@@ -98,14 +98,34 @@ class Bench(Clients):
         version = self.api.get("/services/" + name)["Version"]["Index"]
         self.api.post("/services/%s/update?version=%d" % (name, version), spec)
 
+    def vip(self, name, subnet):
+        vips = self.api.get("/services/" + name)["Endpoint"]["VirtualIPs"]
+        return next(v["Addr"].split("/")[0] for v in vips if v["Addr"].startswith(subnet)) + ":80"
+
+    def encryption(self, rounds):
+        """The same two machines, on a plain and on an encrypted network in turn."""
+        self.api.post("/networks/create", {
+            "Name": "sealed", "Driver": "overlay", "Options": {"encrypted": ""},
+            "IPAM": {"Config": [{"Subnet": "10.202.0.0/24"}]}})
+        self.start("sealed-server", 8084, SERVER, "sealed")
+        client = "/proc/%d/ns/net" % self.start("sealed-client", 8085, CLIENT, "sealed")["Pid"]
+        plain, sealed = self.vip("server", "10.200."), self.vip("sealed-server", "10.202.")
+        eventually("the tunnel works", lambda: not traffic(client, "ask", "1", sealed).split("\t")[2], every=0.5)
+        kind = "kernel" if os.path.exists("/sys/module/wireguard") else "wireguard-go"
+        for _ in range(rounds):
+            rate, setup = costs(self.client, plain)
+            its_rate, its_setup = costs(client, sealed)
+            self.add("plain overlay: throughput", rate * 8 / 1e6, "Mbit/s")
+            self.add("plain overlay: set-up", setup * 1e6, "µs")
+            self.add("encrypted (%s): time for a byte" % kind, rate / its_rate, "times")
+            self.add("encrypted (%s): set-up" % kind, its_setup / setup, "times")
+
     def ways(self, prefix):
-        vips = self.api.get("/services/server")["Endpoint"]["VirtualIPs"]
-        vip = next(v["Addr"].split("/")[0] for v in vips if v["Addr"].startswith("10.200."))
         rate, setup = costs(self.outside, *self.targets(80, [SERVER]))
         self.add(prefix + "plain veth: throughput", rate * 8 / 1e6, "Mbit/s")
         self.add(prefix + "plain veth: set-up", setup * 1e6, "µs")
         for way, namespace, target in (
-                ("VIP, task on another node", self.client, vip + ":80"),
+                ("VIP, task on another node", self.client, self.vip("server", "10.200.")),
                 ("port, task on that node", self.outside, *self.targets(8080, [SERVER])),
                 ("port, task on another node", self.outside, *self.targets(8080, [CLIENT]))):
             its_rate, its_setup = costs(namespace, target)
@@ -180,6 +200,13 @@ def costs(namespace, target):
     """Bytes a second of one connection, and seconds to set one up."""
     return (float(traffic(namespace, "bulk", "1.5", target)),
             float(traffic(namespace, "connect", "1000", target)))
+
+
+def run_encryption(rounds):
+    results = Results("an encrypted overlay beside a plain one")
+    with WaggleSwarm(len(NODES), 1) as swarm:
+        Bench(swarm, results).encryption(rounds)
+    return results
 
 
 def run(rounds):
