@@ -92,7 +92,7 @@ class MysqlBackupIT {
             "RESTIC_PASSWORD=word",
             "BACKUP_KEEP=--keep-last 1"));
     manager.run(inProject("waggle stack deploy --resolve-image never"));
-    manager.await(client() + "-h 127.0.0.1 -proot-word -e 'select 6 * 7' || true", "42");
+    manager.await(client() + "-e 'select 42 + @@skip_networking' || true", "42");
   }
 
   private void failADump() {
