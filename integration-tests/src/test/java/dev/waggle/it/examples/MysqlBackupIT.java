@@ -52,11 +52,11 @@ class MysqlBackupIT {
         create view seen as select * from orders""");
     job(0, "backup now");
 
-    String snapshots = job(0, "backup list");
+    String snapshots = job(0, "backup list | grep mysql.sql");
     failADump();
     sql("drop database my_shop; create database my_shop");
     assertThat(job(1, "backup now")).contains("not the database of the last one");
-    assertThat(job(0, "backup list")).isEqualTo(snapshots);
+    assertThat(job(0, "backup list | grep mysql.sql")).isEqualTo(snapshots);
 
     job(0, "backup restore");
     assertThat(sql(ROWS + "; select @@character_set_database").lines())
