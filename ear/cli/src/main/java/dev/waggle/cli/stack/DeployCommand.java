@@ -3,6 +3,8 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.image.ImageBuilder;
+import dev.waggle.cli.local.DockerLogins;
+import dev.waggle.cli.local.GitCommit;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -2,6 +2,7 @@ package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.local.DockerLogins;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.RevisionSummary;

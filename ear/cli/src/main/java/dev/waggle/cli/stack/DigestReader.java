@@ -1,6 +1,7 @@
 package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Target;
+import dev.waggle.cli.local.DockerIgnore;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.DirectoryUse;

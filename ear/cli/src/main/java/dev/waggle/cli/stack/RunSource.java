@@ -4,6 +4,7 @@ import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.image.ImageBuilder;
+import dev.waggle.cli.local.DockerLogins;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.model.object.Service;

@@ -4,6 +4,7 @@ import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.SwarmCommand;
+import dev.waggle.cli.local.DockerLogins;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.policy.GoDuration;
 import java.time.Duration;

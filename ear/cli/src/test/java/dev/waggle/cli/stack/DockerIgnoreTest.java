@@ -2,6 +2,7 @@ package dev.waggle.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.cli.local.DockerIgnore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.cli.Typed;
 import dev.waggle.cli.command.Caller;
+import dev.waggle.cli.local.GitCommit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -72,8 +72,8 @@ record ServicesWriter(
                     + other.name()
                     + (wanted.target().isPresent()
                         ? " was not deployed by that revision"
-                        : " has no active profile")
-                    + ", and stays as it is: \"docker service rm\" removes it"));
+                        : " has no active profile, or --only leaves it out")
+                    + ", and stays as it is"));
       } else if (wanted.prune() && runningJobTask(other).isPresent()) {
         // It may be a database migration, which must not stop half-way.
         draft.put(PolicyRules.closeRun(draft, other, context));

@@ -1,4 +1,4 @@
-package dev.waggle.cli.stack;
+package dev.waggle.cli.local;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,14 +8,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What a build context's {@code .dockerignore} keeps out of the image. The last match wins. */
-record DockerIgnore(Path context, List<Rule> rules) {
-  static final DockerIgnore NONE = new DockerIgnore(Path.of("/"), List.of());
+public record DockerIgnore(Path context, List<Rule> rules) {
+  public static final DockerIgnore NONE = new DockerIgnore(Path.of("/"), List.of());
 
   private static final Pattern TOKEN = Pattern.compile("\\*\\*/?|\\[[^]]+]|\\\\?.");
 
-  record Rule(Pattern pattern, boolean isException) {}
+  public record Rule(Pattern pattern, boolean isException) {}
 
-  static DockerIgnore read(Path context) {
+  public static DockerIgnore read(Path context) {
     try {
       return new DockerIgnore(
           context,
@@ -46,7 +46,7 @@ record DockerIgnore(Path context, List<Rule> rules) {
   }
 
   /** A directory is not excluded if an exception may match something in it. */
-  boolean excludes(Path file, boolean isDirectory) {
+  public boolean excludes(Path file, boolean isDirectory) {
     String name = context.relativize(file).toString();
     boolean excluded = false;
     for (Rule rule : rules) {

@@ -1,4 +1,4 @@
-package dev.waggle.cli.stack;
+package dev.waggle.cli.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Reads what {@code docker login} has stored. No error quotes the file or a helper's output. */
-final class DockerLogins {
+public final class DockerLogins {
   /** Long, because a helper may ask the user to unlock a keychain. */
   private static final long HELPER_SECONDS = 120;
 
@@ -42,12 +42,12 @@ final class DockerLogins {
   private final Invocation call;
   private final Map<String, Optional<String>> known = new HashMap<>();
 
-  DockerLogins(Invocation call) {
+  public DockerLogins(Invocation call) {
     this.call = call;
   }
 
   /** Returns the logins for these registries by host, each as in {@code X-Registry-Auth}. */
-  Map<String, String> of(List<String> hosts) {
+  public Map<String, String> of(List<String> hosts) {
     Map<String, String> logins = new TreeMap<>();
     hosts.forEach(
         host ->

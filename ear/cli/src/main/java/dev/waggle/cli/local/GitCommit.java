@@ -1,4 +1,4 @@
-package dev.waggle.cli.stack;
+package dev.waggle.cli.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Asks git for the commit of a directory. No program that the repository names is run. */
-record GitCommit(Caller caller, Path directory, Duration limit) {
+public record GitCommit(Caller caller, Path directory, Duration limit) {
   private static final int MAX_OUTPUT = 1 << 20;
 
   /** Gives {@code 3f2a1c9-dirty Subject (Author)}, or nothing if git fails or is too slow. */
-  CompletableFuture<String> describe() {
+  public CompletableFuture<String> describe() {
     return CompletableFuture.supplyAsync(this::read)
         .orTimeout(limit.toMillis(), MILLISECONDS)
         .exceptionally(failure -> "");
