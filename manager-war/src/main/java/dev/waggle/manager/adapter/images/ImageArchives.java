@@ -88,7 +88,7 @@ public final class ImageArchives {
           files.values().stream()
               .filter(blob -> blob.digest().equals(digest))
               .findAny()
-              .orElseThrow(() -> missingLayer(layers.size() + 1)));
+              .orElseThrow(() -> incomplete("layer " + (layers.size() + 1))));
     }
     Blob manifest = spool.write(new ByteArrayInputStream(manifest(config, layers).getBytes(UTF_8)));
     return new ImageContent(manifest, config, layers, word(json, "os"), word(json, "architecture"));
@@ -117,20 +117,14 @@ public final class ImageArchives {
     return config;
   }
 
-  private static IOException incomplete(String part) {
-    return new IOException(
-        part
-            + " is missing or damaged in the engine's archive: build the image with buildx, or remove it and pull it again");
-  }
-
   /**
    * containerd's store does not download a base image's layers that it has unpacked from a stored
    * image. Another pull changes nothing: only BuildKit fetches them.
    */
-  private static IOException missingLayer(int number) {
+  private static IOException incomplete(String part) {
     return new IOException(
-        "layer %s is missing or damaged in the engine's archive, as after the legacy builder with containerd's image store. Build with buildx: on the machine where you deploy, install the package docker-buildx (beside docker-ce: docker-buildx-plugin), and unset DOCKER_BUILDKIT"
-            .formatted(number));
+        "%s is missing or damaged in the engine's archive, as after the legacy builder with containerd's image store. Build with buildx: on the machine where you deploy, install the package docker-buildx (beside docker-ce: docker-buildx-plugin), and unset DOCKER_BUILDKIT"
+            .formatted(part));
   }
 
   private static byte[] json(Blob blob, Spool spool) throws IOException {
