@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.sim.PolicySpecs.Policy;
 import dev.waggle.sim.check.PolicyChecks;
 import dev.waggle.sim.check.PolicyChecks.Met;
@@ -16,6 +17,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +37,15 @@ class PoliciesSimTest {
     if (Seeds.areMany()) {
       assertThat(met).containsExactly(Met.values());
     }
+  }
+
+  @Test
+  @Tag(SeedShare.TAG)
+  void no_planned_stop_exceeds_the_limit_of_unavailable_replicas() {
+    Set<Policy> policies = EnumSet.of(Policy.REBALANCE, Policy.PINS);
+    UnaryOperator<ServiceSpec> limited =
+        spec -> spec.isReplicated() ? PolicySpecs.labelled(spec, "max-unavailable", "1") : spec;
+    Seeds.tryShare(8, seed -> new PolicyWorkload(new Simulation(seed), policies, limited).run());
   }
 
   private static Set<Policy> policies(long seed) {

@@ -51,13 +51,17 @@ final class PolicyWorkload {
   private long tag;
 
   PolicyWorkload(Simulation world, Set<Policy> policies) {
+    this(world, policies, UnaryOperator.identity());
+  }
+
+  PolicyWorkload(Simulation world, Set<Policy> policies, UnaryOperator<ServiceSpec> adapt) {
     this.world = world;
     this.dice = world.workDice();
     this.work = new Workload(world, SKEW);
     this.operator = work.operator();
     this.checks = new PolicyChecks(world);
     this.policies = policies;
-    this.specs = new PolicySpecs(dice).of(policies);
+    this.specs = new PolicySpecs(dice).of(policies).stream().map(adapt).toList();
   }
 
   Set<PolicyChecks.Met> run() {

@@ -109,10 +109,17 @@ final class DrainChecks implements PolicyCheck {
         (node, since) ->
             invariants.require(
                 leader.state().tasksOn(node).stream()
-                    .filter(Step::serves)
+                    .filter(old -> Step.serves(old) && !isLimited(leader.state(), old))
                     .allMatch(
                         old -> Math.max(since, renewed.getOrDefault(old.id(), since)) >= overdue),
                 () -> "a drained node keeps a task beyond the limit: " + node));
+  }
+
+  private static boolean isLimited(ClusterState state, Task task) {
+    return task.serviceId()
+        .flatMap(state.services()::get)
+        .filter(service -> !Step.label(service, LimitChecks.LABEL).isEmpty())
+        .isPresent();
   }
 
   @Override

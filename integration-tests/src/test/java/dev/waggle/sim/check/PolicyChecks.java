@@ -55,7 +55,11 @@ public final class PolicyChecks {
         Stream.concat(
                 own.apply(met),
                 Stream.of(
-                    rebalance, new DrainChecks(invariants, met), new CronChecks(world, met), pins))
+                    rebalance,
+                    new DrainChecks(invariants, met),
+                    new LimitChecks(invariants),
+                    new CronChecks(world, met),
+                    pins))
             .toList();
     all.forEach(invariants::add);
     tick();

@@ -174,7 +174,11 @@ final class MoveDriver {
   private void begin(MovePlan plan) throws InterruptedException {
     while (id.isEmpty()) {
       MovePlan latest = MovePlan.of(swarm.state(), name, plan.to().key()).orThrow();
-      if (latest.isDone() || latest.runningJobs().isEmpty()) {
+      Optional<String> limited = latest.isDone() ? Optional.empty() : latest.limitWait();
+      if (limited.isPresent()) {
+        show(limited.get());
+        swarm.pause();
+      } else if (latest.isDone() || latest.runningJobs().isEmpty()) {
         id = commit(new MoveChange.Begin(plan.items(), plan.from().id(), plan.to().id())).id();
       } else {
         await("Waiting for the end of ", latest.state(), latest.runningJobs());

@@ -11,6 +11,7 @@ import java.util.Optional;
 /** The labels that users may set, each with the object it belongs on and an example value. */
 public enum Label {
   REBALANCE("rebalance", Owner.SERVICE, "auto"),
+  MAX_UNAVAILABLE("max-unavailable", Owner.SERVICE, "1"),
   RUN("run", Owner.SERVICE, "--shm-size 1g"),
   DEPENDS_ON("depends-on", Owner.SERVICE, "db, migrate"),
   CRON("cron", Owner.SERVICE, "15 3 * * *"),

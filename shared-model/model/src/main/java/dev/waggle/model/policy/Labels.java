@@ -34,6 +34,13 @@ public final class Labels {
     return new ServiceLabels(spec).read();
   }
 
+  /** It is read from the spec each time, so it is no part of the stored {@link Policies}. */
+  public static Optional<Long> maxUnavailable(ServiceSpec spec) {
+    return spec.labelsOrEmpty().containsKey(Label.MAX_UNAVAILABLE.key())
+        ? new ServiceLabels(spec).maxUnavailable()
+        : Optional.empty();
+  }
+
   public static List<LabelFault> faults(ServiceSpec spec) {
     LabelReader container =
         new LabelReader(

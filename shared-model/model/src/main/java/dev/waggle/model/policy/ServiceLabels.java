@@ -48,10 +48,22 @@ final class ServiceLabels {
 
   List<LabelFault> faults() {
     read();
+    maxUnavailable();
     SiteLabels.read(reader);
     reader.read(Label.SITE_SHARED, value -> LabelReader.oneOf(value, "true", "false"));
     reader.requireExact(Label.CLIENT_ADDRESS, "node");
     return reader.faults();
+  }
+
+  Optional<Long> maxUnavailable() {
+    return reader.read(
+        Label.MAX_UNAVAILABLE,
+        value -> {
+          BadValue.unless(spec.isReplicated(), needsMode(spec, "replicated"));
+          BadValue.unless(
+              value.matches("[1-9]\\d{0,5}"), "it must be a number of replicas, at least 1");
+          return Long.valueOf(value);
+        });
   }
 
   static String needsMode(ServiceSpec spec, String modes) {

@@ -104,7 +104,7 @@ public sealed interface MoveChange {
                     || !Set.copyOf(plan.items()).equals(Set.copyOf(items))) {
                   return Verdict.refused(CHANGED);
                 }
-                if (!plan.runningJobs().isEmpty()) {
+                if (!plan.runningJobs().isEmpty() || plan.limitWait().isPresent()) {
                   return Verdict.accepted("");
                 }
                 DataMove move = plan.moving(context.freshId()).move();

@@ -11,9 +11,11 @@ import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
@@ -104,6 +106,29 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
 
   public List<Task> runningJobs() {
     return moving("").runningJobs(state);
+  }
+
+  /** Says why the label {@code max-unavailable} lets the move's tasks not stop now. */
+  public Optional<String> limitWait() {
+    Map<ServiceId, List<Task>> byService = new TreeMap<>();
+    for (Task task : moving("").users(state)) {
+      task.serviceId()
+          .ifPresent(id -> byService.computeIfAbsent(id, any -> new ArrayList<>()).add(task));
+    }
+    return byService.entrySet().stream()
+        .flatMap(
+            tasks ->
+                state
+                    .services()
+                    .get(tasks.getKey())
+                    .flatMap(service -> Unavailability.of(state, service))
+                    .filter(now -> !now.allows(tasks.getValue()))
+                    .stream())
+        .findFirst()
+        .map(
+            now ->
+                "Waiting, because the move would stop too much of %s: %s"
+                    .formatted(now.service().name(), now.text()));
   }
 
   /** The tasks that stop for the move, or already wait for the data. */

@@ -174,7 +174,10 @@ final class DataLines {
       }
     }
 
-    addsPins |= pins.isPinned(data) && !oldPins.isPinned(data);
+    addsPins |=
+        pins.isPinned(data)
+            && !oldPins.isPinned(data)
+            && users.stream().noneMatch(user -> DataClaims.isClustered(user.spec()));
     lines.add(
         new DataLine(
             Printable.line(nameOf(data)),
@@ -263,6 +266,7 @@ final class DataLines {
                     text)));
     addsPins |=
         pinned
+            && !DataClaims.isClustered(service.spec())
             && before.service(service.name()).isEmpty()
             && (imageTargets.isEmpty() || !targets.isEmpty());
     if (keeps && !targets.isEmpty() && advice.pinningData().isEmpty()) {

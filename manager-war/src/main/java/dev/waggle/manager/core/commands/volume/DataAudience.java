@@ -4,6 +4,8 @@ import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Service;
@@ -50,7 +52,9 @@ final class DataAudience {
         written(service).forEach(own -> writtenByJobs.add(own.key()));
       }
     }
-    Deque<Service> queue = new ArrayDeque<>(services.stream().filter(this::mounts).toList());
+    Deque<Service> queue =
+        new ArrayDeque<>(
+            services.stream().filter(one -> mounts(one) && !refillsItself(one)).toList());
     while (!queue.isEmpty()) {
       Service next = queue.remove();
       if (met.putIfAbsent(next.name(), next) != null) {
@@ -88,6 +92,20 @@ final class DataAudience {
     return writtenByJobs.contains(data.key())
         ? jobs.stream().filter(this::mounts).toList()
         : jobs.stream().filter(one -> written(one).findAny().isEmpty()).toList();
+  }
+
+  /** A member of a cluster that tolerates a loss copies its data from the members that serve. */
+  private boolean refillsItself(Service service) {
+    return DataClaims.isClustered(service.spec())
+        && pins.tiedData(service, 1).stream()
+            .noneMatch(
+                own -> own.key().equals(data.key()) && pins.tiedData(service, 2).contains(own))
+        && Unavailability.of(state, service)
+            .filter(
+                now ->
+                    now.missing().size() <= now.limit()
+                        && now.missing().size() < service.spec().replicas())
+            .isPresent();
   }
 
   private boolean mounts(Service service) {

@@ -240,6 +240,6 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
             data.shown(),
             node.displayName(),
             NodeStanding.isLost(state, node.id()) ? "Ready" : "active",
-            NodePins.howToMove(node, data));
+            NodePins.howToMove(node, data, service.spec()));
   }
 }

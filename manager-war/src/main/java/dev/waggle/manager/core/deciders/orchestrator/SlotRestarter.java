@@ -6,10 +6,12 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,8 +56,13 @@ final class SlotRestarter {
     ClusterState state = draft.state();
     Stream<Task> ofServices =
         draft.dirtyServices().stream()
-            .filter(id -> managedService(state, id).isPresent())
-            .flatMap(id -> DirtyPlaces.tasks(draft, id).stream());
+            .flatMap(id -> managedService(state, id).stream())
+            .flatMap(
+                service ->
+                    // A change in one slot may be what the drain of another has waited for.
+                    Labels.maxUnavailable(service.spec()).isPresent()
+                        ? state.streamTasksOf(service.id())
+                        : DirtyPlaces.tasks(draft, service.id()).stream());
     Stream<Task> onNodes = draft.dirtyNodes().stream().flatMap(id -> tasksLeaving(state, id));
     return Stream.concat(ofServices, onNodes);
   }
@@ -76,7 +83,9 @@ final class SlotRestarter {
     for (Task task :
         toReplace.stream().filter(t -> DesiredState.isOfThisRun(service, t)).toList()) {
       List<Task> slot = before.tasksIn(service.id(), task.slot());
-      replacement.replace(draft, context, service, task, slot, slot);
+      if (Unavailability.allowsStop(draft.state(), task)) {
+        replacement.replace(draft, context, service, task, slot, slot);
+      }
     }
   }
 }

@@ -10,6 +10,7 @@ import dev.waggle.manager.core.deciders.update.UpdateRetry;
 import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Printable;
@@ -189,13 +190,17 @@ public record Dependencies(
     if (service == null) {
       return Optional.of(new Unready(name, FrozenText.NO_SERVICE.text(name), false));
     }
+    // Such an update may wait for days, and must not hold up the releases of other services.
+    boolean isStalled =
+        Unavailability.of(state, service).filter(Unavailability::isStalled).isPresent();
     Optional<String> why =
         service.spec().isJob()
             ? whyJobUnready(service)
             : whyUnready(
                 service,
                 task ->
-                    !task.status().isProvisional() && !TaskStaleness.isDirty(state, service, task));
+                    !task.status().isProvisional()
+                        && (isStalled || !TaskStaleness.isDirty(state, service, task)));
     Optional<String> failure =
         service.isUpdatePaused()
             ? service.updateStatus().map(UpdateStatus::message)

@@ -11,6 +11,7 @@ import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -78,13 +79,15 @@ public final class MoveSupervisor implements Decider {
     } else if (move.service().bookkeeping().updateRun().isPresent()) {
       move.cancel(draft, context, "the service was changed", false);
     } else if (isDrained(draft.state(), move.source())) {
-      if (isRunning(move.next()) || !startsFirst(draft.state(), move.service())) {
+      if ((isRunning(move.next()) || !startsFirst(draft.state(), move.service()))
+          && mayFinish(draft, move)) {
         move.finish(draft, context);
       } else {
         move.cancel(draft, context, "its old node was drained", false);
       }
     } else if (isRunning(move.next())) {
-      if (isPast(bookkeeping.statusAppliedAtMillis() + monitor, context)) {
+      if (isPast(bookkeeping.statusAppliedAtMillis() + monitor, context)
+          && mayFinish(draft, move)) {
         move.finish(draft, context);
       }
     } else if (isPast(bookkeeping.createdAtMillis() + START_TIMEOUT.toMillis(), context)) {
@@ -96,7 +99,8 @@ public final class MoveSupervisor implements Decider {
   private void advanceDrain(Draft draft, DecisionContext context, OpenMove move) {
     Service release = new ServingRelease(draft.state(), move.service()).after(move.next());
     boolean outdated = TaskStaleness.isDirty(draft.state(), release, move.next());
-    if (move.hasOldEnded() || (isRunning(move.next()) && move.failure().isEmpty())) {
+    if (move.hasOldEnded()
+        || (isRunning(move.next()) && move.failure().isEmpty() && mayFinish(draft, move))) {
       move.finish(draft, context);
     } else if (outdated
         || move.isTargetGone()
@@ -106,8 +110,16 @@ public final class MoveSupervisor implements Decider {
     } else if (move.failure().isPresent()
         || isPast(
             move.next().bookkeeping().createdAtMillis() + DRAIN_TIMEOUT.toMillis(), context)) {
-      move.finish(draft, context);
+      if (mayFinish(draft, move)) {
+        move.finish(draft, context);
+      } else if (move.next().state().isTerminal()) {
+        move.cancel(draft, context, "its new task has ended", false);
+      }
     }
+  }
+
+  private static boolean mayFinish(Draft draft, OpenMove move) {
+    return Unavailability.allowsStop(draft.state(), move.old());
   }
 
   private boolean isRunning(Task task) {

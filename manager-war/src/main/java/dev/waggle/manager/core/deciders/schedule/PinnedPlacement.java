@@ -3,6 +3,7 @@ package dev.waggle.manager.core.deciders.schedule;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.DataOwners;
 import dev.waggle.manager.core.state.slot.DesiredState;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the node for tasks whose volumes are pinned, one task at a time. */
@@ -107,12 +109,43 @@ final class PinnedPlacement {
                         : ", but " + obstacles.get(0)));
       }
     }
-    Predicate<NodeView> suitsAll = suitsAll(dataGroup, group, obstacles);
+    Predicate<NodeView> suitsAll =
+        suitsAll(dataGroup, group, obstacles).and(leavesRoom(task, group, obstacles));
     return ranked
             .apply(affinities(task))
             .place(candidate -> suitsAll.and(tryAssign).test(candidate.view()))
         ? Optional.empty()
         : Optional.of(obstacles.stream().findFirst().orElseGet(group::publishExplanation));
+  }
+
+  /**
+   * A slot without data leaves a node to the slots that have some there, even while they do not
+   * run. Otherwise it would be pinned in their place, and they could never start again.
+   */
+  private Predicate<NodeView> leavesRoom(
+      Task task, RefusalMemory.Group group, List<String> obstacles) {
+    Service service = new TaskData(state, task).service().orElse(null);
+    Demand demand = state.specOf(task).map(spec -> Demand.of(state, spec)).orElse(null);
+    if (service == null || demand == null) {
+      return any -> true;
+    }
+    long limit = demand.hostPorts().isEmpty() ? demand.placement().maxReplicasOrZero() : 1;
+    Map<NodeId, Long> slots =
+        DataClaims.slots(service.spec())
+            .filter(slot -> limit > 0 && slot != task.slot())
+            .flatMap(
+                slot ->
+                    pins.tiedData(service, slot).stream()
+                        .flatMap(data -> pins.holder(data).stream())
+                        .limit(1))
+            .collect(Collectors.groupingBy(Node::id, Collectors.counting()));
+    return view -> {
+      boolean isFull = limit > 0 && slots.getOrDefault(view.node().id(), 0L) >= limit;
+      if (isFull && group.check(view).isEmpty()) {
+        obstacles.add("the suitable nodes have the data of its other replicas: add a node");
+      }
+      return !isFull;
+    };
   }
 
   private Map<NodeId, Integer> affinities(Task task) {

@@ -21,6 +21,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.NodeId;
@@ -86,6 +87,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
           ready,
           wanted,
           waitReason(slots)
+              .map(why -> limitText().map(limit -> limit + ": " + why).orElse(why))
               .or(() -> SpecProof.waitReason(state, service))
               .or(
                   () ->
@@ -126,6 +128,12 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
                     ready,
                     wanted,
                     waitReason(slots).or(() -> TaskWait.of(state, service)).orElse("")));
+  }
+
+  private Optional<String> limitText() {
+    return Unavailability.of(state, service)
+        .filter(now -> now.isStalled() && TaskStaleness.hasDirtyTask(state, service))
+        .map(now -> "the update waits, because " + now.text());
   }
 
   private Part ofStopped() {

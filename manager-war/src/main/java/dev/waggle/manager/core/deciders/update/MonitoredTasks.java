@@ -6,6 +6,7 @@ import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -13,6 +14,7 @@ import dev.waggle.model.object.service.Trial;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,6 +86,27 @@ record MonitoredTasks(
         .filter(slot -> !((isStalled || slot.isMoving()) && slot.isRecovering(run)))
         .filter(slot -> !(lacksRoom && slot.stopsWithoutGain(rules)))
         .toList();
+  }
+
+  /** Returns the slots whose tasks the label {@code max-unavailable} lets stop together. */
+  List<SlotUpdate> withinLimit(List<SlotUpdate> due) {
+    Unavailability now = Unavailability.of(state, service).orElse(null);
+    if (now == null) {
+      return due;
+    }
+    List<SlotUpdate> admitted = new ArrayList<>();
+    long room = now.room();
+    for (SlotUpdate slot : due) {
+      boolean isFree =
+          slot.overlapping(rules)
+                  .filter(kept -> Unavailability.isAvailable(state, kept))
+                  .isPresent()
+              || now.missing().contains(slot.place().slot());
+      if (isFree || room-- > 0) {
+        admitted.add(slot);
+      }
+    }
+    return admitted;
   }
 
   private static boolean isUnschedulable(Task task) {

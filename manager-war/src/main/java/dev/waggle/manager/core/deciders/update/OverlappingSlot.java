@@ -3,6 +3,7 @@ package dev.waggle.manager.core.deciders.update;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
+import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Labels;
@@ -38,14 +39,17 @@ record OverlappingSlot(Service service, SlotUpdate slot) {
     Optional<Task> next =
         slot.wanted().stream().filter(t -> !slot.isDirty(t)).max(SlotUpdate.RUNNING_THEN_NEW);
     Optional<Task> before =
-        isDone() || next.filter(task -> task.state() == TaskState.RUNNING).isPresent()
-            ? Optional.empty()
-            : slot.serving();
+        isDone() || next.filter(this::hasTakenOver).isPresent() ? Optional.empty() : slot.serving();
     slot.wanted().stream()
         .filter(task -> !next.equals(Optional.of(task)) && !before.equals(Optional.of(task)))
         .forEach(task -> SlotUpdate.stop(draft, context, task));
     next.filter(task -> before.isPresent() && mustStartOver(task))
         .ifPresent(task -> SlotUpdate.stop(draft, context, MonitoredTasks.withoutTrial(task)));
+  }
+
+  private boolean hasTakenOver(Task next) {
+    return next.state() == TaskState.RUNNING
+        && slot.serving().stream().allMatch(old -> Unavailability.allowsStop(slot.state(), old));
   }
 
   /** Whether the newest task is clean and has completed as intended. */

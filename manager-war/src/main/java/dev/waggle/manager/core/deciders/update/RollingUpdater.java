@@ -210,7 +210,7 @@ public final class RollingUpdater implements Decider {
     long inFlight = trials.inFlight(now);
     long room = Math.max(0, trials.rules().parallelism() - inFlight);
     Optional<ImageGate> gate = pulls.map(all -> new ImageGate(draft, context, trials, all));
-    List<SlotUpdate> due = trials.withoutSpared(waiting);
+    List<SlotUpdate> due = trials.withinLimit(trials.withoutSpared(waiting));
     List<SlotUpdate> next =
         gate.map(images -> images.admit(due, room))
             .orElseGet(() -> due.stream().limit(room).toList());

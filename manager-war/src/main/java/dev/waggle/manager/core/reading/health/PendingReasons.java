@@ -14,6 +14,7 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
 import java.util.Collections;
@@ -36,6 +37,7 @@ public final class PendingReasons {
 
   private final HealthSurvey survey;
   private final String service;
+  private final ServiceSpec serviceSpec;
   private final Task task;
   private final boolean startsFirst;
 
@@ -51,6 +53,7 @@ public final class PendingReasons {
   PendingReasons(HealthSurvey survey, ServiceHealth service, Task task, List<LocalData> pinned) {
     this.survey = survey;
     this.service = service.name();
+    this.serviceSpec = service.service().spec();
     this.task = task;
     this.pin =
         pinned.stream().filter(volume -> survey.pins().holder(volume).isPresent()).findFirst();
@@ -202,7 +205,7 @@ public final class PendingReasons {
           survey
               .pins()
               .holder(pin.get())
-              .map(node -> NodePins.howToMove(node, pin.get()) + ".")
+              .map(node -> NodePins.howToMove(node, pin.get(), serviceSpec) + ".")
               .stream());
     }
     return switch (nearest.eligible() ? nearest.cause() : NodeChecks.Cause.CONSTRAINTS) {

@@ -9,6 +9,7 @@ import dev.waggle.manager.core.deciders.schedule.RunFilter;
 import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
@@ -73,6 +74,7 @@ public record PolicyReport(
                         Label.TIMEOUT,
                         "a run is stopped after " + Words.time(time),
                         Stream.empty())));
+    Unavailability.of(state, service).map(PolicyReport::limit).ifPresent(reports::add);
     pins(state, service).ifPresent(reports::add);
     if (service.spec().isReplicated()
         && (policies.rebalance().isPresent() || Mobility.isOnForSwarm(state))) {
@@ -84,6 +86,15 @@ public record PolicyReport(
     policies.run().ifPresent(run -> reports.add(run(state, policies, run)));
     registry(state, service).ifPresent(reports::add);
     return reports;
+  }
+
+  private static PolicyReport limit(Unavailability now) {
+    return of(
+        Label.MAX_UNAVAILABLE,
+        now.room() == 0
+            ? "updates, drains and moves wait, because " + now.text()
+            : "updates, drains and moves may stop " + Words.count(now.room(), "replica") + " now",
+        now.drainText().map(text -> PolicyFact.of(text, true)).stream());
   }
 
   private static PolicyReport cron(Service job, CronState cron) {

@@ -10,6 +10,7 @@ import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.deciders.write.PolicyAdmission;
 import dev.waggle.manager.core.reading.health.DataLoss;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.PayloadObject;
@@ -44,6 +45,15 @@ public final class PolicyWarnings {
     List<String> all =
         Stream.of(
                 DataLoss.all(state).stream().map(loss -> "WARNING: " + Texts.sentence(loss.text())),
+                state.services().stream()
+                    .flatMap(
+                        service ->
+                            prefixed(
+                                "Service",
+                                service.name(),
+                                Unavailability.of(state, service)
+                                    .flatMap(Unavailability::drainText)
+                                    .stream())),
                 (pins.isEmpty() ? Stream.<Service>empty() : state.services().stream())
                     .flatMap(
                         service ->

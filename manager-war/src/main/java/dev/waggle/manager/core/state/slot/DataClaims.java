@@ -71,6 +71,11 @@ public final class DataClaims {
         .boxed();
   }
 
+  /** Whether several replicas each have data of their own, as the members of a cluster do. */
+  public static boolean isClustered(ServiceSpec spec) {
+    return slots(spec).skip(1).findAny().isPresent();
+  }
+
   boolean isEmpty() {
     return bySource.isEmpty();
   }

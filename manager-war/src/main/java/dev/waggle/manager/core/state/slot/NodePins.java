@@ -12,6 +12,7 @@ import dev.waggle.model.policy.DataCommands;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -148,7 +149,12 @@ public final class NodePins {
   }
 
   /** Returns instructions for moving a service and its data off the node. */
-  public static String howToMove(Node node, LocalData data) {
+  public static String howToMove(Node node, LocalData data, ServiceSpec spec) {
+    if (node.status().state() == NodeState.DOWN && DataClaims.isClustered(spec)) {
+      // Scaling to 0 would stop the members that still serve.
+      return "Its other replicas go on. If the machine is lost, let this one start empty on another: \"%s\""
+          .formatted(resetCommand(data));
+    }
     return node.status().state() == NodeState.DOWN
         ? "If its machine joins again, the pin follows once the data is recognized there. To confirm that yourself, or after copying the data to another node, scale it to 0 and move the pin: \"%s\", then \"%s\". To start empty: \"%s\""
             .formatted(removalCommand(data, node), command(List.of(data)), resetCommand(data))

@@ -1,0 +1,123 @@
+package dev.waggle.manager.core.state.slot;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Labels;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * What the label {@code max-unavailable} allows now. Updates, drains and moves all ask here before
+ * they stop a task, so they share the limit.
+ *
+ * @param missing the slots without an available task
+ */
+public record Unavailability(ClusterState state, Service service, long limit, List<Long> missing) {
+  /** Empty for a service without the label. It reads all of the service's tasks. */
+  public static Optional<Unavailability> of(ClusterState state, Service service) {
+    return Labels.maxUnavailable(service.spec())
+        .map(limit -> new Unavailability(state, service, limit, missingSlots(state, service)));
+  }
+
+  /** Whether the task may be stopped now for planned work. */
+  public static boolean allowsStop(ClusterState state, Task task) {
+    return task.serviceId()
+        .flatMap(state.services()::get)
+        .flatMap(service -> of(state, service))
+        .map(now -> now.allows(List.of(task)))
+        .orElse(true);
+  }
+
+  private static List<Long> missingSlots(ClusterState state, Service service) {
+    List<Task> wanted = state.streamTasksOf(service.id()).filter(DesiredState::isWanted).toList();
+    SortedSet<Long> slots =
+        wanted.stream().map(Task::slot).collect(Collectors.toCollection(TreeSet::new));
+    for (long slot = 1; slots.size() < service.spec().replicas(); slot++) {
+      slots.add(slot);
+    }
+    wanted.stream().filter(task -> isAvailable(state, task)).map(Task::slot).forEach(slots::remove);
+    return List.copyOf(slots);
+  }
+
+  public static boolean isAvailable(ClusterState state, Task task) {
+    return DesiredState.isWanted(task)
+        && task.status().isConfirmedRunning()
+        && task.nodeId()
+            .filter(
+                node ->
+                    !NodeStanding.isLost(state, node) && !NodeStanding.isShuttingDown(state, node))
+            .isPresent();
+  }
+
+  /** How many more slots may become unavailable. */
+  public long room() {
+    return Math.max(0, limit - missing.size());
+  }
+
+  /** Whether these tasks may stop together. What is unavailable already may always be replaced. */
+  public boolean allows(List<Task> tasks) {
+    return tasks.stream()
+            .filter(task -> isAvailable(state, task))
+            .map(Task::slot)
+            .distinct()
+            .filter(
+                slot ->
+                    state.tasksIn(service.id(), slot).stream()
+                        .noneMatch(other -> isAvailable(state, other) && !tasks.contains(other)))
+            .count()
+        <= room();
+  }
+
+  /** Whether the limit is used up by slots of which one has no node, so that this may last. */
+  public boolean isStalled() {
+    return room() == 0
+        && state.unassignedTasksOf(service.id()).stream()
+            .anyMatch(
+                task ->
+                    missing.contains(task.slot())
+                        && DesiredState.isWanted(task)
+                        && task.status().err().isPresent());
+  }
+
+  /** The nodes that are drained, and keep a task because of the limit. */
+  public List<String> waitingDrains() {
+    return state
+        .streamTasksOf(service.id())
+        .filter(task -> room() == 0 && isAvailable(state, task))
+        .flatMap(task -> task.nodeId().stream())
+        .filter(node -> NodeStanding.losesTasks(state, node))
+        .flatMap(node -> state.nodes().get(node).stream())
+        .map(Node::displayName)
+        .distinct()
+        .toList();
+  }
+
+  /** Such as {@code shop_pg.3 is unavailable, and dev.waggle.max-unavailable is 1}. */
+  public String text() {
+    return "%s %s unavailable, and %s is %s"
+        .formatted(
+            missing.isEmpty()
+                ? "no replica"
+                : Words.names(missing.stream().map(slot -> service.name() + "." + slot).toList()),
+            missing.size() > 1 ? "are" : "is",
+            Label.MAX_UNAVAILABLE.key(),
+            limit);
+  }
+
+  /** Says which drains wait, if any. */
+  public Optional<String> drainText() {
+    return Optional.of(waitingDrains())
+        .filter(nodes -> !nodes.isEmpty())
+        .map(
+            nodes ->
+                "the drain of %s waits, because %s. Do not turn that machine off yet"
+                    .formatted(Words.names(nodes), text()));
+  }
+}
