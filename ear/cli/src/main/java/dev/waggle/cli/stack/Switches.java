@@ -7,6 +7,7 @@ import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.stack.Reason;
 import dev.waggle.model.stack.Rollout;
@@ -59,6 +60,8 @@ record Switches(String stack, StackApi api, Terminal terminal) {
    * @param verb {@code start} or {@code restart}
    */
   int start(String verb, List<String> names) {
+    List<UpdateStatus> earlier =
+        services().stream().flatMap(one -> one.updateStatus().stream()).toList();
     List<String> chosen = send(verb, names);
     List<Part> parts = follow(chosen, false);
     if (parts.stream().anyMatch(part -> part.state() == Rollout.FAILED)) {
@@ -71,9 +74,8 @@ record Switches(String stack, StackApi api, Terminal terminal) {
     if (parts.size() < chosen.size()) {
       throw new Failure(Exit.UNKNOWN, "somebody has removed a service: see waggle stack ps");
     }
-    for (Service service :
-        api.list("/services", "label", Labels.STACK + "=" + stack, Service.class)) {
-      if (chosen.contains(service.name()) && hasFailed(service, verb)) {
+    for (Service service : services()) {
+      if (chosen.contains(service.name()) && hasFailed(service, earlier)) {
         return Exit.FAILED;
       }
     }
@@ -82,23 +84,27 @@ record Switches(String stack, StackApi api, Terminal terminal) {
   }
 
   /** Says what a converged service may hide. */
-  private boolean hasFailed(Service service, String verb) {
+  private boolean hasFailed(Service service, List<UpdateStatus> earlier) {
     if (service.spec().isReplicated() && service.spec().replicas() == 0) {
       terminal.printErr(service.name() + " has 0 replicas: a deploy gives it those of its file");
       return false;
     }
     boolean wasRolledBack =
-        verb.equals("restart")
-            && service
-                .updateStatus()
-                .filter(status -> status.state() == UpdateState.ROLLBACK_COMPLETED)
-                .isPresent();
+        service
+            .updateStatus()
+            .filter(status -> !earlier.contains(status))
+            .filter(status -> status.state() == UpdateState.ROLLBACK_COMPLETED)
+            .isPresent();
     if (wasRolledBack) {
       terminal.printErr(
           "%s was not restarted, because a new task failed: see waggle stack logs %s"
               .formatted(service.name(), StackChoice.shortName(service)));
     }
     return wasRolledBack;
+  }
+
+  private List<Service> services() {
+    return api.list("/services", "label", Labels.STACK + "=" + stack, Service.class);
   }
 
   private List<String> send(String verb, List<String> names) {

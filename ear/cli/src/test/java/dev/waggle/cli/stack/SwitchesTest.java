@@ -25,7 +25,7 @@ class SwitchesTest {
   void deploy(@TempDir Path home) throws IOException {
     user = new Session(home);
     user.answer("status", Session.status(2, "converged"));
-    services("");
+    user.answer("/services", services(""));
     user.answer("stop", names("web"), names("db"));
     user.answer("start", names("db", "web"));
     user.answer("restart", names("db", "web"));
@@ -55,7 +55,7 @@ class SwitchesTest {
                 + row("shop_shared", "blog_web")));
   }
 
-  private void services(String ofWeb) {
+  private String services(String ofWeb) {
     String mounts =
         String.join(
             ",",
@@ -71,16 +71,13 @@ class SwitchesTest {
         {'ID':'%s','Spec':{'Name':'shop_%s','Mode':{'Replicated':{'Replicas':1}},
          'Labels':{'com.docker.stack.namespace':'shop'%s},'TaskTemplate':{'ContainerSpec':{'Mounts':[%s]}}}%s}
         """;
-    user.answer(
-        "/services",
-        json(
-            200,
-            "["
-                + service.formatted("d".repeat(25), "db", "", mounts, "")
-                + ","
-                + service.formatted(
-                    "w".repeat(25), "web", ",'dev.waggle.depends-on':'db'", "", ofWeb)
-                + "]"));
+    return json(
+        200,
+        "["
+            + service.formatted("d".repeat(25), "db", "", mounts, "")
+            + ","
+            + service.formatted("w".repeat(25), "web", ",'dev.waggle.depends-on':'db'", "", ofWeb)
+            + "]");
   }
 
   private static String mount(String source, String options) {
@@ -177,8 +174,10 @@ class SwitchesTest {
   @Test
   void a_restart_that_was_rolled_back_has_failed() {
     user.answer("progress", both("converged"));
-    services(",'UpdateStatus':{'State':'rollback_completed'}");
-    assertThat(user.type("start")).isZero();
+    String rolledBack = services(",'UpdateStatus':{'State':'rollback_completed'}");
+    user.answer("/services", rolledBack);
+    assertThat(user.type("restart web")).as("an earlier rollback").isZero();
+    user.answer("/services", services(""), services(""), rolledBack);
     assertThat(user.type("restart web")).isEqualTo(Exit.FAILED);
   }
 

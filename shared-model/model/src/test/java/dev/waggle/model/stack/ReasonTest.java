@@ -48,7 +48,8 @@ class ReasonTest {
   @Test
   void the_names_on_the_wire_stay() {
     assertThat(EngineJson.api().toJson(List.of(Reason.values())))
-        .isEqualTo("[\"other\",\"overtaken\",\"runs_again\",\"waiting\",\"exited\",\"unhealthy\"]");
+        .isEqualTo(
+            "[\"other\",\"overtaken\",\"runs_again\",\"waiting\",\"exited\",\"unhealthy\",\"stopped\",\"node_down\"]");
   }
 
   @Test

@@ -91,10 +91,23 @@ public enum StackSwitch {
     if (this != STOP && seen.add(service.name())) {
       if (Stopped.is(service.spec())) {
         chosen.put(service.name(), service);
+        service.policies().dependsOn().stream()
+            .flatMap(name -> stack.service(name).stream())
+            .forEach(needed -> requireReplicas(service, needed));
       }
       service.policies().dependsOn().stream()
           .flatMap(name -> stack.service(name).stream())
           .forEach(needed -> addStoppedDependencies(stack, needed, chosen, seen));
+    }
+  }
+
+  private static void requireReplicas(Service service, Service needed) {
+    ServiceSpec spec = Stopped.start(needed.spec());
+    if (spec.isReplicated() && spec.replicas() == 0) {
+      throw new RejectedException(
+          Rejection.badParameter(
+              "%s would wait for %s, which was scaled to 0: scale that up, or run \"waggle stack deploy\""
+                  .formatted(service.name(), needed.name())));
     }
   }
 

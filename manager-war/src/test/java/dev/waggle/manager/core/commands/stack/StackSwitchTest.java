@@ -447,6 +447,14 @@ class StackSwitchTest {
   }
 
   @Test
+  void a_start_that_would_wait_for_ever_is_refused() {
+    shop.rollOut(PAIR);
+    world.scale(DB, 0);
+    type(STOP);
+    assertThatThrownBy(() -> type(START)).hasMessageContaining("shop_db, which was scaled to 0");
+  }
+
+  @Test
   void an_unknown_service_stops_no_other() {
     shop.rollOut(PAIR);
     assertThatThrownBy(() -> type(STOP, WEB, "shop_cache")).hasMessageContaining("shop_cache");
