@@ -4,15 +4,29 @@ services:
     build: site
     x-waggle-site: ${SITE:?set SITE in .env}:8000
     init: true
+    environment: &database {PGHOST: db, PGUSER: postgres, POSTGRES_PASSWORD_FILE: /run/secrets/db_password}
+    secrets: [db_password]
+    depends_on:
+      migrate: {condition: service_completed_successfully}
     healthcheck:
-      test: wget -qO /dev/null http://127.0.0.1:8000
+      test: wget -qO /dev/null http://127.0.0.1:8000/health
       interval: 5s
+      start_period: 1m
     deploy:
       replicas: 3
       update_config: {order: start-first, failure_action: rollback}
       rollback_config: {order: start-first}
       labels:
         dev.waggle.rebalance: auto # a machine that was off gets its replica back
+
+  migrate: # a job, because web waits for its end
+    build: site
+    command: [python3, migrate.py]
+    init: true
+    environment: *database
+    secrets: [db_password]
+    depends_on:
+      db: {condition: service_healthy}
 
   db:
     image: postgres:18.6-alpine

@@ -1,0 +1,17 @@
+# The same project with PostgreSQL on three machines:   waggle stack deploy -c compose.replicated.yaml
+# If compose.yaml has taken orders already, follow the steps of failover.md in the manual.
+include: [postgres/compose.yaml]
+
+services:
+  web:
+    extends: {file: compose.yaml, service: web}
+  migrate:
+    extends: {file: compose.yaml, service: migrate}
+  backup:
+    extends: {file: compose.yaml, service: backup}
+
+networks:
+  default: {driver_opts: {encrypted: ""}}
+
+secrets:
+  backup: {file: backup.env}
