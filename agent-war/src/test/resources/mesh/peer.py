@@ -1,5 +1,6 @@
 """Answers "NAME sees ADDRESS" on port 80, by TCP and UDP, and does one command for each line of its input."""
 import errno
+import select
 import socket
 import struct
 import sys
@@ -97,6 +98,18 @@ def again(name, size=0):
     return kept[name].makefile().readline().strip()
 
 
+def keepalive(name: str) -> str:
+    """Turns keepalive on with the kernel's timers, as libpq does."""
+    kept[name].setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+    return "on"
+
+
+def listen(name: str) -> str:
+    """Awaits an answer, and sends nothing. The kernel's ETIMEDOUT is an error, and not silence."""
+    select.select([kept[name]], [], [], PATIENCE)
+    return errno.errorcode.get(kept[name].getsockopt(socket.SOL_SOCKET, socket.SO_ERROR), "silence")
+
+
 def dotted(data):
     label, rest = data[1:1 + data[0]].decode(), data[1 + data[0]:]
     return label + "." + dotted(rest) if rest and rest[0] else label
@@ -167,7 +180,7 @@ def slow_dns(address: str) -> None:
 
 COMMANDS = {"ask": lambda *where: keep("", "tcp", *where), "open": keep, "again": again, "dig": dig, "serve": serve,
             "bound": bound, "send": send, "watch": watch, "watch_anew": watch_anew, "watched": watched,
-            "whole": whole, "slowdns": slow_dns}
+            "whole": whole, "slowdns": slow_dns, "keepalive": keepalive, "listen": listen}
 serve(80)
 for order in sys.stdin:
     command, *words = order.split()

@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.agent.core.localnet.ServiceAliases;
+import dev.waggle.agent.core.network.Keepalive;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.OverlayLabels;
@@ -91,7 +92,15 @@ final class TaskNetworks {
     }
     HostConfig host = Objects.requireNonNull(request.getHostConfig());
     if (endpoints.size() > 1 && endpoints.stream().anyMatch(ContainerEndpoint::ingress)) {
-      loosenReversePathFilter(host);
+      // Requests arrive on ingress, and replies may leave by another network. A container inherits
+      // the host's reverse path filter, and a strict one would drop those requests.
+      addSysctls(host, Map.of("net.ipv4.conf.all.rp_filter", "2"));
+    }
+    if (task.task().attachmentsOrEmpty().stream()
+        .map(NetworkAttachment::network)
+        .anyMatch(network -> !isPredefined(network) && hasServiceNames(network))) {
+      addSysctls(
+          host, Keepalive.defaults(task.spec().containerOrEmpty().sysctls().orElse(Map.of())));
     }
     return dns.create(task, host, all, () -> requests.createContainer(request, initial));
   }
@@ -207,12 +216,9 @@ final class TaskNetworks {
         && requests.remove(bridge);
   }
 
-  /**
-   * Requests arrive on ingress, and replies may leave by another network. A container inherits the
-   * host's reverse path filter, and a strict one would drop those requests.
-   */
-  private static void loosenReversePathFilter(HostConfig host) {
-    Map<String, String> sysctls = new TreeMap<>(Map.of("net.ipv4.conf.all.rp_filter", "2"));
+  /** Those of the spec win. */
+  private static void addSysctls(HostConfig host, Map<String, String> defaults) {
+    Map<String, String> sysctls = new TreeMap<>(defaults);
     Optional.ofNullable(host.getSysctls()).ifPresent(sysctls::putAll);
     host.withSysctls(sysctls);
   }

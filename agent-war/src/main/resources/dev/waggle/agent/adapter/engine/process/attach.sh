@@ -41,6 +41,9 @@ for via in $router; do ip route add default via "$via"; done
 echo 0 >/proc/sys/net/ipv4/ip_unprivileged_port_start
 # A client may come by another link than the default route's, whatever the host thinks of that.
 echo 2 >/proc/sys/net/ipv4/conf/all/rp_filter
+# As in a container: see Keepalive.java.
+echo 10 >/proc/sys/net/ipv4/tcp_keepalive_time
+echo 10 >/proc/sys/net/ipv4/tcp_keepalive_intvl
 
 # Only the task sees the standard input in place of /etc/$1.
 cover() {

@@ -214,6 +214,19 @@ class NetworkRequestsTest {
   }
 
   @Test
+  void a_task_on_an_overlay_probes_idle_connections_soon_unless_its_spec_has_a_timer() {
+    String other = ",'Sysctls':{'net.core.somaxconn':'512'}";
+    String own = ",'Sysctls':{'net.ipv4.tcp_keepalive_time':'600'}";
+    assertThat(created(MESH, task(5, other, to(APP, 5))))
+        .contains("keepalive_time':'10'", "keepalive_intvl':'10'", "somaxconn':'512'");
+    assertThat(created(MESH, task(5, own, to(APP, 5))))
+        .contains("keepalive_time':'600'")
+        .doesNotContain("keepalive_intvl");
+    assertThat(created(MESH, task(5, to(INGRESS, 5)))).doesNotContain("keepalive");
+    assertThat(created(LOCAL, task(5, to(APP, 5)))).doesNotContain("keepalive");
+  }
+
+  @Test
   void in_the_small_form_a_task_starts_with_its_names_unless_its_health_is_awaited() {
     String names = "'Aliases':['web','tasks.web','www','tasks.www']";
     AssignedTask checked = task(5, ",'Healthcheck':{'Test':['CMD','true']}", to(APP, 5));

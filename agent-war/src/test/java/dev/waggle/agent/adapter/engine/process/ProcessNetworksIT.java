@@ -79,13 +79,14 @@ class ProcessNetworksIT {
         said(
             started(
                 "ip address; ip route; cat /etc/resolv.conf; "
-                    + "cd /proc/sys/net/ipv4; grep . ip_unpriv* conf/all/rp_filter",
+                    + "cd /proc/sys/net/ipv4; grep . ip_unpriv* conf/all/rp_filter tcp_keepalive_*",
                 INNER,
                 OUTER));
     assertThat(said)
         .containsSubsequence("eth0", "mtu 1400", "02:42:0a:c8:01:05", "10.200.1.5/24")
         .containsSubsequence("eth1", "mtu 1400", "02:42:0a:c8:02:05", "10.200.2.5/24")
-        .contains("default via 10.200.2.1", "nameserver 10.200.1.1", "port_start:0", "rp_filter:2");
+        .contains("default via 10.200.2.1", "nameserver 10.200.1.1", "port_start:0", "rp_filter:2")
+        .contains("keepalive_time:10", "keepalive_intvl:10");
     assertThat(Files.readString(Path.of("/etc/resolv.conf"))).isEqualTo(hosts);
     await().atMost(EngineContractTest.BUDGET).until(() -> masters().isEmpty());
   }
