@@ -84,6 +84,11 @@ public final class FaultSwarm implements AutoCloseable {
     return begun(new FaultSwarm(nodes, managers, workers));
   }
 
+  /** Takes over the managers that an earlier run has left running. */
+  public static FaultSwarm kept(WaggleSwarm nodes, int managers) {
+    return new FaultSwarm(nodes, managers, 0);
+  }
+
   /** Mounts the data disk. Logs go elsewhere, so that a power cut keeps their last lines. */
   private void addDisk(int host) {
     Path data = nodes.dataDirectory(host);
@@ -168,7 +173,7 @@ public final class FaultSwarm implements AutoCloseable {
    * Joins the machine in its role through the manager {@code by}. As with Docker, a slow join
    * continues in the background after the response.
    */
-  void join(int host, int by) {
+  public void join(int host, int by) {
     String role = host <= managers ? "Manager" : "Worker";
     String token = get(by, "/swarm").at("/JoinTokens/" + role).asText();
     Answer answer =

@@ -1,10 +1,6 @@
 package dev.waggle.it.examples;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** The commands and files of {@code docs/backup.md}. */
 final class BackupManual {
@@ -12,13 +8,7 @@ final class BackupManual {
 
   /** Returns the first code block after the heading that begins with these words. */
   static String block(String heading, String first) throws IOException {
-    String page = Files.readString(Path.of("../docs/backup.md"));
-    assertThat(page).contains(heading);
-    int start = page.indexOf("\n\n    " + first, page.indexOf(heading)) + 2;
-    assertThat(start).as(first).isGreaterThan(1);
-    return page.substring(start, page.indexOf("\n\n", start))
-        .stripIndent()
-        .replace("$X", ExampleSwarm.EXAMPLES.toString());
+    return new Manual("backup.md").block(heading, first);
   }
 
   /** Returns the section's jobs, without scheduled runs that would change the snapshots. */

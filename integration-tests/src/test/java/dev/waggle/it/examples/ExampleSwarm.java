@@ -27,7 +27,7 @@ public record ExampleSwarm(FaultSwarm swarm) implements AutoCloseable {
   }
 
   /** Loads images of {@code tools/stand-in} on these machines. No other tag can be pulled. */
-  void load(List<Integer> machines, String... images) {
+  public void load(List<Integer> machines, String... images) {
     for (int host : machines) {
       String line =
           "tools/stand-in %s | docker -H unix://%s load"

@@ -50,7 +50,7 @@ public record Pebble(Hosts hosts, Path directory, Process process) implements Au
     write("names", name, host);
   }
 
-  void pointOnlyForTheCa(String name, int host) throws IOException {
+  public void pointOnlyForTheCa(String name, int host) throws IOException {
     write("ca-names", name, host);
   }
 

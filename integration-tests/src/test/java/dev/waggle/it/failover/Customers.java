@@ -1,0 +1,101 @@
+package dev.waggle.it.failover;
+
+import static dev.waggle.it.chaos.FaultSwarm.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.it.compat.Hosts;
+import dev.waggle.it.failover.Writer.Ack;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * One customer at each machine's address orders through HTTPS. A probe beside each member writes to
+ * it directly, because the proxy would hide a second primary.
+ */
+final class Customers implements AutoCloseable {
+  private static final String ORDER =
+      """
+      while sleep 0.5; do
+        start=$(date +%s%3N) item=item-$RANDOM-$RANDOM
+        answer=$(curl -fs -m 4 --noproxy '*' --cacert "$1" --connect-to "::$0:" -d "item=$item" https://shop.test/orders) &&
+          echo "ack $start $0 ${answer//[^0-9]/}|$item"
+      done""";
+
+  /** {@code \watch} repeats the statement until it fails, as it does on a standby. */
+  private static final String PROBE =
+      """
+      while sleep 2; do
+        member=$(docker ps -qf 'name=shop_pg\\.') && [ "$member" ] && docker exec "$member" bash -c "$0"
+      done""";
+
+  private static final String PROBE_LOOP =
+      """
+      while sleep 2; do psql -XqAt -F ' ' <<END
+        insert into probes values (gen_random_uuid()) returning 'ack',
+          (extract(epoch from statement_timestamp()) * 1000)::bigint,
+          left(pg_walfile_name(pg_current_wal_lsn()), 8) || '/$HOSTNAME', id \\watch 0.3
+      END
+      done""";
+
+  private final ReplicatedShop shop;
+  private final Map<Integer, Writer> customers = new TreeMap<>();
+  private final Map<Integer, Writer> probes = new TreeMap<>();
+  private long since;
+
+  Customers(ReplicatedShop shop) {
+    this.shop = shop;
+    Hosts hosts = shop.hosts();
+    for (int host : ReplicatedShop.ALL) {
+      List<String> order =
+          List.of("bash", "-c", ORDER, hosts.address(host), shop.rootCertificate());
+      customers.put(host, new Writer(hosts.outside(order), hosts.environment()));
+      Map<String, String> engine = Map.of("DOCKER_HOST", "unix://" + hosts.engineSocket(host));
+      probes.put(host, new Writer(List.of("bash", "-c", PROBE, PROBE_LOOP), engine));
+    }
+  }
+
+  /** Waits for a new order at each of these machines. Returns their longest gap since last time. */
+  Duration awaitOrders(Collection<Integer> machines) {
+    long now = System.currentTimeMillis();
+    for (int host : machines) {
+      eventually("an order at machine " + host).until(() -> customers.get(host).wroteAfter(now));
+    }
+    long from = since;
+    since = System.currentTimeMillis();
+    return machines.stream()
+        .map(host -> customers.get(host).longestGapAfter(from))
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  void awaitProbe() {
+    long now = System.currentTimeMillis();
+    eventually("a probe").until(() -> probes.values().stream().anyMatch(p -> p.wroteAfter(now)));
+  }
+
+  /** Returns the acknowledged orders as {@code ID|ITEM}. */
+  List<String> orders() {
+    return acks(customers).stream().map(Ack::row).toList();
+  }
+
+  /** A second primary would also lose its rows when it follows the first. */
+  void assertOnePrimary() {
+    List<Ack> acks = acks(probes);
+    assertThat(Primaries.overlap(acks)).as("two primaries acknowledged").isEmpty();
+    shop.assertHas("select id from probes", acks.stream().map(Ack::row).toList());
+  }
+
+  private static List<Ack> acks(Map<Integer, Writer> writers) {
+    return writers.values().stream().flatMap(writer -> writer.acks().stream()).toList();
+  }
+
+  @Override
+  public void close() {
+    customers.values().forEach(Writer::close);
+    probes.values().forEach(Writer::close);
+  }
+}
