@@ -16,7 +16,10 @@ services:
       labels: {dev.waggle.rebalance: auto} # or drains leave all proxies on one machine
 
   pg: # etcd, Patroni and PostgreSQL
-    build: .
+    build:
+      context: .
+      no_cache: true
+      labels: {dev.waggle.keep-image: "1"} # built only if its files change: raise this for security updates
     init: true
     hostname: "pg-{{.Task.Slot}}"
     environment:

@@ -34,6 +34,11 @@ final class BuildArguments {
   final List<String> bases = new ArrayList<>();
 
   final Map<String, String> environment = new HashMap<>();
+  final String context;
+
+  /** Empty if it is inline, or in a remote context. */
+  Optional<Path> dockerfile = Optional.empty();
+
   private final List<String> words;
   private final Map<String, String> contexts = new TreeMap<>();
   private final String service;
@@ -46,7 +51,7 @@ final class BuildArguments {
     this.caller = caller;
     this.project = project;
     words = new ArrayList<>(build.options());
-    String context = context(build.context());
+    context = context(build.context());
     String text = build.inline();
     String file = text.isEmpty() ? build.dockerfile() : "-";
     if (text.isEmpty() && isLocal(context)) {
@@ -59,6 +64,7 @@ final class BuildArguments {
           existing(
               "Dockerfile", Path.of(context).resolve(file.isEmpty() ? usual : file).toString());
       file = file.isEmpty() ? "" : path;
+      dockerfile = Optional.of(Path.of(path));
       try {
         text = Files.readString(Path.of(path), StandardCharsets.ISO_8859_1);
       } catch (IOException e) {
@@ -147,7 +153,7 @@ final class BuildArguments {
     return isLocal(written) ? existing("context", written) : written;
   }
 
-  private static boolean isLocal(String context) {
+  static boolean isLocal(String context) {
     return context.matches("(?s)[-./~].*");
   }
 

@@ -80,7 +80,10 @@ final class BuildTags {
                                 StoredImageName.parse(tag)
                                     .filter(
                                         name ->
-                                            name.repository().equals(newest.repository())
+                                            KeptBuild.withoutDigest(name.repository())
+                                                    .equals(
+                                                        KeptBuild.withoutDigest(
+                                                            newest.repository()))
                                                 && !stored.contains(name))
                                     .isPresent())
                         .skip(OLDER_BUILDS));

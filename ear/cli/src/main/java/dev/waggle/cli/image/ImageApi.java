@@ -8,6 +8,7 @@ import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.ProgressLines;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.image.ImageAdded;
+import dev.waggle.model.image.ImageSummary;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
@@ -16,6 +17,7 @@ import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -39,6 +41,17 @@ record ImageApi(Connection connection, Consumer<String> progress) {
     } catch (IOException e) {
       throw connection.unreachable(e);
     }
+  }
+
+  /** Returns an image of the repository that a manager holds: one in use, or else the newest. */
+  Optional<String> find(String repository) {
+    return connection.list(Paths.IMAGES, ImageSummary.class).stream()
+        .filter(image -> image.name().startsWith(StoredImageName.PREFIX + repository + ":"))
+        .filter(image -> !image.copies().isEmpty())
+        .max(
+            Comparator.comparing((ImageSummary image) -> !image.services().isEmpty())
+                .thenComparing(ImageSummary::createdAt))
+        .map(ImageSummary::name);
   }
 
   /** Returns the stored image's name, once a majority of the managers holds it. */

@@ -17,6 +17,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Builds images on the manager's engine and stores them. Closing it removes older builds. */
 public final class ImageBuilder implements AutoCloseable {
@@ -54,6 +56,32 @@ public final class ImageBuilder implements AutoCloseable {
         }
       }
     }
+
+    /** No digest covers these inputs, and a later build needs its base in the engine. */
+    void checkKept(Collection<Build> all) {
+      boolean isBase =
+          all.stream()
+              .flatMap(other -> other.contexts().values().stream())
+              .anyMatch(
+                  context ->
+                      services.stream().anyMatch(one -> context.equals(Build.SERVICE + one)));
+      if (KeptBuild.is(build)
+          && (isBase
+              || !BuildArguments.isLocal(build.context())
+              || !Stream.of(build.contexts(), build.secrets(), build.secretFiles(), build.ssh())
+                  .allMatch(Map::isEmpty))) {
+        throw new Failure(
+            "cannot keep the image of %s: that needs one local context, no secrets or ssh, and no build that starts from it. Remove the label %s"
+                .formatted(services.get(0), KeptBuild.LABEL));
+      }
+    }
+
+    /** The digest of a kept build's input, as it is now. */
+    Optional<String> input(Map<String, String> shell) {
+      return KeptBuild.is(build)
+          ? Optional.of(KeptBuild.digest(build, arguments, shell))
+          : Optional.empty();
+    }
   }
 
   /** Returns the stored image of each of these services. Identical builds run once. */
@@ -74,21 +102,34 @@ public final class ImageBuilder implements AutoCloseable {
                 .services()
                 .add(service));
     steps.values().forEach(step -> step.checkBases(stack.name()));
+    steps.values().forEach(step -> step.checkKept(builds.values()));
     Map<String, String> built = new HashMap<>();
     Map<String, String> stored = new TreeMap<>();
     for (Step step : steps.values()) {
-      String repository = BuiltImages.repository(step.services().get(0));
+      String names = Words.names(step.services());
+      Optional<String> input = step.input(call.caller().environment());
+      String repository =
+          BuiltImages.repository(step.services().get(0)) + input.map(hex -> "-" + hex).orElse("");
+      Optional<String> kept = input.isPresent() ? api.find(repository) : Optional.empty();
+      if (kept.isPresent()) {
+        api.progress().accept("Keeping the image of " + names + ": its input has not changed");
+        step.services().forEach(service -> stored.put(service, kept.get()));
+        continue;
+      }
       String tag = tags.next(repository);
       if (built.isEmpty()) {
         api.checkBeforeBuild(tag);
       }
-      api.progress().accept("Building " + Words.names(step.services()));
-      if (run(command(step.arguments(), tag, built), step.build().inline()) != 0) {
+      api.progress().accept("Building " + names);
+      if (run(command(step.arguments(), tag, input, built), step.build().inline()) != 0) {
         api.checkBeforeBuild(tag); // the manager says so if it has ended the build
         throw new Failure(
             "the build of "
-                + Words.names(step.services())
+                + names
                 + " has failed, and no service was changed: see its output above");
+      }
+      if (!input.equals(step.input(call.caller().environment()))) {
+        throw new Failure("the files of " + names + " changed during the build: try again");
       }
       String name = api.add(tag, Optional.of(repository));
       tags.keep(tag, StoredImageName.parse(name).orElseThrow());
@@ -105,9 +146,12 @@ public final class ImageBuilder implements AutoCloseable {
     return stored;
   }
 
-  private ProcessBuilder command(BuildArguments arguments, String tag, Map<String, String> built) {
+  private ProcessBuilder command(
+      BuildArguments arguments, String tag, Optional<String> input, Map<String, String> built) {
     List<String> words =
         new ArrayList<>(List.of("build", "--force-rm", "--quiet=" + quiet, "--tag=" + tag));
+    // A service keeps the name of an equal image, and the name with the new digest would expire.
+    input.ifPresent(digest -> words.add("--label=dev.waggle.build-input=" + digest));
     words.addAll(arguments.words(built));
     // BuildKit draws its progress only if standard error is the terminal itself.
     ProcessBuilder command = docker.command(words).redirectError(ProcessBuilder.Redirect.INHERIT);

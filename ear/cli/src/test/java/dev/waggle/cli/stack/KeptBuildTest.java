@@ -1,0 +1,139 @@
+package dev.waggle.cli.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.protocol.Paths;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Deploys a build with the label that keeps its image, through a {@code docker} that notes calls.
+ */
+class KeptBuildTest {
+  private static final String FILE =
+      "services: {db: {build: {context: pg, args: [A], labels: {dev.waggle.keep-image: '1'}}}}";
+  private static final String HASH = ":" + "a".repeat(32);
+  private static final String BUILT = "waggle.invalid/shop_db" + HASH;
+
+  @TempDir Path home;
+  private Session user;
+
+  /** The name under which the first deploy has asked to store its image. */
+  private String kept;
+
+  @BeforeEach
+  void first_deploy() throws IOException {
+    user = new Session(home);
+    Files.createDirectories(user.project.resolve("pg/lib"));
+    user.file("compose.yaml", FILE);
+    user.file("pg/Dockerfile", "FROM scratch");
+    user.file("pg/.dockerignore", "notes\nDockerfile");
+    user.file("pg/lib/run.sh", "one");
+    Files.createSymbolicLink(user.project.resolve("pg/link"), Path.of("lib"));
+    docker("");
+    user.answer("/services", Session.json(200, "[]"));
+    kept = BUILT;
+    assertThat(deploy("'m1'")).isEqualTo(BUILT);
+    String tag = Files.readString(home.resolve("call"));
+    kept =
+        tag.replaceFirst("(?s).*--tag=waggle-build(.invalid/shop_db-\\w{16}):.*", "waggle$1")
+            + HASH;
+    assertThat(kept).startsWith("waggle.invalid/shop_db-");
+    Files.delete(home.resolve("call"));
+  }
+
+  private void docker(String script) throws IOException {
+    Path docker = home.resolve("docker");
+    Files.writeString(docker, "#!/bin/sh\necho \"$*\" >$HOME/call\n" + script);
+    assertThat(docker.toFile().setExecutable(true)).isTrue();
+  }
+
+  private int type(String copies) {
+    user.answer(
+        Paths.IMAGES,
+        Session.json(
+            200,
+            "[{'Name':'%s','Size':1,'Platform':'linux/amd64','CreatedAt':'2027-01-01T00:00:00Z','Copies':[%s],'Services':[],'Stacks':[]}]"
+                .formatted(kept, copies)),
+        Session.error(404, "No such image"),
+        Session.json(200, "{'aux':{'Name':'" + BUILT + "','Size':1}}\n"));
+    return user.type("deploy");
+  }
+
+  private String deploy(String copies) {
+    assertThat(type(copies)).as(user.err).isZero();
+    return user.deploys().get(0).images().orElse(Map.of()).get("shop_db");
+  }
+
+  @Test
+  void another_checkout_with_another_application_builds_nothing() throws IOException {
+    Files.move(user.project.resolve("pg"), user.project.resolve("moved"));
+    user.file("compose.yaml", FILE.replace("pg", "moved"));
+    user.file("app.py", "new");
+    user.file("moved/notes", "ignored");
+    user.file("moved/lib/run.sh", "one");
+
+    assertThat(deploy("'m1'")).isEqualTo(kept);
+    assertThat(home.resolve("call")).doesNotExist();
+    assertThat(user.err).contains("Keeping the image of shop_db");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"content", "name", "mode", "link", "Dockerfile", "ignore", "argument", "label"})
+  void any_change_of_the_input_builds(String change) throws IOException {
+    Path script = user.project.resolve("pg/lib/run.sh");
+    switch (change) {
+      case "content" -> user.file("pg/lib/run.sh", "two");
+      case "name" -> Files.move(script, script.resolveSibling("go.sh"));
+      case "mode" ->
+          Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+      case "link" -> {
+        Files.delete(user.project.resolve("pg/link"));
+        Files.createSymbolicLink(user.project.resolve("pg/link"), Path.of("lib/run.sh"));
+      }
+      case "Dockerfile" -> user.file("pg/Dockerfile", "FROM busybox");
+      case "ignore" -> user.file("pg/Dockerfile.dockerignore", "");
+      case "argument" -> user.environment.put("A", "1");
+      default -> user.file("compose.yaml", FILE.replace("'1'", "'2'"));
+    }
+    assertThat(deploy("'m1'")).isEqualTo(BUILT);
+  }
+
+  @Test
+  void an_image_that_no_manager_holds_is_built_again() {
+    assertThat(deploy("")).isEqualTo(BUILT);
+  }
+
+  @Test
+  void files_that_change_during_the_build_are_not_stored_under_the_old_digest() throws IOException {
+    docker("echo two >" + user.project.resolve("pg/lib/run.sh"));
+    assertThat(type("")).isEqualTo(1);
+    assertThat(user.err).contains("changed during the build").doesNotContain("Stored");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{db: {build: {context: 'https://git.invalid/pg.git', KEEP}}}",
+        "{db: {build: {context: pg, additional_contexts: {more: ./pg/lib}, KEEP}}}",
+        "{db: {build: {context: pg, ssh: [default], KEEP}}}",
+        "{db: {build: {context: pg, KEEP}}, web: {build: {context: pg, additional_contexts: {b: 'service:db'}}}}"
+      })
+  void input_that_no_digest_covers_is_refused(String services) throws IOException {
+    user.file(
+        "compose.yaml",
+        "services: " + services.replace("KEEP", "labels: [dev.waggle.keep-image=1]"));
+    assertThat(type("'m1'")).isEqualTo(1);
+    assertThat(user.err).contains("cannot keep the image of shop_db");
+    assertThat(home.resolve("call")).doesNotExist();
+  }
+}
