@@ -28,6 +28,17 @@ class ZoneTest {
         .startsWith("10.200.1.11 web.1.abc.front");
   }
 
+  /** The members of a cluster must find each other to become healthy. */
+  @Test
+  void a_host_name_resolves_before_its_task_is_healthy() {
+    NetworkTable table =
+        Shop.with(named("web1", "web.1.abc", "pg-1"), "web1", row -> row.withDuty(Duty.COMING));
+    Zone zone = zone(table, view("shop", FRONT));
+
+    assertThat(zone.addresses("pg-1")).containsExactly("10.200.1.11");
+    assertThat(zone.addresses("tasks.web")).containsExactly("10.200.1.12");
+  }
+
   @Test
   void a_resolver_before_a_shared_one_holds_only_what_differs() {
     String hosts =

@@ -382,6 +382,21 @@ class TableFeedsTest {
   }
 
   @Test
+  void other_nodes_know_a_slots_host_name_before_its_task_has_started() {
+    swarm.create(overlay("app"));
+    ServiceSpec spec = on("pg", 3, "app");
+    swarm.create(
+        spec.withTaskTemplate(
+            spec.taskTemplateOrEmpty()
+                .withContainerSpec(ContainerSpec.of("alpine").withHostname("pg-{{.Task.Slot}}"))));
+
+    assertThat(table("n1").members())
+        .allMatch(row -> row.duty() == Duty.COMING)
+        .flatMap(MemberRow::names)
+        .contains("pg-1", "pg-2", "pg-3");
+  }
+
+  @Test
   void a_member_has_its_host_name_and_the_target_of_its_own_spec() {
     ServiceSpec spec = on("web", 2);
     spec =
