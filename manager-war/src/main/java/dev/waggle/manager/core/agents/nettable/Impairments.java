@@ -116,14 +116,6 @@ public final class Impairments {
     return releases;
   }
 
-  /** Whether the node's tasks get traffic only where their service has no better ones. */
-  static boolean isLastResort(Node node) {
-    Impairment impairment = Impairment.of(node);
-    return impairment.blind()
-        || impairment.lastTable().isPresent()
-        || node.status().state() == NodeState.DISCONNECTED;
-  }
-
   public void newTerm(ClusterState state, long nowMillis) {
     progressByNode.clear();
     dirtyNodes.clear();

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.agents.nettable;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
+import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Ipv6;
@@ -76,7 +77,7 @@ final class ObjectRows {
                         .filter(SafePatterns.HOST_AND_PORT),
                     isReachable && node.status().state() != NodeState.DOWN,
                     part.reported().otherAddresses(),
-                    Impairments.isLastResort(node),
+                    NodeStanding.isDoubted(node),
                     Impairment.of(node).broken()));
   }
 

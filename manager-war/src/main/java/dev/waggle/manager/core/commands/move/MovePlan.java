@@ -123,12 +123,18 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
                     .get(tasks.getKey())
                     .flatMap(service -> Unavailability.of(state, service))
                     .filter(now -> !now.allows(tasks.getValue()))
+                    .map(now -> limitText(now, now.slotsLostWith(tasks.getValue()).size()))
                     .stream())
-        .findFirst()
-        .map(
-            now ->
-                "Waiting, because the move would stop too much of %s: %s"
-                    .formatted(now.service().name(), now.text()));
+        .findFirst();
+  }
+
+  private static String limitText(Unavailability now, int stopped) {
+    return "Waiting, because the move would stop too much of %s: %s"
+            .formatted(now.service().name(), now.text())
+        + (stopped > now.limit()
+            ? ". It stops %d replicas together: raise the label, or stop the service"
+                .formatted(stopped)
+            : "");
   }
 
   /** The tasks that stop for the move, or already wait for the data. */

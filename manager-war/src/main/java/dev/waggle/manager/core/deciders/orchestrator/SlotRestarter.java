@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.deciders.orchestrator;
 
+import dev.waggle.manager.core.deciders.restart.AffectedServices;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -56,15 +57,16 @@ final class SlotRestarter {
     ClusterState state = draft.state();
     Stream<Task> ofServices =
         draft.dirtyServices().stream()
+            .filter(id -> managedService(state, id).isPresent())
+            .flatMap(id -> DirtyPlaces.tasks(draft, id).stream());
+    // A change in one slot, or of its node, may be what the drain of another has waited for.
+    Stream<Task> limited =
+        AffectedServices.of(draft).stream()
             .flatMap(id -> managedService(state, id).stream())
-            .flatMap(
-                service ->
-                    // A change in one slot may be what the drain of another has waited for.
-                    Labels.maxUnavailable(service.spec()).isPresent()
-                        ? state.streamTasksOf(service.id())
-                        : DirtyPlaces.tasks(draft, service.id()).stream());
+            .filter(service -> Labels.maxUnavailable(service.spec()).isPresent())
+            .flatMap(service -> state.streamTasksOf(service.id()));
     Stream<Task> onNodes = draft.dirtyNodes().stream().flatMap(id -> tasksLeaving(state, id));
-    return Stream.concat(ofServices, onNodes);
+    return Stream.concat(Stream.concat(limited, ofServices), onNodes);
   }
 
   private static Stream<Task> tasksLeaving(ClusterState state, NodeId node) {

@@ -88,6 +88,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
           wanted,
           waitReason(slots)
               .map(why -> limitText().map(limit -> limit + ": " + why).orElse(why))
+              .or(() -> service.hold().isEmpty() ? limitText() : Optional.empty())
               .or(() -> SpecProof.waitReason(state, service))
               .or(
                   () ->

@@ -95,15 +95,18 @@ record MonitoredTasks(
       return due;
     }
     List<SlotUpdate> admitted = new ArrayList<>();
-    long room = now.room();
+    List<Task> stopping = List.of();
     for (SlotUpdate slot : due) {
-      boolean isFree =
-          slot.overlapping(rules)
-                  .filter(kept -> Unavailability.isAvailable(state, kept))
-                  .isPresent()
-              || now.missing().contains(slot.place().slot());
-      if (isFree || room-- > 0) {
+      Optional<Task> kept = slot.overlapping(rules);
+      List<Task> own =
+          slot.wanted().stream()
+              .filter(task -> !kept.equals(Optional.of(task)))
+              .filter(task -> Unavailability.isAvailable(state, task))
+              .toList();
+      List<Task> together = Stream.concat(stopping.stream(), own.stream()).toList();
+      if (now.allows(together)) {
         admitted.add(slot);
+        stopping = together;
       }
     }
     return admitted;

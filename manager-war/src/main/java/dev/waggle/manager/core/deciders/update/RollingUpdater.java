@@ -23,6 +23,7 @@ import dev.waggle.model.object.service.DataHint;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.FailureAction;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -92,12 +93,17 @@ public final class RollingUpdater implements Decider {
   }
 
   private static boolean dependsOnNodes(Service service) {
-    return service.spec().isGlobal() || service.bookkeeping().updateRun().isPresent();
+    return service.spec().isGlobal() || needsAllSlots(service);
+  }
+
+  /** With a limit, one slot's old task may wait for a change in another, also after the run. */
+  private static boolean needsAllSlots(Service service) {
+    return service.bookkeeping().updateRun().isPresent()
+        || Labels.maxUnavailable(service.spec()).isPresent();
   }
 
   private void advance(Draft draft, DecisionContext context, Service service) {
-    if (service.bookkeeping().updateRun().isPresent()
-        || (service.spec().isGlobal() && !draft.changedNodes().isEmpty())) {
+    if (needsAllSlots(service) || (service.spec().isGlobal() && !draft.changedNodes().isEmpty())) {
       draft.markDirty(service.id()); // a run needs all slots, and a node may have missed an update
     }
     updateTrials(draft, context, service);

@@ -13,6 +13,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
 import java.util.Collections;
@@ -61,7 +62,14 @@ final class ServiceTrace {
             .anyMatch(task -> task.bookkeeping().statusAppliedAtMillis() > windowStart);
     initialNodes = List.copyOf(running.values());
     minRunning = running.size();
-    parallelism = UpdateRules.of(service).parallelism();
+    parallelism = parallelismOf(service);
+  }
+
+  private static long parallelismOf(Service service) {
+    UpdateRules rules = UpdateRules.of(service);
+    long limit = Labels.maxUnavailable(service.spec()).orElse(Long.MAX_VALUE);
+    boolean overlaps = rules.isStartFirst() && !service.policies().pinned();
+    return overlaps ? rules.parallelism() : Math.min(limit, rules.parallelism());
   }
 
   static boolean isRunning(ClusterState state, Task task) {
@@ -84,7 +92,7 @@ final class ServiceTrace {
   void onChanged(Service next) {
     service = next;
     if (next.bookkeeping().updateRun().isPresent()) {
-      parallelism = UpdateRules.of(next).parallelism();
+      parallelism = parallelismOf(next);
     }
   }
 
@@ -172,7 +180,7 @@ final class ServiceTrace {
             .forEach(
                 task -> nodeFor(task).ifPresent(node -> start(task, node, nowMillis + duration)));
       } else {
-        long step = 1 + replaced++ / rules.parallelism();
+        long step = 1 + replaced++ / parallelismOf(service);
         long done = nowMillis + Math.min(step * (duration + delay), ForecastTrace.HORIZON_MILLIS);
         Task old = outdated.get(0);
         outdated.forEach(task -> stop(task, done));

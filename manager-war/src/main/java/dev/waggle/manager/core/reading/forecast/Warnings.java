@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.reading.forecast.Moves.Move;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The warnings of a plan: risks of applying it, and limits of its accuracy. */
 final class Warnings {
@@ -31,6 +33,7 @@ final class Warnings {
     List<String> all = new ArrayList<>();
     accuracyWarning(effects).ifPresent(all::add);
     silentNodes(effects, isReachable).ifPresent(all::add);
+    waitingDrains(effects.withRequest()).forEach(all::add);
     VolumePins pins = VolumePins.of(effects.withRequest().latest());
     effects.services().forEach(effect -> addServiceWarnings(effects, pins, effect, all));
     if (all.size() <= MAX) {
@@ -58,6 +61,22 @@ final class Warnings {
                   "Room is scarce. How many tasks find a node may depend on the order in which"
                       + " they start and stop.");
     };
+  }
+
+  /** Such a drain touches no task of the service, so that has no effect to report it with. */
+  private static Stream<String> waitingDrains(ForecastTrace trace) {
+    ClusterState last = trace.latest();
+    return trace.requestNodes().stream()
+        .flatMap(node -> last.tasksOn(node).stream())
+        .flatMap(task -> task.serviceId().stream())
+        .distinct()
+        .flatMap(id -> last.services().get(id).stream())
+        .flatMap(
+            service ->
+                Unavailability.of(last, service)
+                    .flatMap(Unavailability::drainText)
+                    .map(text -> "Service " + service.name() + ": " + text + ".")
+                    .stream());
   }
 
   private static Optional<String> silentNodes(Effects effects, Predicate<NodeId> isReachable) {

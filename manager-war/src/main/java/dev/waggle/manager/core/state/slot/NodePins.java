@@ -150,7 +150,9 @@ public final class NodePins {
 
   /** Returns instructions for moving a service and its data off the node. */
   public static String howToMove(Node node, LocalData data, ServiceSpec spec) {
-    if (node.status().state() == NodeState.DOWN && DataClaims.isClustered(spec)) {
+    if (node.status().state() == NodeState.DOWN
+        && DataClaims.isClustered(spec)
+        && Labels.maxUnavailable(spec).isPresent()) {
       // Scaling to 0 would stop the members that still serve.
       return "Its other replicas go on. If the machine is lost, let this one start empty on another: \"%s\""
           .formatted(resetCommand(data));

@@ -6,6 +6,7 @@ import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.RestartCondition;
@@ -57,6 +58,14 @@ public final class NodeStanding {
   public static boolean isLost(ClusterState state, NodeId node) {
     Optional<Node> found = state.nodes().get(node);
     return found.isEmpty() || found.get().status().state() == NodeState.DOWN;
+  }
+
+  /** Whether the node's tasks get traffic only where their service has no better ones. */
+  public static boolean isDoubted(Node node) {
+    Impairment impairment = Impairment.of(node);
+    return impairment.blind()
+        || impairment.lastTable().isPresent()
+        || node.status().state() == NodeState.DISCONNECTED;
   }
 
   /** Whether the node has left the swarm. It stops its tasks, but does not report their end. */

@@ -1,14 +1,18 @@
 package dev.waggle.manager.core.state.slot;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.task.TaskState;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -17,9 +21,10 @@ import java.util.stream.Collectors;
  * What the label {@code max-unavailable} allows now. Updates, drains and moves all ask here before
  * they stop a task, so they share the limit.
  *
- * @param missing the slots without an available task
+ * @param missing the slots without a task that can be relied on
  */
-public record Unavailability(ClusterState state, Service service, long limit, List<Long> missing) {
+public record Unavailability(
+    ClusterState state, Service service, long limit, SortedSet<Long> missing) {
   /** Empty for a service without the label. It reads all of the service's tasks. */
   public static Optional<Unavailability> of(ClusterState state, Service service) {
     return Labels.maxUnavailable(service.spec())
@@ -35,17 +40,18 @@ public record Unavailability(ClusterState state, Service service, long limit, Li
         .orElse(true);
   }
 
-  private static List<Long> missingSlots(ClusterState state, Service service) {
+  private static SortedSet<Long> missingSlots(ClusterState state, Service service) {
     List<Task> wanted = state.streamTasksOf(service.id()).filter(DesiredState::isWanted).toList();
     SortedSet<Long> slots =
         wanted.stream().map(Task::slot).collect(Collectors.toCollection(TreeSet::new));
     for (long slot = 1; slots.size() < service.spec().replicas(); slot++) {
       slots.add(slot);
     }
-    wanted.stream().filter(task -> isAvailable(state, task)).map(Task::slot).forEach(slots::remove);
-    return List.copyOf(slots);
+    wanted.stream().filter(task -> isReliable(state, task)).map(Task::slot).forEach(slots::remove);
+    return Collections.unmodifiableSortedSet(slots);
   }
 
+  /** Whether the task may be serving, so that its stop counts. */
   public static boolean isAvailable(ClusterState state, Task task) {
     return DesiredState.isWanted(task)
         && task.status().isConfirmedRunning()
@@ -56,6 +62,21 @@ public record Unavailability(ClusterState state, Service service, long limit, Li
             .isPresent();
   }
 
+  /** A task in doubt may have ended. One whose data moves is stopped late in the same round. */
+  private static boolean isReliable(ClusterState state, Task task) {
+    return isAvailable(state, task)
+        && !isDoubted(state, task)
+        && task.nodeId()
+            .flatMap(state.nodes()::get)
+            .flatMap(Node::move)
+            .filter(move -> new TaskData(state, task).mounted().stream().anyMatch(move::touches))
+            .isEmpty();
+  }
+
+  private static boolean isDoubted(ClusterState state, Task task) {
+    return task.nodeId().flatMap(state.nodes()::get).filter(NodeStanding::isDoubted).isPresent();
+  }
+
   /** How many more slots may become unavailable. */
   public long room() {
     return Math.max(0, limit - missing.size());
@@ -63,34 +84,52 @@ public record Unavailability(ClusterState state, Service service, long limit, Li
 
   /** Whether these tasks may stop together. What is unavailable already may always be replaced. */
   public boolean allows(List<Task> tasks) {
-    return tasks.stream()
-            .filter(task -> isAvailable(state, task))
-            .map(Task::slot)
-            .distinct()
-            .filter(
-                slot ->
-                    state.tasksIn(service.id(), slot).stream()
-                        .noneMatch(other -> isAvailable(state, other) && !tasks.contains(other)))
-            .count()
-        <= room();
+    List<Long> lost = slotsLostWith(tasks);
+    return lost.isEmpty()
+        || missing.size() + lost.stream().filter(slot -> !missing.contains(slot)).count() <= limit;
   }
 
-  /** Whether the limit is used up by slots of which one has no node, so that this may last. */
+  /** The slots that may serve now, and would not without these tasks. */
+  public List<Long> slotsLostWith(List<Task> tasks) {
+    Set<TaskId> stopping = tasks.stream().map(Task::id).collect(Collectors.toSet());
+    return tasks.stream()
+        .filter(task -> isAvailable(state, task))
+        .map(Task::slot)
+        .distinct()
+        .filter(
+            slot ->
+                state.tasksIn(service.id(), slot).stream()
+                    .noneMatch(other -> isReliable(state, other) && !stopping.contains(other.id())))
+        .toList();
+  }
+
+  /** Whether the limit is used up by slots of which one waits for a node, so that this may last. */
   public boolean isStalled() {
     return room() == 0
-        && state.unassignedTasksOf(service.id()).stream()
-            .anyMatch(
-                task ->
-                    missing.contains(task.slot())
-                        && DesiredState.isWanted(task)
-                        && task.status().err().isPresent());
+        && state
+            .streamTasksOf(service.id())
+            .filter(task -> missing.contains(task.slot()) && DesiredState.isWanted(task))
+            .anyMatch(task -> isDoubted(state, task) || lacksNode(task));
+  }
+
+  /** If an update took the slot from a node that still works, its spec is at fault instead. */
+  private boolean lacksNode(Task task) {
+    return task.state().isBefore(TaskState.ASSIGNED)
+        && task.status().err().isPresent()
+        && task.bookkeeping()
+            .trial()
+            .flatMap(any -> task.bookkeeping().awaits())
+            .flatMap(state.tasks()::get)
+            .flatMap(Task::nodeId)
+            .filter(node -> !NodeStanding.losesTasks(state, node))
+            .isEmpty();
   }
 
   /** The nodes that are drained, and keep a task because of the limit. */
   public List<String> waitingDrains() {
     return state
         .streamTasksOf(service.id())
-        .filter(task -> room() == 0 && isAvailable(state, task))
+        .filter(task -> room() == 0 && !allows(List.of(task)))
         .flatMap(task -> task.nodeId().stream())
         .filter(node -> NodeStanding.losesTasks(state, node))
         .flatMap(node -> state.nodes().get(node).stream())

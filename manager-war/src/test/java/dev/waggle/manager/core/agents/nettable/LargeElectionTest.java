@@ -3,6 +3,7 @@ package dev.waggle.manager.core.agents.nettable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.NetworkedSwarm;
+import dev.waggle.manager.core.state.slot.NodeStanding;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,6 @@ class LargeElectionTest {
   }
 
   private long doubted() {
-    return swarm.state().nodes().stream().filter(Impairments::isLastResort).count();
+    return swarm.state().nodes().stream().filter(NodeStanding::isDoubted).count();
   }
 }

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.commands.move.MoveChange;
 import dev.waggle.manager.core.commands.move.MovePlan;
+import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.commands.volume.DataReset;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.Availability;
@@ -158,6 +161,150 @@ class ClusteredStackTest {
         new MoveChange.Begin(
             List.of("shop_pg-2"), world.node(nodes.get(1)).id(), world.node(target).id());
     assertThat(begin.decide(new Draft(world.state()), world.now()).orThrow()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_move_counts_in_the_round_in_which_it_begins(boolean isDrain) {
+    deploy(FILE.replace("max_replicas_per_node: 1", ""));
+    String other = nodeOf(1);
+    MoveChange begin =
+        new MoveChange.Begin(
+            List.of("shop_pg-2"), world.node(nodeOf(2)).id(), world.node(nodeOf(3)).id());
+    ServiceSpec spec = world.stored(PG).spec();
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    Command<?> work =
+        isDrain
+            ? NodeCommands.setAvailability(other, Availability.DRAIN, Optional.empty())
+            : world.write(
+                spec.withTaskTemplate(
+                    task.withContainerSpec(task.containerOrEmpty().withImage("pg:2"))));
+    world.change(
+        draft -> {
+          assertThat(begin.decide(draft, world.now()).orThrow()).isNotEmpty();
+          work.decide(draft, world.now()).orThrow();
+        });
+    assertThat(pass(10)).isEqualTo(2);
+  }
+
+  @Test
+  void a_move_that_can_never_keep_the_limit_says_what_to_do() {
+    deploy(
+        FILE.replace("max_replicas_per_node: 1", "")
+            .replace("labels: {", "labels: {dev.waggle.volumes: pinned, ")
+            .replace("{name: '{{.Service.Name}}-{{.Task.Slot}}'}", "{}"));
+    String target = nodeOf(1).equals("n1") ? "n2" : "n1";
+    assertThat(MovePlan.of(world.state(), "shop_pg", target).orThrow().limitWait().orElseThrow())
+        .endsWith("It stops 3 replicas together: raise the label, or stop the service");
+  }
+
+  private void setBlind(String name, boolean isBlind) {
+    Node node = world.node(name);
+    Optional<Impairment> fault = Optional.of(Impairment.NONE.withBlind(isBlind));
+    world.change(
+        draft -> draft.put(node.withBookkeeping(node.bookkeeping().withImpairment(fault))));
+  }
+
+  @Test
+  void a_drain_waits_for_a_replica_whose_engine_does_not_answer() {
+    deploy(FILE);
+    String blind = nodeOf(1);
+    String drained = nodeOf(2);
+    setBlind(blind, true);
+    world.set(drained, Availability.DRAIN);
+    assertThat(pass(60)).isEqualTo(3);
+    assertThat(world.warnings())
+        .anyMatch(text -> text.contains("the drain of " + drained + " waits, because shop_pg.1"));
+
+    setBlind(blind, false);
+    assertThat(serving()).isEqualTo(2);
+  }
+
+  @Test
+  void an_update_stops_no_replica_while_two_are_in_doubt() {
+    deploy(FILE);
+    List<String> silent = List.of(nodeOf(2), nodeOf(3));
+    silent.forEach(node -> world.set(node, NodeState.DISCONNECTED));
+    shop.deploy(FILE.replace(":1", ":2"));
+    assertThat(pass(60)).isEqualTo(3);
+    assertThat(world.starts()).contains("web:2");
+    assertThat(shop.status().services().get(0).text()).startsWith("the update waits, because");
+
+    silent.forEach(node -> world.set(node, NodeState.READY));
+    assertThat(pass(60)).isEqualTo(2);
+    shop.converge();
+  }
+
+  @Test
+  void an_old_task_of_a_paused_update_stops_when_the_doubt_ends() {
+    String file =
+        "services: {pg: {image: 'pg:1', deploy: {%s replicas: 3, update_config: {order: start-first, failure_action: pause}}}}"
+            .formatted(LIMIT);
+    deploy(file);
+    world.hang(task -> true);
+    shop.deploy(file.replace("pg:1", "pg:2"));
+    world.pass(2);
+    world.end(
+        world.tasks(PG).stream().filter(task -> task.state() == TaskState.ASSIGNED).toList(),
+        TaskState.FAILED);
+    world.pass(30);
+    List<String> nodes = List.of("n1", "n2", "n3");
+    nodes.forEach(node -> setBlind(node, true));
+    world.hang(task -> false);
+    world.pass(10);
+    assertThat(serving()).isEqualTo(4);
+    nodes.forEach(node -> setBlind(node, false));
+    assertThat(serving()).isEqualTo(3);
+  }
+
+  @Test
+  void a_release_that_fits_nowhere_holds_its_dependants() {
+    String file =
+        """
+        services:
+          pg: {image: 'pg:1', deploy: {%s replicas: 3}}
+          web: {image: 'web:1', depends_on: [pg]}
+        """
+            .formatted(LIMIT);
+    deploy(file);
+    shop.deploy(
+        file.replace(":1", ":2")
+            .replace("replicas: 3", "replicas: 3, placement: {constraints: [node.labels.a==b]}"));
+    assertThat(pass(60)).isEqualTo(2);
+    assertThat(world.starts()).doesNotContain("web:2");
+  }
+
+  @Test
+  void the_forecast_knows_the_limit() {
+    deploy(FILE);
+    assertThat(
+            world
+                .forecast()
+                .plan(shop.command("shop", shop.request(FILE.replace("pg:1", "pg:2"))))
+                .summary())
+        .contains("3 tasks are replaced, one at a time.");
+  }
+
+  @Test
+  void the_preview_of_a_drain_says_that_it_would_wait() {
+    deploy(FILE);
+    String second = nodeOf(2);
+    world.set(nodeOf(1), Availability.DRAIN);
+    world.pass(30);
+    assertThat(
+            world
+                .forecast()
+                .plan(NodeCommands.setAvailability(second, Availability.DRAIN, Optional.empty()))
+                .warnings())
+        .anyMatch(text -> text.contains("the drain of " + second + " waits, because shop_pg.1"));
+  }
+
+  @Test
+  void without_the_label_a_lost_replica_is_not_advised_to_start_empty_only() {
+    deploy(FILE.replace(LIMIT, ""));
+    world.set(nodeOf(1), NodeState.DOWN);
+    world.pass(30);
+    assertThat(world.warnings()).singleElement().asString().contains("If its machine joins again");
   }
 
   @Test
