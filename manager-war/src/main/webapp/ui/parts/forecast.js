@@ -91,6 +91,20 @@ function shifts(title, rows, total) {
   </div>`;
 }
 
+/** What the loss of nodes does to sites and services. @param {Plan} plan */
+function outage({ Outage }) {
+  if (!Outage) return nothing;
+  const { Affected, Total, Notes } = Outage;
+  const group = (/** @type {string} */ fate, /** @type {"bad" | "warn" | "off"} */ tone) => {
+    const rows = Affected.filter(({ Fate }) => Fate === fate);
+    const lines = rows.map(({ Text }) => html`<p>${text(Text)}</p>`);
+    return rows.length ? notice(tone, lines) : nothing;
+  };
+  return html`${Total ? nothing : html`<p>No site or service stops.</p>`} ${group("stops", "bad")}
+  ${group("pauses", "warn")} ${group("continues", "off")} ${more(Total, Affected)}
+  ${Notes.map((note) => html`<p class="muted small">${text(note)}</p>`)}`;
+}
+
 /**
  * @param {Plan} plan @param {boolean} current whether the plan matches the current input
  * @param {unknown} [rows] shown in place of its changes
@@ -116,6 +130,7 @@ export function forecast(plan, current, rows) {
             .join(" "),
         )}
       </p>
+      ${outage(plan)}
       ${Managers ? notice(Managers.Quorum ? "off" : "bad", text(Managers.Text)) : nothing}
       ${
         warnings.length

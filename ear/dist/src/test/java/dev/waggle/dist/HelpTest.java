@@ -48,7 +48,7 @@ class HelpTest {
     "settings cl, cleanup= cleanup-after=",
     "settings ip, ipv6=",
     "settings grace = 9s rebalance =, on off",
-    "explain --, --data-dir --rebalance",
+    "explain --, --data-dir --nodes --rebalance",
     "stack '', config plan deploy rollback stop start restart down history export logs exec run ls ps services rm",
     "stack deploy -c some, somefile something",
     "stack deploy --on, --only",

@@ -7,6 +7,8 @@ import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.reading.console.Ref;
 import dev.waggle.manager.core.reading.console.ServiceReport;
 import dev.waggle.manager.core.reading.console.TasksView;
+import dev.waggle.manager.core.reading.forecast.ManagersLeft;
+import dev.waggle.manager.core.reading.forecast.Outage;
 import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
@@ -83,6 +85,22 @@ class AnswersTest {
     assertThat(
             explained(List.of(new PolicyReport("LABEL", "NEXT", Optional.empty(), List.of(fact)))))
         .contains("LABEL: NEXT", "! 1970-01-01T00:00:00Z  FACT");
+  }
+
+  @Test
+  void every_text_of_an_outage_is_printed_and_advice_once() {
+    var managers = new ManagersLeft(3, 2, 2, 0, true, "QUORUM");
+    var rows = List.of(new Outage.Affected("db", "stops", "WHY"));
+    var report =
+        new Outage.OfNodes(
+            List.of(
+                new Outage("FIRST", managers, rows, 3, List.of("ADVICE")),
+                new Outage("SECOND", managers, List.of(), 0, List.of("ADVICE"))),
+            4);
+
+    assertThat(String.join("\n", read(report, OutagesAnswer.class).lines()))
+        .containsSubsequence("FIRST", "WHY", "2 more", "QUORUM", "SECOND", "No site", "out: 4")
+        .containsOnlyOnce("ADVICE");
   }
 
   @Test

@@ -115,6 +115,7 @@ public final class Paths {
   // Dry runs.
   public static final String PLAN = V1 + "/plan";
   public static final String WHAT_IF = V1 + "/what-if";
+  public static final String OUTAGES = V1 + "/outages";
 
   private Paths() {}
 }

@@ -22,24 +22,30 @@ public final class ExplainCommand extends SwarmCommand {
   @Option(names = "--rebalance")
   boolean rebalance;
 
+  @Option(names = "--nodes")
+  boolean nodes;
+
   @Override
   public int run(Invocation call) {
     Failure.require(
-        rebalance == service.isEmpty(), "explain needs either one service or --rebalance");
+        nodes ? !rebalance : rebalance == service.isEmpty(),
+        "explain needs either one service, --nodes or --rebalance");
     try (Connection leader = target.localFirst(call)) {
-      List<String> lines =
-          rebalance
-              ? leader.get(Paths.REBALANCE, RebalanceAnswer.class).lines()
-              : leader
-                  .get(
-                      Paths.EXPLAIN_SERVICE.replace(
-                          "{id}", StackChoice.fullName(call, leader, service)),
-                      ServiceAnswer.class)
-                  .lines();
-      for (String line : lines) { // a server's terminal may show only ASCII
+      for (String line : lines(call, leader)) { // a server's terminal may show only ASCII
         call.terminal().print(line.replace("→", "->").replace(Printable.ELLIPSIS, "..."));
       }
       return 0;
     }
+  }
+
+  private List<String> lines(Invocation call, Connection leader) {
+    if (nodes) {
+      return leader.get(Paths.OUTAGES + "?node=" + service, OutagesAnswer.class).lines();
+    }
+    if (rebalance) {
+      return leader.get(Paths.REBALANCE, RebalanceAnswer.class).lines();
+    }
+    String name = StackChoice.fullName(call, leader, service);
+    return leader.get(Paths.EXPLAIN_SERVICE.replace("{id}", name), ServiceAnswer.class).lines();
   }
 }

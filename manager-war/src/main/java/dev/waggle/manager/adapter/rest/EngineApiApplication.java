@@ -5,6 +5,7 @@ import dev.waggle.manager.adapter.rest.console.ApplyResource;
 import dev.waggle.manager.adapter.rest.console.ConfigReplaceResource;
 import dev.waggle.manager.adapter.rest.console.LocalVolumesResource;
 import dev.waggle.manager.adapter.rest.console.NodeUpdateResource;
+import dev.waggle.manager.adapter.rest.console.OutagesResource;
 import dev.waggle.manager.adapter.rest.console.PastResource;
 import dev.waggle.manager.adapter.rest.console.PlanResource;
 import dev.waggle.manager.adapter.rest.console.RebalanceResource;
@@ -101,6 +102,7 @@ public class EngineApiApplication extends Application {
         StacksResource.class,
         SitesResource.class,
         PlanResource.class,
+        OutagesResource.class,
         WhatIfResource.class,
         ServiceUpdateResource.class,
         NodeUpdateResource.class,

@@ -4,6 +4,7 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.manager.core.leader.Forecast;
 import dev.waggle.manager.core.reading.forecast.Forecaster;
+import dev.waggle.manager.core.reading.forecast.Outage;
 import dev.waggle.manager.core.reading.forecast.Plan;
 import dev.waggle.manager.core.reading.forecast.WhatIf;
 import dev.waggle.manager.core.state.ClusterState;
@@ -45,7 +46,12 @@ public final class Forecasts implements Forecaster {
     return limiter.run(() -> forecast().whatIf(question, manager.log()), Forecasts::busy);
   }
 
-  private static Plan busy() {
+  @Override
+  public Outage.OfNodes outages(String node) {
+    return limiter.run(() -> forecast().outages(node, manager.log()), Forecasts::busy);
+  }
+
+  private static <T> T busy() {
     throw new RejectedException(
         Rejection.unavailable("the leader is busy with other plans: try again in a moment"));
   }

@@ -4,6 +4,8 @@ import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.reading.forecast.Changes;
 import dev.waggle.manager.core.reading.forecast.Effects;
 import dev.waggle.manager.core.reading.forecast.ManagersLeft;
+import dev.waggle.manager.core.reading.forecast.Outage;
+import dev.waggle.manager.core.reading.forecast.OutageSurvey;
 import dev.waggle.manager.core.reading.forecast.Plan;
 import dev.waggle.manager.core.reading.forecast.WhatIf;
 import dev.waggle.manager.core.state.Change;
@@ -12,8 +14,12 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.Labels;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
@@ -29,6 +35,16 @@ import java.util.function.UnaryOperator;
 public final class Forecast {
   /** The share of the time budget for the run with the request. The baseline gets the rest. */
   private static final double FIRST_SHARE = 0.75;
+
+  /** Once this share of the budget is used, no further node's outage is begun. */
+  private static final double LAST_START = 0.5;
+
+  private static final int MAX_OUTAGES = 20;
+  private static final Comparator<Node> RISKIEST_FIRST =
+      Comparator.comparing(
+              (Node node) ->
+                  Labels.pins(node.spec()).isEmpty() && node.bookkeeping().raftId().isEmpty())
+          .thenComparing(Node::displayName);
 
   private final ClusterState state;
   private final Environment env;
@@ -71,6 +87,7 @@ public final class Forecast {
             changes.title(),
             changes,
             Optional.empty(),
+            Optional.empty(),
             simulation::isAvailable);
   }
 
@@ -82,6 +99,41 @@ public final class Forecast {
   public Plan whatIf(WhatIf question, LogMembers log) {
     WhatIf.Nodes nodes = question.resolve(state);
     ManagersLeft managers = ManagersLeft.after(log, nodes.lost());
+    DryRun simulation = simulate(nodes, managers);
+    return effects(simulation, managers.quorum() && simulation.wasBusy())
+        .plan(
+            env.now().wallClock(),
+            nodes.title(),
+            Changes.none(),
+            Optional.of(managers),
+            nodes.lost().isEmpty()
+                ? Optional.empty()
+                : Optional.of(OutageSurvey.of(nodes, simulation.trace(), managers)),
+            simulation::isAvailable);
+  }
+
+  /**
+   * Predicts what stops if one node dies: this one, or each if the reference is empty. All share
+   * one budget, so nodes with pinned data and managers go first.
+   */
+  public Outage.OfNodes outages(String reference, LogMembers log) {
+    List<Node> asked =
+        reference.isEmpty()
+            ? state.nodes().stream().sorted(RISKIEST_FIRST).toList()
+            : List.of(References.node(state, reference).orThrow());
+    List<Outage> outages = new ArrayList<>();
+    for (Node node : asked) {
+      WhatIf.Nodes nodes = new WhatIf.Nodes(List.of(node), List.of());
+      ManagersLeft managers = ManagersLeft.after(log, nodes.lost());
+      outages.add(OutageSurvey.of(nodes, simulate(nodes, managers).trace(), managers));
+      if (outages.size() == MAX_OUTAGES || env.budgetUsed().getAsDouble() >= LAST_START) {
+        break;
+      }
+    }
+    return new Outage.OfNodes(outages, asked.size() - outages.size());
+  }
+
+  private DryRun simulate(WhatIf.Nodes nodes, ManagersLeft managers) {
     DryRun simulation = new DryRun(state, env);
     Draft request = new Draft(state);
     nodes.decide(request, simulation.context()).orThrow();
@@ -90,13 +142,7 @@ public final class Forecast {
     } else {
       simulation.applyWithoutLeader(request);
     }
-    return effects(simulation, managers.quorum() && simulation.wasBusy())
-        .plan(
-            env.now().wallClock(),
-            nodes.title(),
-            Changes.none(),
-            Optional.of(managers),
-            simulation::isAvailable);
+    return simulation;
   }
 
   /** Decides the command in a real {@link Round}, so that the leader's limits apply. */

@@ -232,6 +232,7 @@ public final class Routes {
               "GET", Paths.LOCAL_VOLUMES, Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
           new Row("GET", Paths.USAGE, Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row("GET", Paths.REBALANCE, Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row("GET", Paths.OUTAGES, Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row("GET", Paths.SETTINGS, Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row("POST", Paths.V1 + "/plan", Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row("POST", Paths.V1 + "/what-if", Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest.openapi;
 
+import dev.waggle.manager.core.reading.forecast.Outage;
 import dev.waggle.manager.core.reading.forecast.Plan;
 import dev.waggle.manager.core.reading.forecast.WhatIf;
 import dev.waggle.protocol.Paths;
@@ -23,5 +24,8 @@ final class PlanOperations {
     api.post(Paths.WHAT_IF, "whatIf", "Tells what would follow if nodes failed or joined.")
         .takes(WhatIf.class)
         .answers(Plan.class);
+    api.get(Paths.OUTAGES, "outages", "Tells for each node what would stop if it died.")
+        .text("node", "Only this node. Without it, at most 20 nodes are listed.")
+        .answers(Outage.OfNodes.class);
   }
 }

@@ -76,6 +76,7 @@ public final class Effects {
       String title,
       Changes changes,
       Optional<ManagersLeft> managers,
+      Optional<Outage> outage,
       Predicate<NodeId> isReachable) {
     ClusterState initial = withRequest.initial();
     List<PlannedChange> rows = changes.rows();
@@ -110,6 +111,7 @@ public final class Effects {
         ending() == ForecastTrace.Ending.SETTLED,
         Warnings.of(this, isReachable),
         managers,
+        outage,
         changes.versions());
   }
 

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param takes the time until the last task has started or stopped
  * @param complete whether the simulation ran to its end
  * @param managers the remaining managers; present only for a what-if
+ * @param outage present only for a what-if that loses nodes
  * @param versions of all existing objects that the requests change or remove; never truncated
  */
 public record Plan(
@@ -49,6 +50,7 @@ public record Plan(
     boolean complete,
     List<String> warnings,
     Optional<ManagersLeft> managers,
+    Optional<Outage> outage,
     List<ObjectVersion> versions) {
 
   public static final int MAX_ROWS = 100;

@@ -49,6 +49,7 @@ class RoutesTest {
       POST   /waggle/v1/sites/check/shop          none          -
       GET    /waggle/v1/usage                     viewer        L
       GET    /waggle/v1/rebalance                 viewer        L
+      GET    /waggle/v1/outages                   viewer        L
       POST   /waggle/v1/plan                      viewer        L
       POST   /waggle/v1/what-if                   viewer        L
       GET    /services/x/logs?follow=1            viewer        L

@@ -16,6 +16,7 @@ import dev.waggle.model.spec.Availability;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that every forecast does bounded work, and reports what it omitted. */
@@ -65,6 +66,25 @@ class ForecastBoundsTest {
         assertThat(List.of(plan.start(), plan.stop())).as(order + calls).containsExactly(4, 4);
       }
     }
+  }
+
+  @Test
+  void outages_share_one_budget_and_count_what_they_leave_out() {
+    Stream<Clusters.Part> nodes =
+        IntStream.range(4, 31).mapToObj(i -> Clusters.node("w" + i + "x"));
+    Stream<Clusters.Part> services =
+        IntStream.range(0, 120).mapToObj(i -> running(service("s" + i + "x"), 1));
+    ClusterState state = swarm(Stream.concat(nodes, services).toArray(Clusters.Part[]::new));
+    Outage.OfNodes many = Futures.of(state).outages("", Futures.ONE_MANAGER);
+    Outage.OfNodes late =
+        Futures.of(state, node -> true, ControlLimits.DEFAULT, () -> 1)
+            .outages("", Futures.ONE_MANAGER);
+
+    assertThat(List.of(many.nodes().size(), many.moreNodes())).containsExactly(20, 10);
+    assertThat(many.nodes().get(0).affected()).hasSize(Plan.MAX_ROWS);
+    assertThat(many.nodes().get(0).total()).isEqualTo(120);
+    assertThat(late.moreNodes()).isEqualTo(29);
+    assertThat(late.nodes().get(0).notes()).singleElement().asString().contains("limit");
   }
 
   @Test
