@@ -2,6 +2,7 @@ package dev.waggle.manager.core.commands.service;
 
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.write.Cause;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -17,7 +18,6 @@ import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.data.DataQuery;
@@ -42,7 +42,7 @@ public final class OneOffCommands {
         name,
         (draft, context) ->
             References.service(draft.state(), request.service())
-                .then(service -> Verdict.accepted(service.withSpec(Stopped.start(service.spec()))))
+                .then(service -> Verdict.accepted(TaskFactory.started(service)))
                 .then(service -> createFrom(service, name, request, inventory, draft, context)));
   }
 

@@ -16,6 +16,7 @@ import dev.waggle.model.object.service.JobStatus;
 import dev.waggle.model.object.service.Release;
 import dev.waggle.model.object.service.TaskMove;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
@@ -78,6 +79,11 @@ public final class TaskFactory {
    */
   public static Service effective(Service service) {
     return service.previousSpecServes() ? lastReleased(service) : service;
+  }
+
+  /** The service as it was before a stop, for a one-off run. */
+  public static Service started(Service service) {
+    return service.withSpec(Stopped.start(service.spec()));
   }
 
   /** The service with the last spec that was not held, if there was one. */
