@@ -61,7 +61,7 @@ class HelpTest {
     "volume ls --, --data-dir --format --size",
     "stack plan --rules '', 1 2",
     "top --sort m, memory",
-    "help stack d, deploy",
+    "help stack d, deploy down",
     "restore some, somefile something",
     "stack plan --format '', text json",
     "up --nodes '', ''",

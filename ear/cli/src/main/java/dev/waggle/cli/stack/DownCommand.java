@@ -34,8 +34,7 @@ public final class DownCommand extends StackCommand {
   @Option(names = {"-y", "--yes"})
   boolean yes;
 
-  /** Accepted, because this removes every service of the stack anyway. */
-  @Option(names = "--remove-orphans", hidden = true)
+  @Option(names = "--remove-orphans")
   boolean orphans;
 
   @Option(names = "--timeout", paramLabel = "DURATION")
