@@ -5,6 +5,7 @@ services:
     image: haproxy:3.2.26-alpine
     configs: [{source: db_proxy, target: /usr/local/etc/haproxy/haproxy.cfg}]
     networks: [default, pg]
+    depends_on: [pg]
     healthcheck: # healthy once it has seen a primary; a failover must not kill it
       test: "[ -e /tmp/ready ] || { wget -qO /dev/null http://127.0.0.1:8000/primary && touch /tmp/ready; }"
       interval: 10s
