@@ -25,13 +25,14 @@ final class Customers implements AutoCloseable {
           echo "ack $start $0 ${answer//[^0-9]/}|$item"
       done""";
 
-  /** {@code \watch} repeats the statement until it fails, as it does on a standby. */
+  /** The timeout ends the loop in the member, which outlives its client. */
   private static final String PROBE =
       """
       while sleep 2; do
-        member=$(docker ps -qf 'name=shop_pg\\.') && [ "$member" ] && docker exec "$member" bash -c "$0"
+        member=$(docker ps -qf 'name=shop_pg\\.') && [ "$member" ] && docker exec "$member" timeout 120 bash -c "$0"
       done""";
 
+  /** {@code \watch} repeats the statement until it fails, as it does on a standby. */
   private static final String PROBE_LOOP =
       """
       while sleep 2; do psql -XqAt -F ' ' <<END
