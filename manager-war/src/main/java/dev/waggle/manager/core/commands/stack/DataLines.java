@@ -15,6 +15,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.DataPolicy;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
@@ -177,7 +178,7 @@ final class DataLines {
     addsPins |=
         pins.isPinned(data)
             && !oldPins.isPinned(data)
-            && users.stream().noneMatch(user -> DataClaims.isClustered(user.spec()));
+            && users.stream().noneMatch(user -> replicatesItself(user));
     lines.add(
         new DataLine(
             Printable.line(nameOf(data)),
@@ -266,7 +267,7 @@ final class DataLines {
                     text)));
     addsPins |=
         pinned
-            && !DataClaims.isClustered(service.spec())
+            && !replicatesItself(service)
             && before.service(service.name()).isEmpty()
             && (imageTargets.isEmpty() || !targets.isEmpty());
     if (keeps && !targets.isEmpty() && advice.pinningData().isEmpty()) {
@@ -275,5 +276,11 @@ final class DataLines {
           .ifPresent(order -> notes.note(service, order));
     }
     notes.noteUnkeptVolumes(service);
+  }
+
+  /** Without the label, a volume for each slot may hold a shard that no other replica has. */
+  private static boolean replicatesItself(Service service) {
+    return DataClaims.isClustered(service.spec())
+        && Labels.maxUnavailable(service.spec()).isPresent();
   }
 }
