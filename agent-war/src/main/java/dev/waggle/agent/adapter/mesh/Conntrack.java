@@ -38,6 +38,7 @@ final class Conntrack {
     if (flows.mayHaveStale()) {
       for (String family : before.families()) {
         deleteStale("-p tcp --dst-nat -f " + family, flow -> flows.isStale(flow, host::isLocal));
+        OrphanedSockets.abort(flows, family);
       }
     }
   }

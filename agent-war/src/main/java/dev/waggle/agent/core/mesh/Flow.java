@@ -15,7 +15,7 @@ public record Flow(String original, int port, String translated) {
     return new Flow(asIpv4(original, pools), port, asIpv4(translated, pools));
   }
 
-  private static String asIpv4(String address, List<Ipv6Pool> pools) {
+  static String asIpv4(String address, List<Ipv6Pool> pools) {
     return pools.stream().flatMap(pool -> pool.ipv4(address).stream()).findFirst().orElse(address);
   }
 }

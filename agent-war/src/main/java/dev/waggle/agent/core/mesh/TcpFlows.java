@@ -1,6 +1,7 @@
 package dev.waggle.agent.core.mesh;
 
 import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
+import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.spec.network.PortProtocol;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +24,15 @@ public final class TcpFlows {
 
   public boolean mayHaveStale() {
     return !released.isEmpty();
+  }
+
+  /** Whether a socket at {@code own} is connected straight to an ended task of its overlay. */
+  public boolean isOrphaned(String own, String peer) {
+    String ownIpv4 = Flow.asIpv4(own, before.ipv6Pools());
+    String peerIpv4 = Flow.asIpv4(peer, before.ipv6Pools());
+    return released.contains(peerIpv4)
+        && !Ipv6.isIpv6(ownIpv4)
+        && before.networks().stream().anyMatch(row -> row.has(ownIpv4) && row.has(peerIpv4));
   }
 
   /**

@@ -16,11 +16,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real sockets with a task's keepalive timers, whose peer's machine is cut off. */
 class KernelKeepaliveIT {
-  /** Shorter than the probes take to give up, so that only a reset passes. */
+  /** Shorter than the probes take to give up, so that only a reset or an abort passes. */
   private static final Duration BUDGET = Duration.ofSeconds(45);
 
   private static final Map<String, String> ROUTES =
-      Map.of("vip", "10.200.1.2 80", "port", "10.71.0.3 8080", "direct", "10.200.1.12 80");
+      Map.of(
+          "vip",
+          "10.200.1.2 80",
+          "port",
+          "10.71.0.3 8080",
+          "direct",
+          "10.200.1.12 80",
+          "mapped",
+          "::ffff:10.200.1.12 80");
 
   @Test
   void a_waiting_client_outlasts_a_minute_of_silence_and_is_reset_when_its_peer_is_replaced(
@@ -37,6 +45,8 @@ class KernelKeepaliveIT {
             assertThat(world.peer("blogdb", "keepalive " + name)).isEqualTo("on");
           });
 
+      assertThat(world.peer("blogdb", "open other tcp 10.200.1.11 80")).startsWith("web1");
+
       world.sh("hub", "ip link set host2 nomaster");
       // The worst minute begins just before the first probe.
       Thread.sleep(70_000);
@@ -48,15 +58,17 @@ class KernelKeepaliveIT {
       world.sh("hub", "ip link set host2 nomaster");
       apply(
           machines, List.of(1, 3), Shop.TABLE.apply(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
-      awaitFailure(world, "vip", "ECONNRESET", BUDGET);
-      awaitFailure(world, "port", "ECONNRESET", BUDGET);
-      awaitFailure(world, "direct", "E[A-Z]+", Duration.ofMinutes(3));
+      awaitFailure(world, "vip", "ECONNRESET");
+      awaitFailure(world, "port", "ECONNRESET");
+      awaitFailure(world, "direct", "ECONNABORTED");
+      awaitFailure(world, "mapped", "ECONNABORTED");
+      assertThat(world.peer("blogdb", "again other")).startsWith("web1");
     }
   }
 
-  private static void awaitFailure(Namespaces world, String name, String error, Duration budget) {
+  private static void awaitFailure(Namespaces world, String name, String error) {
     await(name)
-        .atMost(budget)
+        .atMost(BUDGET)
         .until(() -> world.peer("blogdb", "listen " + name), said -> said.matches(error));
   }
 

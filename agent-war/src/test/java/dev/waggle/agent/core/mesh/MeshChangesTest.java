@@ -184,6 +184,20 @@ class MeshChangesTest {
   }
 
   @Test
+  void a_direct_connection_is_orphaned_only_if_its_peer_has_ended_on_another_machine() {
+    NetworkTable ended =
+        Shop.TABLE.apply(NetworkTable.EMPTY, List.of(Shop.id("web1"), Shop.id("web2")));
+    TcpFlows flows = new TcpFlows(plan(Shop.TABLE), plan(ended));
+
+    assertThat(List.of("10.200.1.11", "10.200.1.12", "10.200.1.14", "2001:db8::12"))
+        .filteredOn(peer -> flows.isOrphaned("10.200.1.13", peer))
+        .containsOnly("10.200.1.12");
+    // From outside the overlay, that address is a computer of the LAN.
+    assertThat(List.of("172.17.0.2", "10.200.2.13", "2001:db8::13"))
+        .noneMatch(own -> flows.isOrphaned(own, "10.200.1.12"));
+  }
+
+  @Test
   void flows_to_the_same_port_of_another_host_are_left_alone() {
     UdpFlows before = new UdpFlows(plan(Shop.TABLE));
     UdpFlows now = new UdpFlows(plan(Shop.with("web2", Duty.LEAVING)));
