@@ -29,7 +29,11 @@ public record DockerIgnore(Path context, List<Rule> rules) {
   }
 
   private static Rule rule(String line) {
-    String glob = Path.of("/", line.replaceFirst("^!\\s*", "")).normalize().toString().substring(1);
+    String clean =
+        Path.of(line.replaceFirst("^!\\s*", "")).normalize().toString().replaceFirst("^/", "");
+    // To Docker, ** stands for whole directories, unless it ends a pattern or precedes a plain end.
+    String glob =
+        clean.matches("\\*\\*[^*?\\[\\]\\\\]*") ? clean : clean.replaceAll("\\*\\*(?=[^/])", "**/");
     String regex =
         TOKEN.matcher(glob).replaceAll(token -> Matcher.quoteReplacement(regex(token.group())));
     return new Rule(Pattern.compile(regex + "(/.*)?"), line.startsWith("!"));

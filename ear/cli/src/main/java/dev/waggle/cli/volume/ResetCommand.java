@@ -26,8 +26,10 @@ public final class ResetCommand extends DataCommand {
             .formatted(plan.name(), plan.node(), plan.nodeIsDown() ? "Down" : "still up"));
     list(terminal, "Stopped first, so that they do not meet the empty data: ", plan.stopped());
     list(terminal, "Starts on the empty data, for the restore: ", plan.servers());
-    terminal.print(
-        "A deploy or rollback starts all services: pause CI until the data is restored.");
+    if (affectsServices(plan)) {
+      terminal.print(
+          "A deploy or rollback starts all services: pause CI until the data is restored.");
+    }
     if (!yes) {
       terminal.requireConsent("Give the data up?");
     }
@@ -44,6 +46,10 @@ public final class ResetCommand extends DataCommand {
         .fromJson(send(connection, method, path(Paths.VOLUME_RESET, node)), VolumeReset.class);
   }
 
+  private static boolean affectsServices(VolumeReset reset) {
+    return !reset.stopped().isEmpty() || !reset.servers().isEmpty();
+  }
+
   private static void list(Terminal terminal, String heading, List<Affected> services) {
     if (!services.isEmpty()) {
       terminal.print(
@@ -56,6 +62,12 @@ public final class ResetCommand extends DataCommand {
     for (String node : done.oldCopies()) {
       lines.add(node + " has an old copy, and the data cannot start there until you delete that:");
       lines.add("  " + DataCommands.remove(done.name(), node));
+    }
+    if (!affectsServices(done)) {
+      // A restore would put a backup in the place of a cluster's newer rows.
+      lines.add(
+          "No service was stopped. A member of a cluster copies its data from the others, and needs no restore. Restore any other data before you use it.");
+      return lines;
     }
     if (done.servers().isEmpty() && !done.stopped().isEmpty()) {
       lines.add(

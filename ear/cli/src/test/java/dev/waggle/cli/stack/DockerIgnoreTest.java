@@ -28,6 +28,12 @@ class DockerIgnoreTest {
     "*;!src/main.js,src/,false",
     "*;!src/main.js,src/other.js,true",
     "*;!src/main.js,node_modules/,true",
+    "../src,src/,false",
+    "/../src,src/,true",
+    "src/**.js,src/main.js,false",
+    "src/**,src/lib/main.js,true",
+    "**.js,src/main.js,true",
+    "**.?s,src/main.js,false",
     "[z-a],z,false"
   })
   void patterns_mean_what_they_mean_to_a_build(

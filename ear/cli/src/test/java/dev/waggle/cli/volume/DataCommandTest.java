@@ -63,6 +63,13 @@ class DataCommandTest {
         .containsSubsequence("other stacks", "docker service scale NAME=1", "backup restore");
   }
 
+  @Test
+  void a_reset_that_stops_nothing_does_not_ask_for_a_restore_over_a_cluster() {
+    assertThat(type("reset shop_data -y", 0, RESET.replaceAll("\\[.*?]", "[]")))
+        .contains("copies its data from the others")
+        .doesNotContain("Restore it now", "pause CI");
+  }
+
   private String type(String words, int status, String answer) {
     try (FakeNode node =
         new FakeNode(
