@@ -106,6 +106,9 @@ final class PolicyWorkload {
     }
     steps(STEPS / 4);
     settle();
+    if (specs.stream().anyMatch(PolicyWorkload::isLimited)) {
+      drainTwoNodes();
+    }
     return checks.met();
   }
 
@@ -329,6 +332,56 @@ final class PolicyWorkload {
         });
     world.invariants().require(unrest().isEmpty(), () -> "no rest: " + unrest());
     world.requireEqualReplicas();
+  }
+
+  private static boolean isLimited(ServiceSpec spec) {
+    return spec.labelsOrEmpty().containsKey(Label.MAX_UNAVAILABLE.key());
+  }
+
+  /** Without faults, drains and updates that share a limit all finish. */
+  private void drainTwoNodes() {
+    List<SimHost> drained = new ArrayList<>(world.hosts());
+    while (drained.size() > 2) {
+      drained.remove(dice.oneOf(drained));
+    }
+    drained.forEach(host -> operator.availability(host, Availability.DRAIN));
+    String image = "alpine:" + ++tag;
+    specs.stream()
+        .filter(spec -> isLimited(spec) && dice.chance(0.3))
+        .forEach(spec -> write(spec, image, now -> PolicySpecs.withImage(now, image)));
+    requireFinished(drained);
+    while (!drained.isEmpty()) {
+      operator.availability(drained.remove(0), Availability.ACTIVE);
+      requireFinished(drained);
+    }
+  }
+
+  private void requireFinished(List<SimHost> drained) {
+    world.passUntil(SETTLES_WITHIN, () -> unfinished(drained).isEmpty());
+    world
+        .invariants()
+        .require(unfinished(drained).isEmpty(), () -> "waits for ever: " + unfinished(drained));
+  }
+
+  /** Only a replica whose data is on a drained node may hold up the others of its service. */
+  private List<String> unfinished(List<SimHost> drained) {
+    ClusterState state = world.state();
+    List<String> names = new ArrayList<>();
+    for (Service service : state.services()) {
+      List<Task> wanted = state.streamTasksOf(service.id()).filter(Invariants::wanted).toList();
+      boolean stays =
+          drained.stream()
+              .flatMap(host -> state.tasksOn(host.id()).stream())
+              .anyMatch(wanted::contains);
+      boolean awaitsData =
+          !drained.isEmpty()
+              && wanted.stream()
+                  .anyMatch(task -> task.status().err().orElse("").endsWith("is drained"));
+      if (isLimited(service.spec()) && !awaitsData && (stays || !isWell(service))) {
+        names.add(service.name());
+      }
+    }
+    return names;
   }
 
   private Optional<String> unrest() {
