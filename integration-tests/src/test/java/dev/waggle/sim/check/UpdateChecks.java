@@ -1,6 +1,7 @@
 package dev.waggle.sim.check;
 
 import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.deciders.update.LimitWait;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.Place;
@@ -88,12 +89,18 @@ final class UpdateChecks {
   /** Asserts that an automatic rollback starts only from the state UPDATING. */
   void checkRollback(Service before, Service after) {
     boolean goesBackByItself =
-        !before.updateStatus().equals(after.updateStatus())
+        !withoutWait(before).equals(withoutWait(after))
             && after.updateStatus().filter(UpdateChecks::isAutomaticRollback).isPresent();
     invariants.require(
         !goesBackByItself
             || before.updateStatus().filter(s -> s.state() == UpdateState.UPDATING).isPresent(),
         "rolled back from " + before.updateStatus());
+  }
+
+  private static Optional<UpdateStatus> withoutWait(Service service) {
+    return service
+        .updateStatus()
+        .map(status -> status.withMessage(status.message().replace(LimitWait.shown(service), "")));
   }
 
   private static boolean isAutomaticRollback(UpdateStatus status) {

@@ -44,6 +44,7 @@ public enum FrozenText {
   NO_SERVICE("no service <\\S+>"),
   IMAGE_WAIT("; waiting for the image on <>"),
   IMAGE_RETRY("; waiting for the image on <>, which tries again: <>"),
+  LIMIT_WAIT("; waiting, because <>"),
   DUE_TO_TASK(" due to failure or early termination of task <\\w+: (.+)>"),
   DUE_TO_DEPENDENCY(" due to a failed dependency: <.+>"),
   NO_SUCCESSOR(", and the old task stays: <>"),

@@ -46,6 +46,7 @@ class FrozenTextTest {
       NO_SERVICE|no service {db}|
       IMAGE_WAIT|; waiting for the image on {host1: 10 %}|
       IMAGE_RETRY|; waiting for the image on {host1}, which tries again: {denied}|
+      LIMIT_WAIT|; waiting, because {db.1 is unavailable}|
       DUE_TO_TASK| due to failure or early termination of task {a1: out of memory}|
       DUE_TO_DEPENDENCY| due to a failed dependency: {waits for db: no service db}|
       NO_SUCCESSOR|, and the old task stays: {no node can run the new task}|

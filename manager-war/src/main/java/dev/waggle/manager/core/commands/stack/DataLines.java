@@ -15,7 +15,6 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.DataPolicy;
-import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
@@ -178,7 +177,7 @@ final class DataLines {
     addsPins |=
         pins.isPinned(data)
             && !oldPins.isPinned(data)
-            && users.stream().noneMatch(user -> replicatesItself(user));
+            && users.stream().noneMatch(user -> DataClaims.replicatesItself(user.spec()));
     lines.add(
         new DataLine(
             Printable.line(nameOf(data)),
@@ -267,7 +266,7 @@ final class DataLines {
                     text)));
     addsPins |=
         pinned
-            && !replicatesItself(service)
+            && !DataClaims.replicatesItself(service.spec())
             && before.service(service.name()).isEmpty()
             && (imageTargets.isEmpty() || !targets.isEmpty());
     if (keeps && !targets.isEmpty() && advice.pinningData().isEmpty()) {
@@ -276,11 +275,5 @@ final class DataLines {
           .ifPresent(order -> notes.note(service, order));
     }
     notes.noteUnkeptVolumes(service);
-  }
-
-  /** Without the label, a volume for each slot may hold a shard that no other replica has. */
-  private static boolean replicatesItself(Service service) {
-    return DataClaims.isClustered(service.spec())
-        && Labels.maxUnavailable(service.spec()).isPresent();
   }
 }

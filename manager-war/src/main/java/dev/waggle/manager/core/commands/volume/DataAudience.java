@@ -96,7 +96,7 @@ final class DataAudience {
 
   /** A member of a cluster that tolerates a loss copies its data from the members that serve. */
   private boolean refillsItself(Service service) {
-    return DataClaims.isClustered(service.spec())
+    return DataClaims.replicatesItself(service.spec())
         && pins.tiedData(service, 1).stream()
             .noneMatch(
                 own -> own.key().equals(data.key()) && pins.tiedData(service, 2).contains(own))

@@ -16,6 +16,7 @@ import dev.waggle.model.policy.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -55,18 +56,22 @@ final class SlotRestarter {
 
   private Stream<Task> candidates(Draft draft) {
     ClusterState state = draft.state();
+    Set<ServiceId> dirty = draft.dirtyServices();
+    Set<ServiceId> affected = draft.changedNodes().isEmpty() ? dirty : AffectedServices.of(draft);
     Stream<Task> ofServices =
-        draft.dirtyServices().stream()
-            .filter(id -> managedService(state, id).isPresent())
-            .flatMap(id -> DirtyPlaces.tasks(draft, id).stream());
-    // A change in one slot, or of its node, may be what the drain of another has waited for.
-    Stream<Task> limited =
-        AffectedServices.of(draft).stream()
+        affected.stream()
             .flatMap(id -> managedService(state, id).stream())
-            .filter(service -> Labels.maxUnavailable(service.spec()).isPresent())
-            .flatMap(service -> state.streamTasksOf(service.id()));
+            .flatMap(service -> tasksToCheck(draft, service, dirty.contains(service.id())));
     Stream<Task> onNodes = draft.dirtyNodes().stream().flatMap(id -> tasksLeaving(state, id));
-    return Stream.concat(Stream.concat(limited, ofServices), onNodes);
+    return Stream.concat(ofServices, onNodes);
+  }
+
+  /** With a limit, a drain may have waited for a change in another slot, or of that slot's node. */
+  private static Stream<Task> tasksToCheck(Draft draft, Service service, boolean isDirty) {
+    if (Labels.maxUnavailable(service.spec()).isPresent()) {
+      return draft.state().streamTasksOf(service.id());
+    }
+    return isDirty ? DirtyPlaces.tasks(draft, service.id()).stream() : Stream.empty();
   }
 
   private static Stream<Task> tasksLeaving(ClusterState state, NodeId node) {

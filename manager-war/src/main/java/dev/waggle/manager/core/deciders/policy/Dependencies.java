@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.deciders.update.LimitWait;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateRetry;
 import dev.waggle.manager.core.deciders.write.CronRuns;
@@ -191,8 +192,7 @@ public record Dependencies(
       return Optional.of(new Unready(name, FrozenText.NO_SERVICE.text(name), false));
     }
     // Such an update may wait for days, and must not hold up the releases of other services.
-    boolean isStalled =
-        Unavailability.of(state, service).filter(Unavailability::isStalled).isPresent();
+    boolean isStalled = LimitWait.of(state, service).filter(Unavailability::isStalled).isPresent();
     Optional<String> why =
         service.spec().isJob()
             ? whyJobUnready(service)

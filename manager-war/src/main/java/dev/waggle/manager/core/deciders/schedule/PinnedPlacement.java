@@ -125,14 +125,14 @@ final class PinnedPlacement {
   private Predicate<NodeView> leavesRoom(
       Task task, RefusalMemory.Group group, List<String> obstacles) {
     Service service = new TaskData(state, task).service().orElse(null);
-    Demand demand = state.specOf(task).map(spec -> Demand.of(state, spec)).orElse(null);
-    if (service == null || demand == null) {
+    Demand demand = group.demand();
+    long limit = demand.hostPorts().isEmpty() ? demand.placement().maxReplicasOrZero() : 1;
+    if (service == null || limit <= 0) {
       return any -> true;
     }
-    long limit = demand.hostPorts().isEmpty() ? demand.placement().maxReplicasOrZero() : 1;
     Map<NodeId, Long> slots =
         DataClaims.slots(service.spec())
-            .filter(slot -> limit > 0 && slot != task.slot())
+            .filter(slot -> slot != task.slot())
             .flatMap(
                 slot ->
                     pins.tiedData(service, slot).stream()
@@ -140,7 +140,7 @@ final class PinnedPlacement {
                         .limit(1))
             .collect(Collectors.groupingBy(Node::id, Collectors.counting()));
     return view -> {
-      boolean isFull = limit > 0 && slots.getOrDefault(view.node().id(), 0L) >= limit;
+      boolean isFull = slots.getOrDefault(view.node().id(), 0L) >= limit;
       if (isFull && group.check(view).isEmpty()) {
         obstacles.add("the suitable nodes have the data of its other replicas: add a node");
       }

@@ -13,6 +13,7 @@ import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.text.TaskErrors;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.deciders.update.ImageWait;
+import dev.waggle.manager.core.deciders.update.LimitWait;
 import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateRetry;
@@ -88,7 +89,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
           wanted,
           waitReason(slots)
               .map(why -> limitText().map(limit -> limit + ": " + why).orElse(why))
-              .or(() -> service.hold().isEmpty() ? limitText() : Optional.empty())
+              .or(this::limitText)
               .or(() -> SpecProof.waitReason(state, service))
               .or(
                   () ->
@@ -132,8 +133,8 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
   }
 
   private Optional<String> limitText() {
-    return Unavailability.of(state, service)
-        .filter(now -> now.isStalled() && TaskStaleness.hasDirtyTask(state, service))
+    return LimitWait.of(state, service)
+        .filter(Unavailability::isStalled)
         .map(now -> "the update waits, because " + now.text());
   }
 

@@ -38,10 +38,12 @@ public final class ImageWait {
     return FrozenText.IMAGE_RETRY.begins(of(service));
   }
 
+  /** Replaces the wait that the status names, also if that is a {@link LimitWait}. */
   static Service with(Service service, String text) {
+    String old = of(service).isEmpty() ? LimitWait.shown(service) : of(service);
     return service.withUpdateStatus(
         service
             .updateStatus()
-            .map(status -> status.withMessage(status.message().replace(of(service), "") + text)));
+            .map(status -> status.withMessage(status.message().replace(old, "") + text)));
   }
 }

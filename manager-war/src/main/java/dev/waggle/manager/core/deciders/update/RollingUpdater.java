@@ -251,8 +251,10 @@ public final class RollingUpdater implements Decider {
       }
     }
     boolean isIdle = next.isEmpty() && inFlight == 0;
+    Optional<String> imageWait = isIdle ? gate.flatMap(ImageGate::waitReason) : Optional.empty();
     Service explained =
-        ImageWait.with(service, isIdle ? gate.flatMap(ImageGate::waitReason).orElse("") : "");
+        ImageWait.with(
+            service, imageWait.orElseGet(() -> LimitWait.text(draft.state(), service, isIdle)));
     draft.put(explained);
     boolean isOver = waiting.isEmpty() && trials.areAllDecided();
     if (isOver && trials.monitorEnd().orElse(now) <= now) {

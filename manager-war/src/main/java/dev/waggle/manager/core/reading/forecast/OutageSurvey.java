@@ -103,6 +103,7 @@ public final class OutageSurvey {
     int left = after.running().size();
     Optional<String> pin = lost.stream().flatMap(this::pinsOf).findFirst();
     if (pin.isPresent() && DataClaims.isClustered(service.spec())) {
+      strandsData |= !DataClaims.replicatesItself(service.spec());
       return Optional.of(ofCluster(service, before, left));
     }
     boolean hasData =
@@ -145,8 +146,12 @@ public final class OutageSurvey {
     if (before < members) {
       count += " (" + (members - before) + " unavailable already)";
     }
+    String cost =
+        DataClaims.replicatesItself(service.spec())
+            ? ". Its clients may have to wait for a failover"
+            : ", without the data on the dead machine";
     return 2L * left > members
-        ? new Finding(Fate.CONTINUES, count + ". Its clients may have to wait for a failover")
+        ? new Finding(Fate.CONTINUES, count + cost)
         : new Finding(Fate.STOPS, count + ", which is no majority");
   }
 

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.update.ImageWait;
+import dev.waggle.manager.core.deciders.update.LimitWait;
 import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.Place;
@@ -38,7 +39,13 @@ public record UpdateProgress(
                 .map(attempt -> Place.of(service.service(), attempt.task()))
                 .distinct()
                 .count());
-    String count = done + " of " + total + " replaced" + ImageWait.of(service.service());
+    String count =
+        done
+            + " of "
+            + total
+            + " replaced"
+            + ImageWait.of(service.service())
+            + LimitWait.shown(service.service());
     String text =
         switch (status.state()) {
           case UPDATING, COMPLETED -> count + waitText(state, service);

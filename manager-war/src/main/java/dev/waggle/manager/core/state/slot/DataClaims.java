@@ -2,6 +2,7 @@ package dev.waggle.manager.core.state.slot;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Policies;
 import dev.waggle.model.policy.Stopped;
@@ -74,6 +75,11 @@ public final class DataClaims {
   /** Whether several replicas each have data of their own, as the members of a cluster do. */
   public static boolean isClustered(ServiceSpec spec) {
     return slots(spec).skip(1).findAny().isPresent();
+  }
+
+  /** Without the label, a volume for each slot may hold a shard that no other replica has. */
+  public static boolean replicatesItself(ServiceSpec spec) {
+    return Labels.maxUnavailable(spec).isPresent() && isClustered(spec);
   }
 
   boolean isEmpty() {

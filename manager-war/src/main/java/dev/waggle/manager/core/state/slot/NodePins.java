@@ -150,11 +150,9 @@ public final class NodePins {
 
   /** Returns instructions for moving a service and its data off the node. */
   public static String howToMove(Node node, LocalData data, ServiceSpec spec) {
-    if (node.status().state() == NodeState.DOWN
-        && DataClaims.isClustered(spec)
-        && Labels.maxUnavailable(spec).isPresent()) {
+    if (node.status().state() == NodeState.DOWN && DataClaims.replicatesItself(spec)) {
       // Scaling to 0 would stop the members that still serve.
-      return "Its other replicas go on. If the machine is lost, let this one start empty on another: \"%s\""
+      return "If the machine is lost and the other replicas go on, let this one start empty on another: \"%s\""
           .formatted(resetCommand(data));
     }
     return node.status().state() == NodeState.DOWN

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the label {@code max-unavailable} allows now. Updates, drains and moves all ask here before
@@ -85,8 +86,28 @@ public record Unavailability(
   /** Whether these tasks may stop together. What is unavailable already may always be replaced. */
   public boolean allows(List<Task> tasks) {
     List<Long> lost = slotsLostWith(tasks);
-    return lost.isEmpty()
-        || missing.size() + lost.stream().filter(slot -> !missing.contains(slot)).count() <= limit;
+    if (lost.isEmpty()) {
+      return true;
+    }
+    Set<Long> counted = new TreeSet<>(missing);
+    doubtedBeside(tasks).forEach(counted::remove);
+    counted.addAll(lost);
+    return counted.size() <= limit;
+  }
+
+  /**
+   * The slots that go on running on the one node in doubt that has all these tasks. If they counted
+   * against each other, that node could never be drained.
+   */
+  private Stream<Long> doubtedBeside(List<Task> tasks) {
+    Task first = tasks.get(0);
+    return isDoubted(state, first)
+            && tasks.stream().allMatch(task -> task.nodeId().equals(first.nodeId()))
+        ? state
+            .streamTasksOf(service.id())
+            .filter(task -> task.nodeId().equals(first.nodeId()) && isAvailable(state, task))
+            .map(Task::slot)
+        : Stream.empty();
   }
 
   /** The slots that may serve now, and would not without these tasks. */

@@ -116,6 +116,97 @@ class ClusteredStackTest {
     shop.converge();
   }
 
+  private String updateMessage() {
+    return world.stored(PG).updateStatus().orElseThrow().message();
+  }
+
+  @Test
+  void the_status_of_an_update_says_why_it_waits_and_only_then() {
+    deploy(FILE);
+    String away = nodeOf(3);
+    world.set(away, NodeState.DOWN);
+    shop.deploy(FILE.replace("pg:1", "pg:2"));
+    world.pass(30);
+    assertThat(updateMessage())
+        .isEqualTo(
+            "update in progress; waiting, because shop_pg.3 is unavailable, and dev.waggle.max-unavailable is 1");
+
+    world.hang(task -> true);
+    world.set(away, NodeState.READY);
+    world.pass(5);
+    assertThat(updateMessage()).isEqualTo("update in progress");
+  }
+
+  @Test
+  void an_update_that_starts_first_does_not_wait_and_so_holds_its_dependants() {
+    String file =
+        """
+        services:
+          pg: {image: 'pg:1', deploy: {%s replicas: 3, update_config: {order: start-first}}}
+          web: {image: 'web:1', depends_on: [pg]}
+        """
+            .formatted(LIMIT);
+    deploy(file);
+    setBlind(nodeOf(3), true);
+    world.hang(task -> task.serviceId().orElseThrow().equals(world.stored(PG).id()));
+    shop.deploy(file.replace(":1", ":2"));
+    world.pass(30);
+    assertThat(world.starts()).doesNotContain("web:2");
+    assertThat(shop.status().services().get(0).text()).doesNotContain("max-unavailable");
+  }
+
+  @Test
+  void a_lost_machine_releases_no_dependant_of_a_spec_that_is_held() {
+    String file =
+        FILE.replace("image: pg:1", "image: pg:1\n    depends_on: [first]")
+            .replace("services:", "services:\n  first: {image: 'first:1'}");
+    deploy(file);
+    world.set(nodeOf(3), NodeState.DOWN);
+    world.pass(30);
+    world.hang(task -> task.serviceId().orElseThrow().equals(world.stored("shop_first").id()));
+    shop.deploy(file.replace(":1", ":2"));
+    world.pass(60);
+    assertThat(world.stored(PG).hold()).isPresent();
+    assertThat(world.starts()).doesNotContain("web:2");
+  }
+
+  @Test
+  void a_lost_machine_releases_no_dependant_of_an_update_that_has_failed() {
+    String file = FILE.replace("parallelism: 0", "failure_action: pause");
+    deploy(file);
+    world.hang(task -> task.serviceId().orElseThrow().equals(world.stored(PG).id()));
+    shop.deploy(file.replace(":1", ":2"));
+    world.pass(10);
+    world.end(
+        world.tasks(PG).stream().filter(task -> task.state() == TaskState.ASSIGNED).toList(),
+        TaskState.FAILED);
+    world.pass(10);
+    assertThat(world.stored(PG).isUpdatePaused()).isTrue();
+    world.set(nodeOf(world.running(PG).get(0).slot()), NodeState.DOWN);
+    world.pass(60);
+    assertThat(world.starts()).doesNotContain("web:2");
+  }
+
+  @Test
+  void a_node_in_doubt_is_drained_of_more_replicas_than_the_limit_one_at_a_time() {
+    deploy("services: {pg: {image: 'pg:1', deploy: {%s replicas: 6}}}".formatted(LIMIT));
+    String sick = nodeOf(1);
+    setBlind(sick, true);
+    world.set(sick, Availability.DRAIN);
+    assertThat(pass(120)).isEqualTo(5);
+    assertThat(world.nodesOf(PG)).hasSize(6).doesNotContain(sick);
+  }
+
+  @Test
+  void no_advice_says_that_replicas_go_on_when_none_is_left() {
+    deploy(FILE);
+    List.of("n1", "n2", "n3").forEach(node -> world.set(node, NodeState.DOWN));
+    world.pass(30);
+    assertThat(world.warnings())
+        .anyMatch(text -> text.contains("volume reset"))
+        .noneMatch(text -> text.contains("Its other replicas go on."));
+  }
+
   @Test
   void a_second_drain_waits_and_says_so() {
     deploy(FILE);

@@ -141,6 +141,19 @@ class OutageTest {
   }
 
   @Test
+  void without_the_limit_a_volume_for_each_replica_may_be_the_only_copy() {
+    deploy(
+        """
+        services: {shards: {image: a, volumes: ['own:/data'], deploy: {replicas: 3}}}
+        volumes: {own: {name: 'shard-{{.Task.Slot}}'}}
+        """);
+    assertThat(lines("n1"))
+        .containsExactly(
+            "shop_shards continues: 2 of 3 members are left, without the data on the dead machine.");
+    assertThat(outage("n1").notes()).anyMatch(note -> note.contains("last backup"));
+  }
+
+  @Test
   void a_task_that_moves_pauses_its_dependents_unless_nothing_can_move_it() {
     https(HTTPS);
     deploy(SITE + "  db: {image: cache}");
