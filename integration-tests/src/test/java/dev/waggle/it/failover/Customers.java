@@ -42,6 +42,9 @@ final class Customers implements AutoCloseable {
       END
       done""";
 
+  /** Stands for the floating address in a list of machines. */
+  static final int FLOATING = 0;
+
   private final ReplicatedShop shop;
   private final Map<Integer, Writer> customers = new TreeMap<>();
   private final Map<Integer, Writer> probes = new TreeMap<>();
@@ -51,12 +54,15 @@ final class Customers implements AutoCloseable {
     this.shop = shop;
     Hosts hosts = shop.hosts();
     for (int host : ReplicatedShop.ALL) {
-      List<String> order =
-          List.of("bash", "-c", ORDER, hosts.address(host), shop.rootCertificate());
-      customers.put(host, new Writer(hosts.outside(order), hosts.environment()));
+      add(host, hosts.address(host));
       Map<String, String> engine = Map.of("DOCKER_HOST", "unix://" + hosts.engineSocket(host));
       probes.put(host, new Writer(List.of("bash", "-c", PROBE, PROBE_LOOP), engine));
     }
+  }
+
+  void add(int machine, String address) {
+    List<String> order = List.of("bash", "-c", ORDER, address, shop.rootCertificate());
+    customers.put(machine, new Writer(shop.hosts().outside(order), shop.hosts().environment()));
   }
 
   /** Waits for a new order at each of these machines. Returns their longest gap since last time. */

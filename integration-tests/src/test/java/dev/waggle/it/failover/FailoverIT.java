@@ -1,6 +1,7 @@
 package dev.waggle.it.failover;
 
 import static dev.waggle.it.chaos.FaultSwarm.eventually;
+import static dev.waggle.it.failover.Customers.FLOATING;
 import static dev.waggle.it.failover.ReplicatedShop.ALL;
 import static dev.waggle.it.failover.ReplicatedShop.DEPLOY;
 import static java.nio.file.StandardOpenOption.APPEND;
@@ -38,6 +39,7 @@ class FailoverIT {
   private static final Path REPORT = Path.of("target", "failover.md");
   private static final Manual MANUAL = new Manual("failover.md");
   private static final String UPDATE = "docker service update --force --quiet ";
+  private static final String WHAT_IF = "waggle explain --nodes";
   private static final String AVAILABILITY = "docker node update --availability ";
 
   private static final List<String> orders = new ArrayList<>();
@@ -75,10 +77,12 @@ class FailoverIT {
   void the_single_database_becomes_a_replicated_one() throws IOException {
     shop.sql("create table if not exists probes (id uuid)");
     pgbench("a single PostgreSQL");
+    assertThat(shop.run(WHAT_IF)).containsOnlyOnce("https://shop.test stops");
     move("## From a single database", "COMPOSE_FILE=compose.replicated.yaml\n");
     whole("the move to three members");
     assertThat(shop.run(MANUAL.block("## Look at it", "$ ").lines().findFirst().get().substring(2)))
         .contains("Leader", "Quorum Standby", "streaming", "Lag");
+    assertThat(shop.run(WHAT_IF)).contains("shop_pg continues").doesNotContain(" stops: ");
     pgbench("three members");
   }
 
@@ -94,15 +98,21 @@ class FailoverIT {
   /** It follows the update, because Patroni once looked for the members' old addresses. */
   @Test
   @Order(3)
-  void the_primary_loses_power() throws IOException {
-    int host = shop.primary();
-    List<Integer> others = shop.avoid(host);
-    String leads = shop.swarm().leader() == host ? ", which is also Waggle's leader" : "";
-    shop.powerOff(host);
-    shop.awaitDown(host);
-    gap("power cut of the primary" + leads, others);
-    shop.swarm().nodes().powerOn(host);
-    whole("… it returns", others);
+  void the_primary_loses_power_and_the_address() throws IOException {
+    try (FloatingAddress address = new FloatingAddress(shop)) {
+      int host = address.claim();
+      shop.makePrimary(host);
+      customers.add(FLOATING, FloatingAddress.ADDRESS);
+      customers.awaitOrders(List.of(FLOATING));
+      List<Integer> others = new ArrayList<>(shop.avoid(host));
+      others.add(FLOATING);
+      String leads = shop.swarm().leader() == host ? ", and is Waggle's leader" : "";
+      shop.powerOff(host);
+      shop.awaitDown(host);
+      gap("power cut of the primary, which has the floating address" + leads, others);
+      shop.swarm().nodes().powerOn(host);
+      whole("… it returns", others);
+    }
   }
 
   @Test
@@ -249,7 +259,7 @@ class FailoverIT {
 
   /** Runs the manual's steps. Its comment stands for the change of the files. */
   private void move(String heading, String files) throws IOException {
-    shop.engine(1).run("docker start bucket");
+    shop.startBucket();
     for (String line : MANUAL.block(heading, "waggle stack stop").lines().toList()) {
       if (line.startsWith("#")) {
         Files.writeString(

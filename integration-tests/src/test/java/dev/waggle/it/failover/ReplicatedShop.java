@@ -81,23 +81,30 @@ final class ReplicatedShop implements AutoCloseable {
     example.load(ALL, "postgres:18.6-alpine", "postgres:18.6-trixie", "python:3.14-alpine");
     example.load(ALL, "restic/restic:0.19.1");
     example.load(List.of(1), "rest-server:local");
-    String server = hosts().address(1, 8000);
-    engine(1)
-        .run(
-            "docker create --name bucket --network host -v /srv/bucket:/data rest-server:local --no-auth --listen "
-                + server);
     engine(1).run("cp -rL ../examples/shop " + project());
     Files.writeString(project().resolve(".env"), "SITE=shop.test\nDB_PASSWORD=secret\n");
     Files.writeString(project().resolve("pgbench.yaml"), PGBENCH);
     Files.writeString(
         project().resolve("backup.env"),
-        "RESTIC_REPOSITORY=rest:http://" + server + "/shop\nRESTIC_PASSWORD=word\n");
+        "RESTIC_REPOSITORY=rest:http://" + bucket() + "/shop\nRESTIC_PASSWORD=word\n");
     try (Pebble ca = Pebble.start(hosts(), authority(), Duration.ofDays(90))) {
       ca.pointOnlyForTheCa("shop.test", 1);
       example.node(1).run(ca.setup("me@shop.test"));
       run(DEPLOY);
       eventually("the certificate").until(() -> ca.visit("shop.test", 1).ok());
     }
+  }
+
+  private String bucket() {
+    return hosts().address(1, 8000);
+  }
+
+  /** Its files outlive the faults, but its container may not. */
+  void startBucket() {
+    engine(1)
+        .run(
+            "docker start bucket || docker run -d --name bucket --network host -v /srv/bucket:/data rest-server:local --no-auth --listen "
+                + bucket());
   }
 
   FaultSwarm swarm() {
@@ -181,6 +188,13 @@ final class ReplicatedShop implements AutoCloseable {
         .filter(host -> inMember(host, "psql -Atc 'select pg_is_in_recovery()'").equals("f"))
         .findFirst()
         .orElseThrow();
+  }
+
+  void makePrimary(int host) {
+    if (primary() != host) {
+      inMember(host, "patronictl switchover --force --candidate " + inMember(host, "hostname"));
+      awaitWhole();
+    }
   }
 
   int standby() {
