@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.failover.Writer.Ack;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -47,17 +48,25 @@ final class Customers implements AutoCloseable {
 
   private final ReplicatedShop shop;
   private final Map<Integer, Writer> customers = new TreeMap<>();
-  private final Map<Integer, Writer> probes = new TreeMap<>();
+  private final List<Writer> probes = new ArrayList<>();
   private long since;
 
   Customers(ReplicatedShop shop) {
     this.shop = shop;
+    ReplicatedShop.ALL.forEach(host -> add(host, shop.hosts().address(host)));
+    startProbes();
+  }
+
+  void startProbes() {
     Hosts hosts = shop.hosts();
     for (int host : ReplicatedShop.ALL) {
-      add(host, hosts.address(host));
       Map<String, String> engine = Map.of("DOCKER_HOST", "unix://" + hosts.engineSocket(host));
-      probes.put(host, new Writer(List.of("bash", "-c", PROBE, PROBE_LOOP), engine));
+      probes.add(new Writer(List.of("bash", "-c", PROBE, PROBE_LOOP), engine));
     }
+  }
+
+  void stopProbes() {
+    probes.forEach(Writer::close);
   }
 
   void add(int machine, String address) {
@@ -81,12 +90,12 @@ final class Customers implements AutoCloseable {
 
   void awaitProbe() {
     long now = System.currentTimeMillis();
-    eventually("a probe").until(() -> probes.values().stream().anyMatch(p -> p.wroteAfter(now)));
+    eventually("a probe").until(() -> probes.stream().anyMatch(p -> p.wroteAfter(now)));
   }
 
   /** Returns the acknowledged orders as {@code ID|ITEM}. */
   List<String> orders() {
-    return acks(customers).stream().map(Ack::row).toList();
+    return acks(customers.values()).stream().map(Ack::row).toList();
   }
 
   /** A second primary would also lose its rows when it follows the first. */
@@ -96,13 +105,13 @@ final class Customers implements AutoCloseable {
     shop.assertHas("select id from probes", acks.stream().map(Ack::row).toList());
   }
 
-  private static List<Ack> acks(Map<Integer, Writer> writers) {
-    return writers.values().stream().flatMap(writer -> writer.acks().stream()).toList();
+  private static List<Ack> acks(Collection<Writer> writers) {
+    return writers.stream().flatMap(writer -> writer.acks().stream()).toList();
   }
 
   @Override
   public void close() {
     customers.values().forEach(Writer::close);
-    probes.values().forEach(Writer::close);
+    stopProbes();
   }
 }

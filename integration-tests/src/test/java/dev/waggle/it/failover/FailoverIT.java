@@ -260,6 +260,7 @@ class FailoverIT {
   /** Runs the manual's steps. Its comment stands for the change of the files. */
   private void move(String heading, String files) throws IOException {
     shop.startBucket();
+    customers.stopProbes(); // the manual stops all that writes
     for (String line : MANUAL.block(heading, "waggle stack stop").lines().toList()) {
       if (line.startsWith("#")) {
         Files.writeString(
@@ -268,6 +269,7 @@ class FailoverIT {
         shop.run(line.replace("waggle stack deploy", DEPLOY));
       }
     }
+    customers.startProbes();
   }
 
   /** Measures in a database of its own, which the backups leave out. */
