@@ -342,7 +342,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.data }} started empty after docker node rm --force"
-          description: "Restore it. docker info on a manager shows the command that ends this alert."
+          description: "docker info on a manager says whether to restore it, and how to end this alert."
       - alert: WaggleOldDataTurnedUp
         expr: |
           max by (job, data) (

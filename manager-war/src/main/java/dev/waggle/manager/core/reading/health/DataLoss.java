@@ -1,11 +1,13 @@
 package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.LostData;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.object.node.LeftData;
 import dev.waggle.model.policy.DataCommands;
 import dev.waggle.model.policy.Label;
@@ -40,27 +42,42 @@ public record DataLoss(LocalData data, NodeId node, boolean hasTurnedUp, String 
       }
       for (String key : Labels.pins(node.spec())) {
         if (removedWith.containsKey(key)) {
-          all.add(startedEmpty(NodePins.data(node, key), node, removedWith.get(key)));
+          all.add(startedEmpty(state, NodePins.data(node, key), node, removedWith.get(key)));
         }
       }
     }
     return all;
   }
 
-  private static DataLoss startedEmpty(LocalData data, Node holder, String removed) {
+  private static DataLoss startedEmpty(
+      ClusterState state, LocalData data, Node holder, String removed) {
     return new DataLoss(
         data,
         holder.id(),
         false,
         Printable.line(
-            "%s started empty on %s, because %s was removed by force. Restore it, or let that machine join again. To end this warning: \"docker node update --label-add %s=%s %s\""
+            "%s started empty on %s, because %s was removed by force. %s. To end this warning: \"docker node update --label-add %s=%s %s\""
                 .formatted(
                     data.shown(),
                     holder.displayName(),
                     removed,
+                    remedy(state, data),
                     Label.PIN.key() + data.key(),
                     Labels.LOSS_ACCEPTED,
                     holder.id())));
+  }
+
+  /** A restore would replace what the other members of a cluster have written since the backup. */
+  private static String remedy(ClusterState state, LocalData data) {
+    boolean ofMember =
+        state.servicesWithPolicies().stream()
+            .map(Service::spec)
+            .filter(DataClaims::replicatesItself)
+            .flatMap(spec -> DataClaims.mountedByOneSlot(spec).stream())
+            .anyMatch(own -> own.key().equals(data.key()));
+    return ofMember
+        ? "Its replica copies it from the other members, so restore a backup only if all of them were lost"
+        : "Restore it, or let that machine join again";
   }
 
   private static DataLoss turnedUp(LocalData data, Node node, Optional<Node> holder) {

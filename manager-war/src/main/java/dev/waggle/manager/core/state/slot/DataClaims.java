@@ -62,6 +62,12 @@ public final class DataClaims {
     return slots(spec).flatMap(slot -> mounted(spec, slot).stream()).distinct().toList();
   }
 
+  /** The data that each slot has for itself, without what the slots share. */
+  public static List<LocalData> mountedByOneSlot(ServiceSpec spec) {
+    List<LocalData> shared = mounted(spec, 1).stream().filter(mounted(spec, 2)::contains).toList();
+    return mounted(spec).stream().filter(data -> !shared.contains(data)).toList();
+  }
+
   /**
    * Returns the slots that mount distinct data. Usually that is only the first. A stop keeps them.
    */

@@ -328,6 +328,26 @@ class RejoinedMachineTest {
   }
 
   @Test
+  void after_force_nobody_is_told_to_restore_over_the_other_members_of_a_cluster() {
+    world.deploy(
+        spec(
+            mounting(service("pg").replicas(3), "pg-{{.Task.Slot}}"),
+            "volumes=pinned",
+            "max-unavailable=1"));
+    disks.settle(world);
+    leave();
+    remove(true);
+
+    assertThat(world.warnings())
+        .filteredOn(warning -> warning.contains("volume pg-"))
+        .singleElement()
+        .asString()
+        .contains("copies it from the other members", "=accepted")
+        .doesNotContain("Restore it");
+    assertThat(world.warnings()).anyMatch(text -> text.matches(".*volume data .*Restore it.*"));
+  }
+
+  @Test
   void an_empty_copy_after_force_counts_as_started_empty() {
     disks.of("n3").put("data", Content.EMPTY);
     leave();
