@@ -135,7 +135,7 @@
                 </resource>
                 <!-- bin/waggle prints the help from it. -->
                 <resource>
-                  <directory>../docs</directory>
+                  <directory>../docs/reference</directory>
                   <includes>
                     <include>commands.md</include>
                   </includes>

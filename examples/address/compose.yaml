@@ -1,5 +1,5 @@
 # One task claims the floating address for its machine. Only a quorum of managers can move that task.
-# It reads ADDRESS and HCLOUD_TOKEN from .env. address.md in the manual has the steps.
+# It reads ADDRESS and HCLOUD_TOKEN from .env. guides/address.md in the manual has the steps.
 services:
   claim:
     image: python:3.14-alpine

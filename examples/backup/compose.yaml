@@ -1,5 +1,5 @@
 # Cron jobs that back up a project's data with restic. Copy this directory into the project, and extend them there.
-# backup.md in the manual has the lines, and says how to restore.
+# guides/backup.md in the manual has the lines, and says how to restore.
 services:
   # What all jobs have in common.
   job:

@@ -1,5 +1,5 @@
 # PostgreSQL on three machines. The application connects to db:5432.
-# Copy this directory into the project, and include this file there. failover.md in the manual has the steps.
+# Copy this directory into the project, and include this file there. guides/failover.md in the manual has the steps.
 services:
   db: # leads to the primary
     image: haproxy:3.2.26-alpine

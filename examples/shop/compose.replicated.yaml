@@ -1,5 +1,5 @@
 # The same project with PostgreSQL on three machines:   waggle stack deploy -c compose.replicated.yaml
-# If compose.yaml has taken orders already, follow the steps of failover.md in the manual.
+# If compose.yaml has taken orders already, follow the steps of guides/failover.md in the manual.
 include: [postgres/compose.yaml]
 
 services:

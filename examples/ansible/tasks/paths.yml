@@ -29,6 +29,6 @@
     that: blocked.stdout | trim == ''
     fail_msg: >-
       This machine does not reach {{ blocked.stdout_lines | join(', ') }}. No machine has joined.
-      Open these ports between the machines (operating.md, "Firewalls"), or choose another network with -e advertise=INTERFACE.
+      Open these ports between the machines (operation/operating.md, "Firewalls"), or choose another network with -e advertise=INTERFACE.
       Behind NAT, give each machine advertise=ITS_PUBLIC_ADDRESS in an inventory file.
     quiet: true

@@ -52,7 +52,7 @@
     - name: Warn of networks in clear text
       when: not waggle_node.wireguard
       ansible.builtin.debug:
-        msg: WireGuard does not work here, so the swarm's networks are not encrypted. See "Encryption" in networking.md.
+        msg: WireGuard does not work here, so the swarm's networks are not encrypted. See "Encryption" in reference/networking.md.
 
 # Only in a new swarm, so that a later choice holds. Packages up to 0.4 have no encrypt.
 - name: Turn on clean-up and encryption in a new swarm

@@ -6,7 +6,9 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The help. {@code bin/waggle} prints it from {@code docs/commands.md}, a generated copy. */
+/**
+ * The help. {@code bin/waggle} prints it from {@code docs/reference/commands.md}, a generated copy.
+ */
 public final class Help {
   private static final ResourceBundle TEXTS = ResourceBundle.getBundle("dev.waggle.cli.help");
 

@@ -21,7 +21,7 @@ class NodeOptionsTest {
 
   @Test
   void the_handbook_has_the_options_of_the_script() throws IOException {
-    String handbook = Files.readString(Path.of("../../docs/operating.md"));
+    String handbook = Files.readString(Path.of("../../docs/operation/operating.md"));
     String firstColumn =
         handbook
             .lines()

@@ -67,14 +67,14 @@ class WaggleTest {
   void the_reference_is_the_help() throws IOException {
     StringBuilder page =
         new StringBuilder(
-            "# Commands\n\nThis page is [generated](contributing.md#a-command). `waggle help COMMAND` prints a section of it.\n");
+            "# Commands\n\nThis page is [generated](../contributing.md#a-command). `waggle help COMMAND` prints a section of it.\n");
     for (String topic : Help.topics()) {
       page.append(
           "\n## %s\n\n```text\n%s```\n".formatted(("waggle " + topic).strip(), Help.of(topic)));
     }
     Path generated = Files.writeString(Path.of("target/commands.md"), page);
-    assertThat(Path.of("../../docs/commands.md"))
-        .as("run: cp ear/cli/target/commands.md docs")
+    assertThat(Path.of("../../docs/reference/commands.md"))
+        .as("run: cp ear/cli/target/commands.md docs/reference")
         .hasSameTextualContentAs(generated);
   }
 

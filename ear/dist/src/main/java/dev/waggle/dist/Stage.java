@@ -160,7 +160,7 @@ public final class Stage {
         """
         waggle (%s) unstable; urgency=medium
 
-          * See /usr/share/doc/waggle/docs/upgrading.md for what has changed.
+          * See /usr/share/doc/waggle/docs/operation/upgrading.md for what has changed.
 
          -- %s  %s
         """

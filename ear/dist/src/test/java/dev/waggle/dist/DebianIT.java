@@ -155,7 +155,7 @@ class DebianIT extends Scenes {
     assertThat(root.attempt("systemctl start waggle-backup").status()).isNotZero();
     root.until("journalctl -u waggle-backup", "cannot read /etc/waggle-backup.passphrase");
 
-    root.run(documented("backup.md", "(umask 077;"));
+    root.run(documented("guides/backup.md", "(umask 077;"));
 
     assertThat(root.run("systemctl list-timers")).contains("waggle-backup.timer");
     assertThat(
@@ -307,7 +307,8 @@ class DebianIT extends Scenes {
   void the_image_runs_a_swarm_with_a_published_port() throws IOException {
     HERE.run("DOCKER_HOST=%s '%s/ear/dist/image' '%s'", machine.engine(), Shell.ROOT, PACKAGE);
     String documented =
-        documented("installing.md", "docker run -d --name waggle").split("\n *docker exec")[0];
+        documented("operation/installing.md", "docker run -d --name waggle")
+            .split("\n *docker exec")[0];
     root.run("rm -rf /var/lib/waggle\n" + documented);
     root.until("docker logs waggle", "the engine answers");
     root.run(

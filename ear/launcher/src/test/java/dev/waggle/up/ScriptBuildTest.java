@@ -189,8 +189,8 @@ class ScriptBuildTest {
   @Test
   void a_command_for_a_running_node_builds_nothing() throws Exception {
     Files.copy(
-        Path.of("../../docs/commands.md"),
-        Files.createDirectory(project.resolve("docs")).resolve("commands.md"));
+        Path.of("../../docs/reference/commands.md"),
+        Files.createDirectories(project.resolve("docs/reference")).resolve("commands.md"));
     assertThat(waggle("backup", Map.of())).isOne();
     assertThat(project.resolve("builds")).doesNotExist();
   }

@@ -6,7 +6,7 @@ import dev.waggle.it.container.Trees;
 import java.util.List;
 import java.util.Map;
 
-/** The steps of "Rolling back" in {@code docs/upgrading.md}. Change both together. */
+/** The steps of "Rolling back" in {@code docs/operation/upgrading.md}. Change both together. */
 final class Downgrade {
   private Downgrade() {}
 

@@ -45,7 +45,7 @@ final class GuestSwarm implements AutoCloseable {
     docker("swarm init --dispatcher-heartbeat 60s");
     guest.run(
         "systemctl enable --now firewalld; SWARM=%s.0/24\n%s\nsystemctl restart docker"
-            .formatted(NETWORK, documented("operating.md", "from=\"family=ipv4")));
+            .formatted(NETWORK, documented("operation/operating.md", "from=\"family=ipv4")));
     guest.load(hosts.engineSocket(MANAGER), "traffic");
     guest.run(
         """

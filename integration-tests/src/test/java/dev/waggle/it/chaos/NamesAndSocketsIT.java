@@ -159,7 +159,9 @@ class NamesAndSocketsIT {
   @Test
   void the_manuals_remedy_gives_a_secret_plugin_the_swarm(@TempDir Path directory)
       throws IOException {
-    String manual = Files.readString(Path.of(System.getProperty("waggle.root"), "docs/using.md"));
+    String manual =
+        Files.readString(
+            Path.of(System.getProperty("waggle.root"), "docs/reference/differences.md"));
     String remedy =
         manual
             .substring(manual.indexOf("    name=vault"))

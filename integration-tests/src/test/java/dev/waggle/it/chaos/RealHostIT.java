@@ -142,7 +142,7 @@ class RealHostIT {
     String rules = "iptables -t nat -S DOCKER; iptables -S DOCKER-USER";
     String before = guest.run(rules);
 
-    guest.run(documented("networking.md", "sed -i '/^flush ruleset/d'"));
+    guest.run(documented("reference/networking.md", "sed -i '/^flush ruleset/d'"));
     guest.run("systemctl start nftables; systemctl restart nftables");
 
     assertThat(guest.run(rules)).isEqualTo(before);
@@ -202,7 +202,8 @@ class RealHostIT {
   private void assertClosedThrough(String event) throws IOException {
     guest.run("iptables -F DOCKER-USER");
     Reply.answered(swarm.ask(Guest.HOST, CLOSED));
-    guest.run(documented("networking.md", "iptables -I DOCKER-USER").replace("eth0", "en+"));
+    guest.run(
+        documented("reference/networking.md", "iptables -I DOCKER-USER").replace("eth0", "en+"));
 
     try (Background forbidden = swarm.load(Guest.HOST, CLOSED)) {
       guest.run(event);

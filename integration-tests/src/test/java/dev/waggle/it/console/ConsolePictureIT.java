@@ -59,7 +59,8 @@ class ConsolePictureIT {
       shop.browser.visit("services/checkout/usage");
       shop.browser.shows(".chart", "Peak");
 
-      shop.browser.picture(Path.of(System.getProperty("waggle.root"), "docs/console.png"));
+      shop.browser.picture(
+          Path.of(System.getProperty("waggle.root"), "docs/operation/console.png"));
     }
   }
 }

@@ -103,7 +103,7 @@ class MonitoringIT {
 
   /** An alert rule on a missing metric silently never fires. */
   private static void hasAllThatRulesAndHandbookName(String scrape) throws IOException {
-    String handbook = Files.readString(ROOT.resolve("docs/monitoring.md"));
+    String handbook = Files.readString(ROOT.resolve("docs/operation/monitoring.md"));
     List<String> served = names("(?m)(?<=^|^# TYPE )waggle_\\w+", scrape);
     // A plain process takes no limits, so those metrics have no sample here. Nor has an external
     // CA, a registry secret or lost data.

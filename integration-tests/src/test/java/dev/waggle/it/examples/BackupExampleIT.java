@@ -12,7 +12,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Follows {@code docs/backup.md} with real PostgreSQL and restic. The worker has the data. */
+/**
+ * Follows {@code docs/guides/backup.md} with real PostgreSQL and restic. The worker has the data.
+ */
 @Timeout(1800)
 class BackupExampleIT {
   private static final int WORKER = 2;

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real WordPress with MariaDB comes back on a fresh machine, as {@code docs/backup.md} says. */
+/**
+ * Real WordPress with MariaDB comes back on a fresh machine, as {@code docs/guides/backup.md} says.
+ */
 @Timeout(1800)
 class TotalLossIT {
   private static final String SECTION = "## If everything is lost";

@@ -29,15 +29,15 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The faults of {@code docs/failover.md}, in sequence on one cluster: some mistakes show only after
- * an earlier fault. No acknowledged order may be missing, and no two primaries may acknowledge. The
- * gaps go to {@code target/failover.md}, and are not asserted.
+ * The faults of {@code docs/guides/failover.md}, in sequence on one cluster: some mistakes show
+ * only after an earlier fault. No acknowledged order may be missing, and no two primaries may
+ * acknowledge. The gaps go to {@code target/failover.md}, and are not asserted.
  */
 @Timeout(1800)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FailoverIT {
   private static final Path REPORT = Path.of("target", "failover.md");
-  private static final Manual MANUAL = new Manual("failover.md");
+  private static final Manual MANUAL = new Manual("guides/failover.md");
   private static final String UPDATE = "docker service update --force --quiet ";
   private static final String WHAT_IF = "waggle explain --nodes";
   private static final String AVAILABILITY = "docker node update --availability ";

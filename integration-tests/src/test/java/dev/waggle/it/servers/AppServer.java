@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * An application server, operated with the lines of {@code docs/app-servers.md}. It has another
- * application, {@code ROOT.war}, at its root.
+ * An application server, operated with the lines of {@code docs/operation/app-servers.md}. It has
+ * another application, {@code ROOT.war}, at its root.
  *
  * <p>Arquillian cannot do this: its adapters exclude each other on a class path, and start servers
  * only on the test's own machine.

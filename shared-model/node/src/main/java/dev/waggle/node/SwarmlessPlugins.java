@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public final class SwarmlessPlugins {
   public static final String REMEDY =
-      "give it the node's socket, see 'Plugins that rotate secrets' in docs/using.md";
+      "give it the node's socket, see 'Plugins that rotate secrets' in docs/reference/differences.md";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 

@@ -68,7 +68,7 @@ class KernelHostsIT {
 
   @Test
   void the_manuals_nftables_recipe_closes_a_port_without_docker_user() throws IOException {
-    String page = Files.readString(Path.of("../docs/networking.md"));
+    String page = Files.readString(Path.of("../docs/reference/networking.md"));
     String recipe = page.substring(page.indexOf("nft -f - <<")).split("\n\n")[0];
     portAnswers("host9", 1);
 

@@ -158,7 +158,7 @@ class KernelIpv6IT {
 
   @Test
   void the_manuals_nftables_recipe_closes_the_port_on_ipv6_too() throws IOException {
-    String page = Files.readString(Path.of("../docs/networking.md"));
+    String page = Files.readString(Path.of("../docs/reference/networking.md"));
     String recipe = page.substring(page.indexOf("nft -f - <<")).split("\n\n")[0];
     world.sh("host1", recipe.replace("\n    ", "\n").replace("5432", "8080"));
     try {

@@ -14,7 +14,7 @@ final class UserChain {
   private static final String JUMP = "-A (?!.*--comment waggle ).* -[jg] DOCKER-USER";
 
   private static final String ADVICE =
-      ": move them to nftables (networking.md, Closing a published port)";
+      ": move them to nftables (reference/networking.md, Closing a published port)";
 
   private UserChain() {}
 
@@ -43,7 +43,7 @@ final class UserChain {
       return Optional.of(
           Finding.warn(
               FIREWALL,
-              "IPv6 clients of published ports bypass the rules in DOCKER-USER, and ip6tables has none in INPUT (networking.md, Closing a published port)",
+              "IPv6 clients of published ports bypass the rules in DOCKER-USER, and ip6tables has none in INPUT (reference/networking.md, Closing a published port)",
               "waggle settings ipv6=off   # on a manager, unless the ports are to be open"));
     }
     boolean engineUsesNftables =

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /** Reads from a simulated loss of nodes which sites and services stop, and why. */
 public final class OutageSurvey {
   private static final String DATA =
-      "A volume is on one machine only. Its uploads, SQLite file or database wait for that machine, and are as safe as their last backup. See failover.md in the manual.";
+      "A volume is on one machine only. Its uploads, SQLite file or database wait for that machine, and are as safe as their last backup. See guides/failover.md in the manual.";
   private static final String DNS =
       "Waggle does not know your DNS. A name that points only at the dead machine needs a load balancer or examples/address.";
 

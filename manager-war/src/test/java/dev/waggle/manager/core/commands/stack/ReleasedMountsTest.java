@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Deploys each kind of mount, and compares the plans, specs and placement with those of 0.4. A
- * difference changes what users' files do. If it is intended, list it in {@code docs/upgrading.md},
- * and copy only those scenes from {@code target/mounts.txt} to {@code corrected-mounts.txt}.
+ * difference changes what users' files do. If it is intended, list it in {@code
+ * docs/operation/upgrading.md}, and copy only those scenes from {@code target/mounts.txt} to {@code
+ * corrected-mounts.txt}.
  */
 class ReleasedMountsTest {
   private static final String ANONYMOUS = "a".repeat(64);
