@@ -155,7 +155,7 @@ class DebianIT extends Scenes {
     assertThat(root.attempt("systemctl start waggle-backup").status()).isNotZero();
     root.until("journalctl -u waggle-backup", "cannot read /etc/waggle-backup.passphrase");
 
-    root.run(documented("guides/backup.md", "(umask 077;"));
+    root.run(documented("operation/swarm-backup.md", "(umask 077;"));
 
     assertThat(root.run("systemctl list-timers")).contains("waggle-backup.timer");
     assertThat(
