@@ -100,7 +100,7 @@
                   <fileset dir="${waggle.root}/ear/target/node" includes="*.war commands.md logging.properties version lib/ prometheus/ server/"/>
                 </copy>
                 <copy todir="${stage}/tree/share/doc/waggle">
-                  <fileset dir="${waggle.root}" includes="README.md docs/ examples/README.md"/>
+                  <fileset dir="${waggle.root}" includes="README.md CHANGELOG.md docs/ examples/README.md"/>
                 </copy>
                 <copy todir="${stage}/tree/share/waggle">
                   <fileset dir="src" includes="*.service *.timer waggle.default needrestart.conf"/>

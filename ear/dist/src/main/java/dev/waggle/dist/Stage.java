@@ -150,7 +150,7 @@ public final class Stage {
     }
   }
 
-  /** Debian requires a changelog in every package. This one points to the manual. */
+  /** Debian requires a changelog in every package. This one points to the project's. */
   private void writeChangelog(Path file, String maintainer) throws IOException {
     String date =
         DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss '+0000'", Locale.ENGLISH)
@@ -160,7 +160,7 @@ public final class Stage {
         """
         waggle (%s) unstable; urgency=medium
 
-          * See /usr/share/doc/waggle/docs/operation/upgrading.md for what has changed.
+          * See /usr/share/doc/waggle/CHANGELOG.md for what has changed.
 
          -- %s  %s
         """
