@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.reading.forecast;
 
+import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.schedule.FreeResources;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.deciders.update.UpdateRules;
@@ -9,6 +10,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
@@ -51,6 +53,7 @@ final class DeterminismCheck {
   /** An update's tasks that have not got the node of the task that they replace. */
   private final Set<TaskId> displaced = new HashSet<>();
 
+  private Optional<VolumePins> pinsOfEntry = Optional.empty();
   private int lostNodes;
   private boolean waitsForPull;
   private boolean replacesIdleSlot;
@@ -75,6 +78,7 @@ final class DeterminismCheck {
   void observe(Applied entry, Predicate<ServiceId> isTracked, long nowMillis) {
     ClusterState state = entry.state();
     Set<NodeId> filled = new HashSet<>();
+    pinsOfEntry = Optional.empty();
     for (ClusterEvent event : entry.events()) {
       StoredObject after = event.after().orElse(null);
       if (after instanceof Node node) {
@@ -111,13 +115,26 @@ final class DeterminismCheck {
       hasTaskOutsideUpdate = true;
     }
     if (ServiceTrace.isPending(task)) {
-      hadPendingTask = true;
+      hadPendingTask = hadPendingTask || !waitsForData(state, service.get(), task);
       hasOtherPendingTask |= internal.trial().isEmpty() || internal.awaits().isEmpty();
     } else {
       hasNodeChoice |= !Place.isGlobal(service.get());
       hasLateDecision |= isLate;
       hasLateOutsideUpdate |= isLate && internal.trial().isEmpty();
     }
+  }
+
+  /** Such a task competes for no room: its data is being searched, or is on a node that is out. */
+  private boolean waitsForData(ClusterState state, Service service, Task task) {
+    if (!service.dataPolicy().followsPins()) {
+      return false;
+    }
+    VolumePins pins = pinsOfEntry.orElseGet(() -> VolumePins.of(state));
+    pinsOfEntry = Optional.of(pins);
+    return DataSearch.whyWaits(state, pins, task).isPresent()
+        || pins.tiedData(task).stream()
+            .flatMap(data -> pins.holder(data).stream())
+            .anyMatch(node -> NodeStanding.losesTasks(state, node.id()));
   }
 
   private void recordReplacement(Service service, Task task) {

@@ -27,13 +27,16 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.AllOrNone;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountBuilder;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -214,23 +217,58 @@ class PlanTest {
     assertThat(plan.warnings()).containsExactly("No task of db runs afterwards.");
   }
 
-  @Test
-  void a_task_that_leaves_its_local_volume_behind_is_warned_of() {
+  private static ServiceFixture database(Optional<String> source) {
     Mount volume =
         MountBuilder.builder()
             .type(Optional.of("volume"))
+            .source(source)
             .target(Optional.of("/data"))
             .extra(Extra.NONE)
             .build();
-    ServiceFixture db =
-        service("db")
-            .task(
-                task ->
-                    task.withContainerSpec(task.containerOrEmpty().withMounts(List.of(volume))));
+    return service("db")
+        .task(task -> task.withContainerSpec(task.containerOrEmpty().withMounts(List.of(volume))));
+  }
+
+  @Test
+  void a_task_that_leaves_its_local_volume_behind_is_warned_of() {
+    ServiceFixture db = database(Optional.empty());
     Plan plan = plan(swarm(running(db, 1)), set("n1", Availability.DRAIN));
 
     assertThat(plan.action()).isEqualTo("Move 1 task");
     assertThat(plan.warnings()).anyMatch(warning -> warning.contains("stays behind"));
+  }
+
+  @Test
+  void a_task_that_waits_for_its_data_does_not_make_room_scarce() {
+    ClusterState state =
+        swarm(
+            Clusters.cluster().format(Feature.POLICIES.format()),
+            node("n1").label("dev.waggle.volume.data", "here"),
+            running(database(Optional.of("data")), 1),
+            running(service("web"), 5));
+    WhatIf loss = new WhatIf(Optional.of(List.of("n1", "n2")), Optional.empty());
+
+    Plan plan = Futures.of(state).whatIf(loss, Futures.ONE_MANAGER);
+
+    assertThat(plan.waiting().get(0).tasks()).containsExactly("db.1");
+    assertThat(plan.warnings()).noneMatch(warning -> warning.contains("Room is scarce"));
+  }
+
+  @Test
+  void nor_does_the_search_for_the_data_of_a_new_service() {
+    ServiceSpec db =
+        database(Optional.of("data"))
+            .build()
+            .spec()
+            .withLabels(Optional.of(Map.of("dev.waggle.volumes", "pinned")));
+    Plan plan =
+        plan(
+            swarm(
+                Clusters.cluster().format(Feature.LOCAL_DATA.format()), running(service("web"), 1)),
+            AllOrNone.of(List.of(ServiceCommands.create(db, Optional.empty()), scale("web", 3))));
+
+    assertThat(plan.start()).isEqualTo(3);
+    assertThat(plan.warnings()).noneMatch(warning -> warning.contains("Room is scarce"));
   }
 
   @Test
