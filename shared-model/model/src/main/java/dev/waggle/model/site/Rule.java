@@ -58,6 +58,11 @@ public final class Rule {
     isValid &= tokens.isEmpty();
   }
 
+  /** False for a syntax error, and for the rare rule with escapes or beyond the limits. */
+  public boolean isReadable() {
+    return isValid;
+  }
+
   /** Returns the names in its {@code Host} matchers, in lower case. */
   public List<String> hosts() {
     return isValid ? List.copyOf(hosts) : List.of();

@@ -5,18 +5,26 @@ import dev.waggle.manager.core.deciders.site.SiteClash;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.site.Rule;
 import dev.waggle.model.site.Site;
 import dev.waggle.model.site.TraefikLabels;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Refuses a stack that would take another's site, or whose sites no proxy would serve. */
 record SiteOwners(Stack before, DesiredStack wanted) {
+  private static final int MAX_SHOWN = 100;
+  private static final int MAX_UNREADABLE = 20;
+
   void requireProxy() {
     if (wanted.target().isPresent() || RecipeProxy.of(before.state()).isPresent()) {
       return;
@@ -62,6 +70,26 @@ record SiteOwners(Stack before, DesiredStack wanted) {
       }
     }
     return List.copyOf(warnings.values());
+  }
+
+  /** Such a rule makes no site, so no check would show that Traefik drops its router. */
+  List<Note> unreadableRules(Stack after) {
+    String text =
+        "cannot read the rule of the router %s, so its site is not checked, and Traefik may drop it: write it like Host(`shop.example.com`), with backticks";
+    List<Note> notes = new ArrayList<>();
+    Optional<RecipeProxy> proxy = RecipeProxy.of(after.state());
+    for (Service service : proxy.isEmpty() ? List.<Service>of() : after.services()) {
+      TraefikLabels.of(service.spec())
+          .rules()
+          .forEach(
+              (router, rule) -> {
+                if (!new Rule(rule).isReadable() && proxy.orElseThrow().serves(service.spec())) {
+                  String shown = text.formatted(Printable.line(Printable.cut(router, MAX_SHOWN)));
+                  notes.add(note(service.name(), TraefikLabels.ruleKey(router), shown).asAdvice());
+                }
+              });
+    }
+    return notes.stream().limit(MAX_UNREADABLE).toList();
   }
 
   /** Services of one file may share, and a rollback may return to what the stack once had. */

@@ -64,7 +64,9 @@ record StackWriter(
     data.prepare();
     List<String> leftOver = services.prune();
     int unchanged = services.writeAll();
-    writer.notes.addAll(sites.check(new Stack(draft.state(), before.name())));
+    Stack after = new Stack(draft.state(), before.name());
+    writer.notes.addAll(sites.check(after));
+    writer.notes.addAll(sites.unreadableRules(after));
     Map<String, String> obstacles = data.pin(writer.changes);
     DataLines lines =
         new DataLines(before, new Stack(draft.state(), before.name()), wanted, obstacles);

@@ -102,6 +102,23 @@ class SiteOwnersTest {
     assertThat(warnings("blog", LINE.replace("shop.test", "blog.test"))).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"Host(shop.test)", "Host(`shop.test`", "Host:shop.test"})
+  void a_rule_that_cannot_be_read_is_named_but_not_quoted(String rule) {
+    setUpHttps();
+
+    assertThat(warnings("shop", plain("a", "a", rule)))
+        .singleElement()
+        .satisfies(
+            note -> {
+              assertThat(note.format())
+                  .contains("compose.yaml:7: ", "cannot read the rule")
+                  .doesNotContain("shop.test");
+              assertThat(note.strict().isError()).isFalse();
+            });
+    assertThat(warnings("off", plain("b", "b", rule, "traefik.enable: false"))).isEmpty();
+  }
+
   @Test
   void a_name_has_one_owner() {
     setUpHttps();
