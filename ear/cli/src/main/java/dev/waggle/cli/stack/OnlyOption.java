@@ -3,6 +3,7 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.StackSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,7 +37,9 @@ final class OnlyOption {
         all.kept().source().compose(),
         "<only>",
         others.stream()
-            .map("'%s': {profiles: !override [left-out]}"::formatted)
+            .map(
+                other ->
+                    "'%s': {profiles: !override ['%s']}".formatted(other, StackSource.LEFT_OUT))
             .collect(Collectors.joining(",\n", "services: {\n", "}\n")));
     LoadedStack some = project.load(stack, dialect, rules);
     if (!wanted.containsAll(services(some))) {

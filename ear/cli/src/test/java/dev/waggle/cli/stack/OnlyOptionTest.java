@@ -6,6 +6,7 @@ import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.Sources;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackSource;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,6 +48,10 @@ class OnlyOptionTest {
         .map(spec -> spec.name().orElseThrow())
         .containsExactlyInAnyOrder("shop_db", "shop_backup");
     assertThat(loaded.inactive()).containsExactlyInAnyOrder("shop_web", "shop_admin", "shop_mail");
+    assertThat(loaded.notes())
+        .map(Note::format)
+        .anyMatch(note -> note.endsWith("services.web: is left out by --only"))
+        .anyMatch(note -> note.matches(".*services.admin: .* none of its profiles is active"));
   }
 
   @Test
@@ -66,7 +71,7 @@ class OnlyOptionTest {
         "--only database | is no active service",
         "--only , | is no active service",
         "--only admin | is no active service",
-        "--only web | depends_on",
+        "--only web | add it to --only",
         "--only db --profile * | an active profile"
       })
   void a_choice_that_cannot_be_kept_deploys_nothing(String options, String why) {

@@ -63,7 +63,9 @@ final class Dependencies {
       } else if (use.get("required").is(false)) {
         stack.info(use, "is not waited for, because the stack has no such service");
       } else {
-        stack.error(use, "is no service of the stack: correct the name, or turn its profile on");
+        stack.error(
+            use,
+            "is no service of the stack: correct the name, turn its profile on, or add it to --only");
       }
       if (use.get("condition").is("service_completed_successfully")) {
         jobs.add(entry.getKey());

@@ -252,7 +252,11 @@ public final class ProjectLoader implements Project.Reader {
           && profiles.stream()
               .map(Node::text)
               .noneMatch(name -> name.isEmpty() || active.contains(name))) {
-        context.notes.info(service, "is left out, because none of its profiles is active");
+        context.notes.info(
+            service,
+            profiles.get(0).text().equals(StackSource.LEFT_OUT)
+                ? "is left out by --only"
+                : "is left out, because none of its profiles is active");
         inactive.add(service);
         enabling.put(
             service.name(),

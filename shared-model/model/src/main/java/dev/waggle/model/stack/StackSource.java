@@ -23,6 +23,9 @@ public record StackSource(
     Map<String, Payload> files,
     Map<String, String> variables)
     implements StackSourceBuilder.With {
+  /** The profile that {@code deploy --only} gives the other services. Compose has no such name. */
+  public static final String LEFT_OUT = "--only";
+
   public StackSource {
     compose = List.copyOf(compose);
     envFiles = List.copyOf(envFiles);
