@@ -50,9 +50,7 @@ public final class DownCommand extends StackCommand {
     List<Service> services =
         api.list("/services", "label", Labels.STACK + "=" + name, Service.class);
     Optional<StackVolumes> doomed =
-        volumes
-            ? Optional.of(StackVolumes.find(name, services, stack.declared(call), api))
-            : Optional.empty();
+        volumes ? Optional.of(StackVolumes.find(stack, services, call, api)) : Optional.empty();
     doomed.ifPresent(found -> found.confirm(terminal, yes));
     int exit = new Switches(name, api, terminal).stop(services);
     boolean found = false;

@@ -189,7 +189,7 @@ final class StackApi {
     HttpAnswer answer = send("DELETE", path, "", true);
     return answer.isSuccess() || answer.status() == 404
         ? Optional.empty()
-        : Optional.of(ErrorResponse.of(answer).getMessage());
+        : Optional.of(ErrorResponse.of(answer).plain());
   }
 
   /** Managers up to 0.4 know no sites. The sites' grace limits this, not the rollout's timeout. */

@@ -37,6 +37,9 @@ public final class StackChoice {
 
   private Optional<Project> project = Optional.empty();
 
+  /** Kept, because it costs a load of the project. */
+  private Optional<String> chosen = Optional.empty();
+
   /** Always the same, because a file from a pipe can be read only once. */
   Project project(Invocation call) {
     if (project.isEmpty()) {
@@ -49,7 +52,13 @@ public final class StackChoice {
   }
 
   String name(Invocation call) {
-    return stack.orElseGet(() -> nameOfProject(call));
+    chosen = chosen.or(() -> stack).or(() -> Optional.of(nameOfProject(call)));
+    return chosen.orElseThrow();
+  }
+
+  /** False if {@code --stack} names another stack than the files do. */
+  boolean isOfProject(Invocation call) {
+    return stack.isEmpty() || nameOf(load(call), call).equals(stack);
   }
 
   /** The services of the project's files; none if these are missing or have errors. */

@@ -1,6 +1,7 @@
 package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.volume.RemoveCommand;
 import dev.waggle.json.EngineJson;
@@ -32,9 +33,15 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
   private static final String NOT_MOUNTED =
       "no deployed service mounts it. To delete it, run this again afterwards";
 
-  /** Without services the file says what the stack had. Otherwise it can only spare volumes. */
+  /**
+   * Without services the file says what the stack had. Otherwise it adds only volumes that carry
+   * the stack's name, such as that of a tool's run: one with a free name may be anybody's.
+   */
   static StackVolumes find(
-      String stack, List<Service> services, List<ServiceSpec> declared, StackApi api) {
+      StackChoice choice, List<Service> services, Invocation call, StackApi api) {
+    String stack = choice.name(call);
+    List<ServiceSpec> declared = choice.declared(call);
+    boolean isOwnFile = !declared.isEmpty() && choice.isOfProject(call);
     List<ServiceSpec> specs =
         services.isEmpty() ? declared : services.stream().map(Service::spec).toList();
     if (specs.isEmpty()) {
@@ -55,12 +62,13 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
       if (row.name().startsWith("/") || (!isMounted && inFile.isEmpty())) {
         continue;
       }
+      boolean isOwn = isMounted || (isOwnFile && row.name().startsWith(stack + "_"));
       Optional<String> reason =
           Stream.concat(mounts.stream(), inFile.stream())
               .flatMap(mount -> whyNotOwn(stack, mount).stream())
               .findFirst()
               .or(() -> otherUser(row, names))
-              .or(() -> isMounted ? Optional.empty() : Optional.of(NOT_MOUNTED));
+              .or(() -> isOwn ? Optional.empty() : Optional.of(NOT_MOUNTED));
       if (reason.isPresent()) {
         found.spared.add(shown(row) + " stays: " + reason.get());
       } else if (row.state() == Presence.PRESENT || row.state() == Presence.EMPTY) {

@@ -35,7 +35,8 @@ class SwitchesTest {
     user.answer("/secrets", json(200, "[]"));
     user.answer("/configs", json(200, "[]"));
     user.answer("/networks", json(200, "[{'Id':'n1','Name':'shop_default'}]"));
-    user.answer("/networks/n1", error(400, "is in use"));
+    user.answer(
+        "/networks/n1", error(400, "rpc error: code = FailedPrecondition desc = is in use"));
     user.answer(REMOVAL, json(200, "{}"));
     user.answer(
         Paths.LOCAL_VOLUMES,
@@ -155,12 +156,29 @@ class SwitchesTest {
   }
 
   @Test
-  void a_volume_that_only_the_file_names_is_not_left_in_silence() throws IOException {
-    user.file(
-        "compose.yaml", "services: {tool: {image: a, volumes: ['old:/d']}}\nvolumes: {old: {}}");
-    user.answer(Paths.LOCAL_VOLUMES, volumes("", row("shop_old", "shop_db")));
-    assertThat(user.type("down -v --yes")).isZero();
-    assertThat(user.out).contains("volume shop_old on n1 stays: no deployed service mounts it");
+  void a_tools_volume_is_deleted_only_if_it_is_surely_the_projects() throws IOException {
+    String file =
+        """
+        name: %s
+        services: {tool: {image: a, profiles: [t], volumes: ['cache:/c', 'dumps:/d']}}
+        volumes: {cache: {}, dumps: {name: dumps}}
+        """;
+    user.file("compose.yaml", file.formatted("shop"));
+    user.answer(
+        Paths.LOCAL_VOLUMES,
+        volumes("", row("shop_cache", "shop_db") + "," + row("dumps", "shop_db")));
+
+    for (String line : new String[] {"down -v --yes", "down -v --yes --stack shop"}) {
+      assertThat(user.type(line)).isZero();
+      assertThat(user.out)
+          .contains("volume dumps on n1 stays: no deployed service mounts it")
+          .contains("for good the data in:\n  volume shop_cache on n1\n");
+      assertThat(user.sent(REMOVAL)).hasSize(1);
+    }
+
+    user.file("compose.yaml", file.formatted("blog"));
+    assertThat(user.type("down -v --yes --stack shop")).isZero();
+    assertThat(user.out).contains("volume shop_cache on n1 stays: no deployed service mounts it");
     assertThat(user.sent(REMOVAL)).isEmpty();
   }
 
