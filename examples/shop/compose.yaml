@@ -1,4 +1,4 @@
-# The project of the tutorial. It reads .env and backup.env.
+# The project of the tutorial. It reads .env.
 services:
   web:
     build: site
@@ -38,7 +38,8 @@ services:
       interval: 10s
       start_period: 5m
 
-  backup:
+  backup: # needs backup.env, and COMPOSE_PROFILES=backup in .env
+    profiles: [backup]
     extends: {file: backup/compose.yaml, service: postgres}
     environment: {POSTGRES_PASSWORD_FILE: /run/secrets/db_password}
     secrets: [db_password]

@@ -264,7 +264,8 @@ class FailoverIT {
     for (String line : MANUAL.block(heading, "waggle stack stop").lines().toList()) {
       if (line.startsWith("#")) {
         Files.writeString(
-            shop.project().resolve(".env"), "SITE=shop.test\nDB_PASSWORD=secret\n" + files);
+            shop.project().resolve(".env"),
+            "SITE=shop.test\nDB_PASSWORD=secret\nCOMPOSE_PROFILES=backup\n" + files);
       } else {
         shop.run(line.replace("waggle stack deploy", DEPLOY));
       }

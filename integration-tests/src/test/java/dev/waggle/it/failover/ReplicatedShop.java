@@ -82,7 +82,8 @@ final class ReplicatedShop implements AutoCloseable {
     example.load(ALL, "restic/restic:0.19.1");
     example.load(List.of(1), "rest-server:local");
     engine(1).run("cp -rL ../examples/shop " + project());
-    Files.writeString(project().resolve(".env"), "SITE=shop.test\nDB_PASSWORD=secret\n");
+    Files.writeString(
+        project().resolve(".env"), "SITE=shop.test\nDB_PASSWORD=secret\nCOMPOSE_PROFILES=backup\n");
     Files.writeString(project().resolve("pgbench.yaml"), PGBENCH);
     Files.writeString(
         project().resolve("backup.env"),
