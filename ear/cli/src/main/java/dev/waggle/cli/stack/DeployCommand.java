@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "stack deploy")
-public final class DeployCommand extends StackCommand.WithTimeout {
+public final class DeployCommand extends StackCommand.WithLogins {
   @Mixin final PlanOptions options = new PlanOptions();
   @Mixin final RolloutOptions rollout = new RolloutOptions();
 

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 
 /** Stops and removes a stack, and with {@code -v} its volumes. It can be repeated at any step. */
 @Command(name = "stack down")
-public final class DownCommand extends StackCommand {
+public final class DownCommand extends StackCommand.WithTimeout {
   /** Services first, because they use the others. */
   private static final List<String> KINDS = List.of("service", "secret", "config", "network");
 
@@ -37,18 +37,12 @@ public final class DownCommand extends StackCommand {
   @Option(names = "--remove-orphans")
   boolean orphans;
 
-  @Option(names = "--timeout", paramLabel = "DURATION")
-  void timeout(String text) {
-    timeout = text;
-  }
-
   @Override
   int run(Invocation call, StackApi api) {
     Terminal terminal = call.terminal();
     String name = stack.name(call);
     api.call("GET", Paths.SETTINGS, ""); // fails at Docker's own swarm, whose stacks are not meant
-    List<Service> services =
-        api.list("/services", "label", Labels.STACK + "=" + name, Service.class);
+    List<Service> services = api.servicesOf(name);
     Optional<StackVolumes> doomed =
         volumes ? Optional.of(StackVolumes.find(stack, services, call, api)) : Optional.empty();
     doomed.ifPresent(found -> found.confirm(terminal, yes));

@@ -3,6 +3,7 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.StackName;
 import dev.waggle.model.stack.StackSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,7 @@ final class OnlyOption {
 
   private static List<String> services(LoadedStack loaded) {
     return loaded.specs().services().stream()
-        .map(spec -> spec.name().orElseThrow().substring(loaded.name().length() + 1))
+        .map(spec -> StackName.shortName(loaded.name(), spec.nameOrEmpty()))
         .toList();
   }
 }

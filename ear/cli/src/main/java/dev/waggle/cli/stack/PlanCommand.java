@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "stack plan")
-public final class PlanCommand extends StackCommand.WithTimeout {
+public final class PlanCommand extends StackCommand.WithLogins {
   @Mixin final PlanOptions options = new PlanOptions();
 
   @Option(names = "--format", paramLabel = "text|json")

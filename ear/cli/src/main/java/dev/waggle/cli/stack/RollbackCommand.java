@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "stack rollback")
-public final class RollbackCommand extends StackCommand.WithTimeout {
+public final class RollbackCommand extends StackCommand.WithLogins {
   private static final String NUMBER = "[1-9]\\d{0,17}";
 
   @Mixin final RolloutOptions rollout = new RolloutOptions();

@@ -9,7 +9,9 @@ import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
@@ -230,6 +232,10 @@ final class StackApi {
     String filters = URLEncoder.encode("{\"%s\":[\"%s\"]}".formatted(filter, value), UTF_8);
     return EngineJson.api()
         .listFromJson(call("GET", path + "?filters=" + filters, "").getBytes(UTF_8), element);
+  }
+
+  List<Service> servicesOf(String stack) {
+    return list("/services", "label", Labels.STACK + "=" + stack, Service.class);
   }
 
   List<Task> tasksOf(String service) {

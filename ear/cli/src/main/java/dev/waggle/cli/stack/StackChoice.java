@@ -7,7 +7,6 @@ import dev.waggle.cli.command.Matches;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.StackName;
@@ -140,8 +139,7 @@ public final class StackChoice {
               .formatted(name));
     }
     Map<String, Service> all = new TreeMap<>();
-    api.list("/services", "label", Labels.STACK + "=" + name, Service.class)
-        .forEach(service -> all.put(shortName(service), service));
+    api.servicesOf(name).forEach(service -> all.put(shortName(service), service));
     Set<Service> found = new LinkedHashSet<>();
     for (String wanted : names.isEmpty() ? all.keySet() : names) {
       Service service = all.getOrDefault(wanted, all.get(StackName.shortName(name, wanted)));

@@ -71,16 +71,18 @@ abstract class StackCommand extends SwarmCommand {
   }
 
   abstract static class WithTimeout extends StackCommand {
+    @Option(names = "--timeout", paramLabel = "DURATION")
+    void timeout(String text) {
+      timeout = text;
+    }
+  }
+
+  abstract static class WithLogins extends WithTimeout {
     @Option(names = "--with-registry-auth")
     boolean withRegistryAuth;
 
     Optional<DockerLogins> logins(Invocation call) {
       return withRegistryAuth ? Optional.of(new DockerLogins(call)) : Optional.empty();
-    }
-
-    @Option(names = "--timeout", paramLabel = "DURATION")
-    void timeout(String text) {
-      timeout = text;
     }
   }
 }

@@ -6,20 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code stop}, {@code start} and {@code restart}. Each returns when it has happened. */
-public abstract class SwitchCommand extends StackCommand {
+public abstract class SwitchCommand extends StackCommand.WithTimeout {
   @Mixin final StackChoice stack = new StackChoice();
 
   @Parameters(arity = "0..*", paramLabel = "SERVICE")
   List<String> names = new ArrayList<>();
-
-  @Option(names = "--timeout", paramLabel = "DURATION")
-  void timeout(String text) {
-    timeout = text;
-  }
 
   abstract int run(Switches switches, List<Service> services);
 

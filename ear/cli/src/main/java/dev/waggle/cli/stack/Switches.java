@@ -104,7 +104,7 @@ record Switches(String stack, StackApi api, Terminal terminal) {
   }
 
   private List<Service> services() {
-    return api.list("/services", "label", Labels.STACK + "=" + stack, Service.class);
+    return api.servicesOf(stack);
   }
 
   private List<String> send(String verb, List<String> names) {
