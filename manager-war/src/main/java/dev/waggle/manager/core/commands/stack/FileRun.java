@@ -42,15 +42,7 @@ import java.util.stream.Stream;
 public record FileRun(String stack, DesiredStack wanted, FileRunRequest request) {
 
   public Command<ServiceId> command() {
-    return OneOffCommands.once(
-        request.name(),
-        (draft, context) -> {
-          try {
-            return create(draft, context);
-          } catch (RejectedException refused) {
-            return Verdict.refused(refused.rejection());
-          }
-        });
+    return OneOffCommands.once(request.name(), Command.refusing(this::create));
   }
 
   /** The warnings about the service. Those about the others are for the deploy to tell. */

@@ -39,14 +39,11 @@ public enum StackSwitch {
   public Command<String> command(String stack, ServiceNames request) {
     return Command.of(
         Function.identity(),
-        (draft, context) -> {
-          try {
-            Stack before = Stack.existing(draft.state(), stack).orThrow();
-            return Verdict.accepted(apply(draft, context, before, request.services()));
-          } catch (RejectedException refused) {
-            return Verdict.refused(refused.rejection());
-          }
-        });
+        Command.refusing(
+            (draft, context) -> {
+              Stack before = Stack.existing(draft.state(), stack).orThrow();
+              return Verdict.accepted(apply(draft, context, before, request.services()));
+            }));
   }
 
   private String apply(Draft draft, DecisionContext context, Stack stack, List<String> named) {

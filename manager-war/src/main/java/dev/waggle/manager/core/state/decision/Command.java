@@ -40,6 +40,17 @@ public interface Command<R> {
     };
   }
 
+  /** Wraps a command that may refuse by throwing a {@link RejectedException}. */
+  static <R> Command<R> refusing(Command<R> command) {
+    return (draft, context) -> {
+      try {
+        return command.decide(draft, context);
+      } catch (RejectedException refused) {
+        return Verdict.refused(refused.rejection());
+      }
+    };
+  }
+
   /** Returns this command with its changes attributed to the caller {@code caller}. */
   default Command<R> by(String caller) {
     Command<R> delegate = this;
