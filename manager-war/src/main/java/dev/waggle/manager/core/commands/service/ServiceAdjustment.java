@@ -15,6 +15,7 @@ import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.validation.ImageReference;
@@ -135,7 +136,7 @@ public record ServiceAdjustment(
 
   /** Refuses an operator further replicas of a single writer: its pin gives all the same files. */
   static Optional<Rejection> secondWriter(ClusterState state, Service service, long count) {
-    long current = service.spec().replicas();
+    long current = Stopped.replicas(service.spec());
     long last =
         current > 0 ? current : service.previousSpec().map(ServiceSpec::replicas).orElse(0L);
     if (count <= 1

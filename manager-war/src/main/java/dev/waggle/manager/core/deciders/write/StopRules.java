@@ -21,14 +21,17 @@ final class StopRules {
 
   /**
    * A failure that is noticed after the stop must not start the service. But each write of a client
-   * runs a job without a schedule, which is then stopped no longer.
+   * runs a job without a schedule, which is then stopped no longer. A write that ends a stop drops
+   * its label, or a later scale to 0 would bring back the old count.
    */
   static Service keepStopped(SpecWrite write, Service next) {
     return switch (write.cause()) {
       case AUTO_ROLLBACK ->
           Stopped.is(write.before().spec()) ? next.withSpec(Stopped.stop(next.spec())) : next;
       case UPDATE, ADJUST ->
-          next.spec().isJob() && !next.spec().labelsOrEmpty().containsKey(Label.CRON.key())
+          !Stopped.is(next.spec())
+                  || (next.spec().isJob()
+                      && !next.spec().labelsOrEmpty().containsKey(Label.CRON.key()))
               ? next.withSpec(Stopped.start(next.spec()))
               : next;
       case CREATE, REPLACE_SECRET, AUTOSCALE, STOP_OR_START, ROLLBACK, STACK_ROLLBACK -> next;
