@@ -22,6 +22,7 @@ test("only a site in trouble has advice", () => {
 
 test("only a web address is linked", () => {
   assert.equal(linkTarget("https://shop.test/a"), "https://shop.test/a");
+  assert.equal(linkTarget("https://shop.test/hooks/…"), undefined);
   assert.equal(linkTarget("javascript:alert(1)//https://"), undefined);
 });
 

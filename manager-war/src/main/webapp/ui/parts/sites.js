@@ -31,8 +31,8 @@ function certificate({ Status: { Certificate } }) {
   >`;
 }
 
-/** Only a web address becomes a link: the name is a user's label. @param {string} url */
-export const linkTarget = (url) => (/^https?:\/\//.test(url) ? url : undefined);
+/** Only a whole web address becomes a link: the name is a user's label. @param {string} url */
+export const linkTarget = (url) => (/^https?:\/\/[^…]*$/.test(url) ? url : undefined);
 
 /** @type {import("./table.js").Column<Site>[]} */
 const COLUMNS = [

@@ -1,5 +1,6 @@
 package dev.waggle.model.site;
 
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.policy.SiteLabels;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
@@ -93,9 +94,12 @@ public record Site(
     return path.split("\\?", 2)[0];
   }
 
-  /** Returns the address for people. A query may hold a token, so it is left out. */
+  /**
+   * Returns the address for people, which viewers and the metrics get. A query or a long part of
+   * the path may be a token, as in a webhook's address, so it ends before them.
+   */
   public String url() {
-    String shown = withoutQuery(path);
+    String shown = withoutQuery(path).replaceFirst("[^/]{16}.*", Printable.ELLIPSIS);
     return (secure ? "https://" : "http://") + host + (shown.equals("/") ? "" : shown);
   }
 

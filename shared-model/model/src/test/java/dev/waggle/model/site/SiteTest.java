@@ -88,6 +88,15 @@ class SiteTest {
   }
 
   @Test
+  void the_address_for_people_has_no_token_of_the_path() {
+    String path = "/hooks/v1/0f8fad5bd9cb469fa165/new";
+    List<Site> sites = Site.of(spec(RULE, "Host(`a.test`) && Path(`" + path + "`)"));
+
+    assertThat(sites).extracting(Site::path).containsExactly(path);
+    assertThat(sites).extracting(Site::url).containsExactly("https://a.test/hooks/v1/…");
+  }
+
+  @Test
   void a_label_names_the_path_or_opts_out() {
     List<Site> sites =
         Site.of(

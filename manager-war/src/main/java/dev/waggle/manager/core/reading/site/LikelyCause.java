@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.reading.site;
 
 import dev.waggle.manager.core.deciders.site.RecipeProxy;
+import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.site.Site;
@@ -49,13 +50,14 @@ final class LikelyCause {
     for (String key : labels.labels().keySet()) {
       Optional<String> meant = TraefikKeys.meant(key);
       if (meant.isPresent()) {
-        return Optional.of("the label %s is misspelt: write %s".formatted(key, meant.get()));
+        return Optional.of(
+            "the label %s is misspelt: write %s".formatted(Texts.key(key), Texts.key(meant.get())));
       }
     }
     if (!labels.strayRules().isEmpty()) {
       return Optional.of(
           "the label %s is misspelt: write traefik.http.routers.NAME.rule"
-              .formatted(Printable.cut(labels.strayRules().firstKey(), MAX_QUOTE)));
+              .formatted(Texts.cut(Texts.key(labels.strayRules().firstKey()))));
     }
     if (proxy.lacksEntryPoints(labels, site.router())) {
       return Optional.of(

@@ -219,6 +219,14 @@ class SiteCheckTest {
   }
 
   @Test
+  void the_cause_hides_a_value_that_a_typo_has_put_into_the_key() {
+    String typo = "\n        'traefik.http.middleware.auth.basicauth.users:anna:hunter2': ''";
+    deploy(PLAIN.replace("labels:", "labels:" + typo), answer(Kind.NO_ROUTE, 404));
+
+    assertThat(cause()).contains("traefik.http.middlewares.auth").doesNotContain("hunter2");
+  }
+
+  @Test
   void a_forgotten_network_fails_a_site_that_answered() {
     deploy(PLAIN, http(200));
 
