@@ -54,8 +54,8 @@ If the database has another version, name its image: build: {args: {IMAGE: \"NAM
   build: {args: {IMAGE: \"$server\"}}"
 }
 
-# Gives the database this identity, unless it has one.
-mark() { query "create table if not exists $marker (id int primary key) comment '$1'"; }
+# Gives the database this identity, unless it has one. The application can write an identity, so it is not taken as SQL.
+mark() { query "create table if not exists $marker (id int primary key) comment '${1//[^0-9a-f-]/}'"; }
 
 identity() {
   local read="select table_comment from information_schema.tables where table_schema = database() and table_name = '$marker'"
