@@ -97,6 +97,11 @@ public final class OutageSurvey {
     return NodeStanding.isLost(trace.latest(), node);
   }
 
+  /** Its member may have ended already, so a drain does not count on it either. */
+  private boolean isDoubted(NodeId node) {
+    return state.nodes().get(node).filter(NodeStanding::isDoubted).isPresent();
+  }
+
   private Optional<Finding> finding(ServiceTrace after, List<Task> lost) {
     Service service = after.service();
     int before = after.initialNodes().size();
@@ -104,7 +109,8 @@ public final class OutageSurvey {
     Optional<String> pin = lost.stream().flatMap(this::pinsOf).findFirst();
     if (pin.isPresent() && DataClaims.isClustered(service.spec())) {
       strandsData |= !DataClaims.replicatesItself(service.spec());
-      return Optional.of(ofCluster(service, before, left));
+      int doubted = (int) after.running().stream().filter(this::isDoubted).count();
+      return Optional.of(ofCluster(service, before - doubted, left - doubted));
     }
     boolean hasData =
         lost.stream()

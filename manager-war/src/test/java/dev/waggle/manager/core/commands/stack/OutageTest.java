@@ -141,6 +141,17 @@ class OutageTest {
   }
 
   @Test
+  void a_member_in_doubt_is_not_counted_on() throws IOException {
+    deployOn("compose.yaml");
+    world.set("n3", NodeState.DISCONNECTED);
+
+    assertThat(lines("n1"))
+        .contains(
+            "shop_pg stops: 1 of 3 members is left (1 unavailable already), which is no majority.");
+    assertThat(lines("n3")).anyMatch(line -> line.startsWith("shop_pg continues: 2 of 3"));
+  }
+
+  @Test
   void without_the_limit_a_volume_for_each_replica_may_be_the_only_copy() {
     deploy(
         """
