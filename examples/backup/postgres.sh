@@ -8,6 +8,7 @@ dump_file=postgres.dump
 sql() { PGOPTIONS='-c search_path=pg_catalog' psql -XqAt -v ON_ERROR_STOP=1 "$@"; }
 
 prepare() {
+  export named=${POSTGRES_DB:-${POSTGRES_DB_FILE:-${PGDATABASE:-}}}
   PGUSER=$(setting POSTGRES_USER "${PGUSER:-postgres}")
   PGDATABASE=$(setting POSTGRES_DB "${PGDATABASE:-$PGUSER}")
   PGPASSWORD=$(setting POSTGRES_PASSWORD "${PGPASSWORD:-}")
@@ -29,8 +30,21 @@ is_empty() {
   [ "$(sql -c "select count(*) from pg_class where relkind = 'r' and oid >= 16384 and pg_relation_size(oid) > 0")" = 0 ]
 }
 
-# restic compresses, and shares more between uncompressed dumps.
-dump() { pg_dump --format custom --compress 0; }
+# A job that lacks the POSTGRES_DB of its database would save nothing, and succeed.
+require_tables() {
+  local others
+  others=$(sql -c "select string_agg(datname, ', ') from pg_database
+    where not datistemplate and datname not in ('postgres', current_database()) and datname !~ '^(restoring|before_restore)_'
+    and not exists (select from pg_class where relkind = 'r' and oid >= 16384)") || exit
+  [ -z "$others" ] || die "No backup was taken: the database $PGDATABASE has no tables, and the server also has $others.
+Set POSTGRES_DB in this service to the database to back up."
+}
+
+dump() {
+  [ -n "$named" ] || require_tables
+  # restic compresses, and shares more between uncompressed dumps.
+  pg_dump --format custom --compress 0
+}
 
 # Loads a new database, and then swaps the names in one transaction.
 restore() {
