@@ -42,6 +42,9 @@ class BackupExampleIT {
   @Test
   void rows_and_files_outlast_their_machine() throws IOException {
     deploy();
+    sql("create database shop");
+    assertThat(manager.run(1, BACKUP + "now")).contains("has no tables", "POSTGRES_DB");
+    sql("drop database shop");
     sql("create role clerk; alter database postgres set work_mem = '7MB'");
     sql("create function current_database() returns name return 'shadowed'::name");
     sql("alter database postgres set search_path = public, pg_catalog");
@@ -147,7 +150,7 @@ class BackupExampleIT {
         assertThat(manager.run("docker service ls -f name=shop_app")).contains("0/0");
       }
       String typed =
-          line.replace("reset", "reset --yes").replace("deploy", "deploy --resolve-image never");
+          line.replace("reset", "reset --yes").replace("deploy", "deploy -y --resolve-image never");
       // The only node that is left has the old copies of the moves.
       manager
           .run(SHOP + typed)

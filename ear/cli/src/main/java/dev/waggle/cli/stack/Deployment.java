@@ -35,14 +35,17 @@ record Deployment(
       Function<Optional<String>, Object> request,
       Optional<NewestRevision> beforeBuild) {}
 
+  private record Applied(StackPlan plan, StackDeployed deployed) {}
+
   int deploy(
       DeployRequest request, Optional<NewestRevision> beforeBuild, boolean rollbackOnFailure) {
-    StackDeployed deployed =
+    Applied applied =
         write(
             new Write("plan", "deploy", request::withCheck, beforeBuild),
             options.check,
             shouldPrompt());
-    int exit = follow(deployed);
+    StackDeployed deployed = applied.deployed();
+    int exit = follow(applied);
     if (exit == Exit.FAILED && rollbackOnFailure && (deployed.changed() || isDeployUnconverged())) {
       new Deployment(stack, options, api.forRollback(), terminal, logins).undo(deployed.revision());
     } else if (exit == Exit.FAILED) {
@@ -111,7 +114,7 @@ record Deployment(
     return terminal.interactive() && !options.yes && options.check.isEmpty();
   }
 
-  private StackDeployed write(Write write, Optional<String> approved, boolean prompt) {
+  private Applied write(Write write, Optional<String> approved, boolean prompt) {
     StackPlan first = plan(write, prompt);
     for (int plans = 1; ; plans++) {
       StackPlan plan = plans == 1 ? first : plan(write, prompt);
@@ -129,7 +132,7 @@ record Deployment(
       if (result.isPresent()) {
         terminal.printErr(
             result.get().notes().stream().filter(note -> !plan.notes().contains(note)).toList());
-        return result.get();
+        return new Applied(plan, result.get());
       }
       terminal.printErr(
           "the stack or an image changed after the plan, or a registry did not answer: planning again");
@@ -143,6 +146,11 @@ record Deployment(
     if (prompt || !options.quiet) {
       terminal.printPlan(plan.lines());
       terminal.print("");
+    }
+    // A CI job cannot know whether somebody has restored the data.
+    if (plan.startsAfterReset() && !prompt && !options.yes && options.check.isEmpty()) {
+      throw new Failure(
+          "a reset has stopped services, so nothing was changed. If the data is restored, run \"waggle stack start\" first, or confirm with --yes");
     }
     // With --check the user has approved one plan, and a rerun job finds its own revision.
     if (plan.hasChanges() && options.check.isEmpty()) {
@@ -168,7 +176,8 @@ record Deployment(
     terminal.printErr(change + ", and this plan would undo that");
   }
 
-  private int follow(StackDeployed deployed) {
+  private int follow(Applied applied) {
+    StackDeployed deployed = applied.deployed();
     Consumer<String> progress = options.quiet ? text -> {} : terminal::print;
     if (deployed.changed()) {
       progress.accept(
@@ -176,9 +185,14 @@ record Deployment(
               + deployed.revision()
               + " is stored. It rolls out also without this command.");
     }
+    List<String> started =
+        applied.plan().changes().stream()
+            .filter(StackPlan.Change::startsService)
+            .map(StackPlan.Change::name)
+            .toList();
     return options.detach
         ? Exit.DONE
         : new RolloutFollower(api, terminal, progress)
-            .follow(stack, deployed.revision(), deployed.changed() || isRollingOut());
+            .follow(stack, deployed.revision(), deployed.changed() || isRollingOut(), started);
   }
 }

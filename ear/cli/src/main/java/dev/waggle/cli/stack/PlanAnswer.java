@@ -50,6 +50,11 @@ record PlanAnswer(StackPlan stack, Forecast forecast) {
     return !stack.changes().isEmpty();
   }
 
+  boolean startsAfterReset() {
+    return stack.changes().stream()
+        .anyMatch(change -> change.fields().contains(StackPlan.Field.START_AFTER_RESET));
+  }
+
   List<String> lines() {
     Page page =
         new Page(

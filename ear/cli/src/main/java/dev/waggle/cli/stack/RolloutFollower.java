@@ -38,8 +38,9 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
 
   /**
    * @param isFresh whether the revision was still rolling out when the command began
+   * @param started the services that the command has started or restarted
    */
-  int follow(String stack, long revision, boolean isFresh) {
+  int follow(String stack, long revision, boolean isFresh, List<String> started) {
     Map<String, String> lastLines = new HashMap<>();
     List<StackStatus.Part> pending = List.of();
     Set<String> advised = new HashSet<>();
@@ -63,14 +64,14 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
       if (current.state() != Rollout.PROGRESSING) {
         return current.state() == Rollout.FAILED
             ? reportFailure(current)
-            : reportSuccess(current, isFresh);
+            : reportSuccess(current, isFresh, started);
       }
       pending = parts(current, Rollout.PROGRESSING);
       if (System.nanoTime() - began > PATIENCE.toNanos()) {
         advice(stack, pending).filter(advised::add).forEach(progress);
       }
       if (!pending.isEmpty() && pending.stream().allMatch(part -> part.has(Reason.RUNS_AGAIN))) {
-        return reportSuccess(current, isFresh);
+        return reportSuccess(current, isFresh, started);
       }
     } while (api.awaitNextPoll());
     pending.forEach(part -> terminal.printErr(line(part)));
@@ -80,11 +81,11 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
         "timed out, and revision " + revision + " still rolls out: see waggle stack ps " + stack);
   }
 
-  private int reportSuccess(StackStatus current, boolean isFresh) {
+  private int reportSuccess(StackStatus current, boolean isFresh, List<String> started) {
     progress.accept(
         "Revision " + current.revision() + " of " + current.stack() + " has converged.");
     return new SiteFollower(api, terminal, progress)
-        .follow(current.stack(), current.revision(), isFresh);
+        .follow(current.stack(), current.revision(), isFresh, started);
   }
 
   private static Failure superseded(String stack, long revision, String by) {

@@ -18,9 +18,10 @@ record SiteFollower(StackApi api, Terminal terminal, Consumer<String> progress) 
 
   /**
    * @param changed whether this command has stored or followed the rollout
+   * @param started the services that this command has started or restarted
    */
-  int follow(String stack, long revision, boolean changed) {
-    var request = new SiteCheck.Request(revision, UUID.randomUUID().toString(), changed);
+  int follow(String stack, long revision, boolean changed, List<String> started) {
+    var request = new SiteCheck.Request(revision, UUID.randomUUID().toString(), changed, started);
     Set<String> said = new HashSet<>();
     while (true) {
       SiteCheck check = api.checkSites(stack, request);

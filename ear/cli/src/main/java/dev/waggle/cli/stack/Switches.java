@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Has the leader stop or start services, and follows that to its end. */
@@ -62,6 +63,9 @@ record Switches(String stack, StackApi api, Terminal terminal) {
   int start(String verb, List<String> names) {
     List<UpdateStatus> earlier =
         services().stream().flatMap(one -> one.updateStatus().stream()).toList();
+    // After a paused update all replicas start with a spec that has never worked.
+    boolean isUnproved =
+        api.newestRevision(stack).filter(newest -> newest.state() != Rollout.CONVERGED).isPresent();
     List<String> chosen = send(verb, names);
     List<Part> parts = follow(chosen, false);
     if (parts.stream().anyMatch(part -> part.state() == Rollout.FAILED)) {
@@ -79,8 +83,16 @@ record Switches(String stack, StackApi api, Terminal terminal) {
         return Exit.FAILED;
       }
     }
-    long revision = api.status(stack).map(StackStatus::revision).orElse(0L);
-    return new SiteFollower(api, terminal, terminal::print).follow(stack, revision, false);
+    Optional<StackStatus> status = api.status(stack);
+    long revision = status.map(StackStatus::revision).orElse(0L);
+    // A service that was rolled back, or is still stopped, is not this command's failure.
+    boolean runsWhole =
+        status.stream()
+            .flatMap(now -> now.services().stream())
+            .allMatch(part -> part.state() == Rollout.CONVERGED);
+    return isUnproved && runsWhole
+        ? new RolloutFollower(api, terminal, terminal::print).follow(stack, revision, true, chosen)
+        : new SiteFollower(api, terminal, terminal::print).follow(stack, revision, false, chosen);
   }
 
   /** Says what a converged service may hide. */

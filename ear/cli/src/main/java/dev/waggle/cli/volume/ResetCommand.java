@@ -28,7 +28,7 @@ public final class ResetCommand extends DataCommand {
     list(terminal, "Starts on the empty data, for the restore: ", plan.servers());
     if (affectsServices(plan)) {
       terminal.print(
-          "A deploy or rollback starts all services: pause CI until the data is restored.");
+          "A deploy or rollback starts all services. If your CI gives it --yes, pause CI until the data is restored.");
     }
     if (!yes) {
       terminal.requireConsent("Give the data up?");

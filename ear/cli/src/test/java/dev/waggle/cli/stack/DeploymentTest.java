@@ -174,6 +174,25 @@ class DeploymentTest {
   }
 
   @Test
+  void only_a_person_starts_what_a_reset_has_stopped() {
+    String state = "{'Name':'State','Action':'update','From':'stopped by a reset','To':'started'}";
+    String plan = Session.plan("c1", Session.WEB.replace("}", ",'Fields':[" + state + "]}"));
+    user.answer("plan", plan);
+    user.answer("rollback/plan", plan);
+
+    for (String verb : List.of("deploy", "rollback shop")) {
+      assertThat(user.type(verb)).isEqualTo(Exit.REFUSED);
+      assertThat(user.err).contains("If the data is restored", "--yes");
+    }
+    assertThat(user.requests).doesNotContain("POST deploy", "POST rollback");
+
+    assertThat(user.type("deploy --yes")).isZero();
+    user.onTerminal = true;
+    user.input = "y\n";
+    assertThat(user.type("deploy")).isZero();
+  }
+
+  @Test
   void a_rollback_does_not_undo_one_that_came_first() {
     user.answer("rollback/plan", backTo(1), backTo(2));
     user.answer("rollback", OUTDATED, stored(4));

@@ -67,6 +67,17 @@ class SiteFollowerTest {
   }
 
   @Test
+  void a_deploy_answers_for_the_services_that_it_starts() {
+    String state = "{'Name':'State','Action':'update','From':'stopped','To':'started'}";
+    String change = Session.WEB.replace("}", ",'Fields':[" + state + "]}");
+    user.answer("plan", Session.plan("c1", change));
+    user.answer(CHECK, site("passed", UP));
+
+    assertThat(user.type("deploy")).isZero();
+    assertThat(user.sent(CHECK)).singleElement().asString().contains("\"shop_web\"");
+  }
+
+  @Test
   void a_warning_is_the_last_line_even_of_a_quiet_deploy() {
     user.answer(CHECK, site("warning", DOWN));
 

@@ -190,6 +190,24 @@ class SwitchesTest {
   }
 
   @Test
+  void a_start_after_a_paused_update_is_followed_like_its_deploy() {
+    String check = Paths.SITES + "/check/shop";
+    user.answer("progress", both("converged"));
+    assertThat(user.type("start")).isZero();
+    assertThat(user.sent(check).get(0)).contains("\"shop_web\"").doesNotContain("\"Changed\":true");
+
+    user.answer("revisions", json(200, "[{'Number':2,'Origin':'deploy','State':'failed'}]"));
+    assertThat(user.type("start")).isZero();
+    assertThat(user.sent(check).get(0)).contains("\"Changed\":true");
+
+    // The new tasks run, and end within their monitor period.
+    String watched =
+        "{'Stack':'shop','Revision':2,'Dialect':'compose','State':'progressing','Services':[{'Name':'shop_web','State':'converged'}]}";
+    user.answer("status", json(200, watched), json(200, watched), Session.status(2, "failed"));
+    assertThat(user.type("start")).isEqualTo(Exit.FAILED);
+  }
+
+  @Test
   void a_restart_that_was_rolled_back_has_failed() {
     user.answer("progress", both("converged"));
     String rolledBack = services(",'UpdateStatus':{'State':'rollback_completed'}");

@@ -122,7 +122,7 @@ public final class Labels {
   public static List<String> unknown(Map<String, String> labels) {
     return labels.keySet().stream()
         .filter(key -> key.startsWith(Label.PREFIX) && !key.startsWith(IMPORT))
-        .filter(key -> !key.startsWith(OneOff.SERVICE) && !key.equals(Stopped.LABEL))
+        .filter(key -> !key.startsWith(OneOff.SERVICE) && !key.startsWith(Stopped.LABEL))
         .filter(key -> Label.nearest(key).isEmpty())
         .toList();
   }

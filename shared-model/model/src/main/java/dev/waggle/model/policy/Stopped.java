@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 public final class Stopped {
   public static final String LABEL = Label.PREFIX + "stopped";
 
+  /** Marks a stop that keeps the service from data which was reset. */
+  private static final String BY_RESET = LABEL + ".reset";
+
   private static final String NOWHERE = "node.id==stopped";
   private static final String NOTHING_KEPT = "true";
   private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,5}");
@@ -46,6 +49,7 @@ public final class Stopped {
       return spec;
     }
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
+    labels.remove(BY_RESET);
     if (spec.isReplicated()) {
       labels.put(LABEL, Long.toString(spec.replicas()));
       return spec.withLabels(labels).withReplicas(0);
@@ -58,6 +62,18 @@ public final class Stopped {
             spec.withLabels(labels), Stream.concat(constraints(spec).stream(), Stream.of(NOWHERE)));
   }
 
+  /** As {@link #stop}, for a service that must not start before its data is restored. */
+  public static ServiceSpec stopForReset(ServiceSpec spec) {
+    ServiceSpec stopped = stop(spec);
+    Map<String, String> labels = new TreeMap<>(stopped.labelsOrEmpty());
+    labels.put(BY_RESET, NOTHING_KEPT);
+    return is(stopped) ? stopped.withLabels(labels) : stopped;
+  }
+
+  public static boolean isByReset(ServiceSpec spec) {
+    return is(spec) && spec.labelsOrEmpty().containsKey(BY_RESET);
+  }
+
   /** Returns the spec as it was before the stop, with all changes since. */
   public static ServiceSpec start(ServiceSpec spec) {
     String kept = spec.labelsOrEmpty().get(LABEL);
@@ -66,6 +82,7 @@ public final class Stopped {
     }
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
     labels.remove(LABEL);
+    labels.remove(BY_RESET);
     if (!is(spec)) {
       return spec.withLabels(labels);
     }

@@ -13,8 +13,9 @@ public record SiteCheck(List<Result> sites, long waitSeconds) {
   /**
    * @param id chosen by the client, and the same in each repeat: the grace period begins with it
    * @param changed whether the client has stored or followed this rollout
+   * @param started the services that the client has just started or restarted
    */
-  public record Request(long revision, String id, boolean changed) {}
+  public record Request(long revision, String id, boolean changed, List<String> started) {}
 
   public record Result(SiteStatus site, Outcome outcome) {}
 

@@ -45,7 +45,11 @@ public record StackPlan(
   /**
    * @param type {@code network}, {@code secret}, {@code config} or {@code service}
    */
-  public record Change(String type, String name, Action action, List<Field> fields) {}
+  public record Change(String type, String name, Action action, List<Field> fields) {
+    public boolean startsService() {
+      return fields.contains(Field.START) || fields.contains(Field.START_AFTER_RESET);
+    }
+  }
 
   /**
    * The plan for one volume or bind-mounted path.
@@ -56,5 +60,13 @@ public record StackPlan(
   public record DataLine(String name, Optional<String> node, List<String> services, String text) {}
 
   /** A changed field, such as {@code Image} or {@code Env.DB_HOST}. Hidden values are empty. */
-  public record Field(String name, Action action, Optional<String> from, Optional<String> to) {}
+  public record Field(String name, Action action, Optional<String> from, Optional<String> to) {
+    public static final Field START =
+        new Field("State", Action.UPDATE, Optional.of("stopped"), Optional.of("started"));
+
+    /** The service may meet empty data: nothing tells whether that was restored. */
+    public static final Field START_AFTER_RESET =
+        new Field(
+            "State", Action.UPDATE, Optional.of("stopped by a reset"), Optional.of("started"));
+  }
 }

@@ -54,7 +54,10 @@ public class SitesResource {
     // Read again: the answers may be those of a revision that was stored meanwhile.
     Stack stack = Stack.existing(proposals.read(), name).orThrow();
     if (stack.newestNumber() == request.revision()) {
-      stack.newest().flatMap(newest -> SiteVerdict.of(newest, check)).ifPresent(proposals::submit);
+      stack
+          .newest()
+          .flatMap(newest -> SiteVerdict.of(newest, request, check))
+          .ifPresent(proposals::submit);
     } else if (!check.sites().isEmpty()) {
       throw new RejectedException(
           Rejection.conflict(

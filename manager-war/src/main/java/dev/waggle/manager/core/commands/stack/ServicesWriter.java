@@ -113,6 +113,12 @@ record ServicesWriter(
             .toList();
     boolean changed =
         !changes.isEmpty() || steps.stream().anyMatch(step -> !step.fields().isEmpty());
+    if (steps.stream().anyMatch(step -> step.fields().contains(Field.START_AFTER_RESET))) {
+      notes.add(
+          Note.warning(
+                  "this starts what \"waggle volume reset\" has stopped: restore the data first, or visitors meet it empty")
+              .asAdvice());
+    }
     // Release old ports and dependencies first, because two services may swap them.
     steps.stream()
         .filter(step -> !step.fields().isEmpty())
@@ -163,8 +169,7 @@ record ServicesWriter(
     List<Field> fields =
         StackFields.of(stack.withNames(Stopped.start(stored)), stack.withNames(spec));
     if (Stopped.is(stored)) {
-      Field starts =
-          new Field("State", Action.UPDATE, Optional.of("stopped"), Optional.of("started"));
+      Field starts = Stopped.isByReset(stored) ? Field.START_AFTER_RESET : Field.START;
       fields = Stream.concat(Stream.of(starts), fields.stream()).toList();
     }
     if (fields.isEmpty()

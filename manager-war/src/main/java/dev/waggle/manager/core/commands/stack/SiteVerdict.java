@@ -13,7 +13,8 @@ import java.util.Optional;
 /** Stores that a revision's sites have failed, or that they answer after all. */
 public record SiteVerdict(String stack, long revision, Rollout state) implements Command<Boolean> {
   /** Returns the write that a check calls for. Most need none. */
-  public static Optional<SiteVerdict> of(StackRevision revision, SiteCheck check) {
+  public static Optional<SiteVerdict> of(
+      StackRevision revision, SiteCheck.Request request, SiteCheck check) {
     if (!check.with(SiteCheck.Outcome.PENDING).isEmpty()) {
       return Optional.empty();
     }
@@ -25,7 +26,9 @@ public record SiteVerdict(String stack, long revision, Rollout state) implements
             && check.with(SiteCheck.Outcome.WARNING).stream()
                 .allMatch(
                     site -> site.state() == SiteStatus.State.DOWN && site.httpStatus().isPresent());
-    boolean isNews = revision.hasFailed() ? works : fails;
+    // A release that has worked stays a target of a rollback, also if it fails to start again.
+    boolean isOnlyStart = !request.started().isEmpty() && !request.changed();
+    boolean isNews = revision.hasFailed() ? works : fails && !isOnlyStart;
     Rollout state = revision.hasFailed() ? Rollout.CONVERGED : Rollout.FAILED;
     return isNews
         ? Optional.of(new SiteVerdict(revision.stack(), revision.number(), state))

@@ -104,7 +104,7 @@ public final class DataReset {
               .formatted(data.shown(), node.displayName()));
     }
     for (Service service : audience.applications()) {
-      write(draft, context, service, Stopped.stop(service.spec()));
+      write(draft, context, service, Stopped.stopForReset(service.spec()));
     }
     audience.servers().forEach(service -> write(draft, context, service, service.spec()));
     LostData.giveUp(draft, context.wallClock(), data.key());

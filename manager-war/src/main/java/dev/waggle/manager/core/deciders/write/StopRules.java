@@ -9,6 +9,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Stopped;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +27,7 @@ final class StopRules {
    */
   static Service keepStopped(SpecWrite write, Service next) {
     return switch (write.cause()) {
-      case AUTO_ROLLBACK ->
-          Stopped.is(write.before().spec()) ? next.withSpec(Stopped.stop(next.spec())) : next;
+      case AUTO_ROLLBACK -> next.withSpec(stoppedAs(write.before().spec(), next.spec()));
       case UPDATE, ADJUST ->
           !Stopped.is(next.spec())
                   || (next.spec().isJob()
@@ -36,6 +36,13 @@ final class StopRules {
               : next;
       case CREATE, REPLACE_SECRET, AUTOSCALE, STOP_OR_START, ROLLBACK, STACK_ROLLBACK -> next;
     };
+  }
+
+  private static ServiceSpec stoppedAs(ServiceSpec before, ServiceSpec next) {
+    if (Stopped.isByReset(before)) {
+      return Stopped.stopForReset(next);
+    }
+    return Stopped.is(before) ? Stopped.stop(next) : next;
   }
 
   /** Prepares the tasks when the write stops or starts the service. */

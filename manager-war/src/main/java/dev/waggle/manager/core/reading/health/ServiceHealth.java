@@ -109,6 +109,9 @@ public final class ServiceHealth {
     if (service.isOneOff()) {
       return running() == 0 ? Health.IDLE : Health.OK; // its user sees a failure
     }
+    if (Stopped.isByReset(service.spec())) {
+      return Health.WARN; // else nothing tells of a forgotten restore, or of backups that stay off
+    }
     if (isStopped()) {
       return running() == 0 ? Health.IDLE : Health.BUSY;
     }

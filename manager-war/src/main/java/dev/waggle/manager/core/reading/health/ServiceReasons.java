@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.task.ExitMessages;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +26,9 @@ final class ServiceReasons {
   }
 
   static Optional<String> of(HealthSurvey survey, ServiceHealth service) {
+    if (Stopped.isByReset(service.service().spec())) {
+      return Optional.of("A reset of its data has stopped it. Restore that before you start it.");
+    }
     if (service.isStopped()) {
       return Optional.of("It stays stopped until it is started or deployed.");
     }

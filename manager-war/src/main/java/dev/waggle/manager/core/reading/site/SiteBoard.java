@@ -135,7 +135,7 @@ public final class SiteBoard {
   public SiteCheck check(String stack, SiteCheck.Request request, long now) {
     Stack stored = new Stack(state, stack);
     boolean marks = proxy.filter(RecipeProxy::marksMissingRoutes).isPresent();
-    SiteJudge judge = SiteJudge.of(stored, marks, request.changed(), began(request, now));
+    SiteJudge judge = SiteJudge.of(stored, marks, request, began(request, now));
     List<SiteCheck.Result> results = new ArrayList<>();
     long deadline = now;
     for (Watched watched : of(stack).toList()) {

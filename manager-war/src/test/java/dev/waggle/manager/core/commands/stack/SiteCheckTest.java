@@ -114,7 +114,7 @@ class SiteCheckTest {
   private SiteCheck.Request rollOut(String yaml) {
     boolean changed = !shop.deploy(yaml).changes().isEmpty();
     shop.converge();
-    return new SiteCheck.Request(shop.stack().newestNumber(), "c" + checks++, changed);
+    return new SiteCheck.Request(shop.stack().newestNumber(), "c" + checks++, changed, List.of());
   }
 
   private void ask(SiteCheck.Request request) {
@@ -152,7 +152,7 @@ class SiteCheckTest {
       answer = proxy.apply(took);
       ask(request);
       if (last.with(Outcome.PENDING).isEmpty()) {
-        SiteVerdict.of(shop.stack().newest().orElseThrow(), last).ifPresent(this::store);
+        SiteVerdict.of(shop.stack().newest().orElseThrow(), request, last).ifPresent(this::store);
         return last.sites().isEmpty() ? Outcome.PASSED : last.sites().get(0).outcome();
       }
     }
@@ -424,5 +424,35 @@ class SiteCheckTest {
         };
 
     assertThat(follow(request, proxy)).isEqualTo(Outcome.FAILED);
+  }
+
+  /** A web server before an application: the release changes only what is behind it. */
+  @Test
+  void a_site_fails_the_release_of_a_service_that_it_depends_on() {
+    String file =
+        DECLARED
+            .replace("image: web:1", "image: web:1\n    depends_on: [app]")
+            .replace("services:\n", "services:\n  app: {image: 'app:1', depends_on: [db]}\n");
+    deploy(file, http(200));
+
+    assertThat(deploy(file.replace("app:1", "app:2"), http(502))).isEqualTo(Outcome.FAILED);
+    assertThat(deploy(file, second -> http(second < 40 ? 502 : 200))).isEqualTo(Outcome.PASSED);
+    assertThat(deploy(file.replace("db:1", "db:2"), http(500))).isEqualTo(Outcome.FAILED);
+    assertThat(shop.rollBack().target()).contains(3L);
+  }
+
+  @Test
+  void a_start_waits_for_its_site_and_fails_no_revision() {
+    deploy(DECLARED, http(200));
+
+    assertThat(follow(start("shop_web"), second -> http(second < 40 ? 502 : 200)))
+        .isEqualTo(Outcome.PASSED);
+    assertThat(follow(start("shop_web"), second -> http(502))).isEqualTo(Outcome.FAILED);
+    assertThat(follow(start("shop_db"), second -> http(502))).isEqualTo(Outcome.WARNING);
+    assertThat(shop.history()).containsExactly("1 deploy converged");
+  }
+
+  private SiteCheck.Request start(String service) {
+    return new SiteCheck.Request(1, "c" + checks++, false, List.of(service));
   }
 }

@@ -7,6 +7,10 @@ import dev.waggle.manager.core.commands.volume.DataReset;
 import dev.waggle.manager.core.deciders.data.AdoptedVolumes;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Disks;
+import dev.waggle.manager.core.reading.health.Authors;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.api.VolumeReset;
@@ -16,8 +20,12 @@ import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.ServiceNames;
+import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,6 +86,34 @@ class StackResetTest extends MovedProject {
     world.pass(70);
     assertThat(nodesOf("backup")).hasSize(1);
     assertThat(nodesOf("files")).hasSize(1);
+  }
+
+  @Test
+  void what_a_reset_has_stopped_is_a_problem_and_its_start_is_announced() {
+    deployAndLose(DB, WEB, BACKUP);
+    reset("shop_data");
+    world.submit(StackSwitch.START.command("shop", new ServiceNames(List.of("shop_web"))));
+    world.submit(StackSwitch.STOP.command("shop", new ServiceNames(List.of())));
+    world.pass(10);
+
+    assertThat(problems()).containsExactly("shop_backup");
+    StackPlan plan = deploy(DB, WEB, BACKUP);
+    assertThat(plan.changes())
+        .filteredOn(change -> change.fields().contains(StackPlan.Field.START_AFTER_RESET))
+        .extracting(StackPlan.Change::name)
+        .containsExactly("shop_backup");
+    assertThat(plan.notes()).anyMatch(note -> note.text().contains("restore the data first"));
+    assertThat(problems()).isEmpty();
+    assertThat(deploy(DB, WEB, BACKUP).changes()).isEmpty();
+  }
+
+  private List<String> problems() {
+    RuntimeFacts facts = new RuntimeFacts(Optional.empty(), Map.of(), Authors.NONE);
+    return new HealthSurvey(world.state(), facts)
+        .services().stream()
+            .filter(one -> one.health().isProblem())
+            .map(ServiceHealth::name)
+            .toList();
   }
 
   @Test
