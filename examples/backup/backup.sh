@@ -74,18 +74,31 @@ save_as() {
   save "$1" --host "$service" --tag "$1"
 }
 
+# A kind whose restore is not atomic defines it again.
+require_whole() { :; }
+
 back_up() {
   local id known
   has_repository || restic init
   prepare
+  require_whole
   id=$(identity)
   known=$(newest tags)
   [[ $1 == accept || ${known:-$id} == "$id" ]] || die "No backup was taken: this is not the $what of the last one.
-To get the old data back:  waggle stack run --rm ${service##*_} restore
-To go on with the new:     waggle stack run --rm ${service##*_} accept"
+To get the old data back:  $run restore
+To go on with the new:     $run accept"
   save_as "$id"
   # shellcheck disable=SC2086 # several options
   [ -z "$BACKUP_KEEP" ] || with_lock forget --quiet --prune --host "$service" --tag "$id" $BACKUP_KEEP
+}
+
+# After the loss of one member of a cluster, or of another volume, a restore would only throw newer data away.
+refuse_to_replace() {
+  local known advice='Add --replace to set its data aside.'
+  known=$(newest tags)
+  [[ -z $known || $known != "$(identity)" ]] || advice="Add --replace only to go back in time.
+This $what was not lost: it is the one of the last backup, and has all that was written since."
+  die "The $what is not empty, so nothing was restored. ${before_replace:-}$advice"
 }
 
 restore_snapshot() {
@@ -100,12 +113,12 @@ restore_snapshot() {
   done
   require_repository
   [ -n "$snapshot" ] || snapshot=$(newest id)
-  [ -n "$snapshot" ] || die "$service has no snapshot. To restore that of another stack, give its ID from: waggle stack run --rm ${service##*_} list"
+  [ -n "$snapshot" ] || die "$service has no snapshot. To restore that of another stack, give its ID from: $run list"
   restic --no-lock snapshots "$snapshot"
   prepare
-  $replace || is_empty || die "The $what is not empty, so nothing was restored. ${before_replace:-}Add --replace to set its data aside."
+  $replace || is_empty || refuse_to_replace
   restore "$snapshot" "$(date -u +%Y%m%d_%H%M%S)"
-  echo "Taking a backup of the restored $what. If that fails: waggle stack run --rm ${service##*_} accept"
+  echo "Taking a backup of the restored $what. If that fails: $run accept"
   id=$(identity)
   save_as "$id"
 }
@@ -117,6 +130,9 @@ if [[ $BACKUP_SERVICE == '{{'* ]]; then
 fi
 # `waggle stack run` shortens the name, and adds a suffix.
 service=$(printf %.50s "${BACKUP_SERVICE%-run-????????}")
+# Advice names the stack: without it, a command for a copy of the project would act on the original.
+run="waggle stack run --rm --stack STACK $service"
+[[ $service != "${BACKUP_STACK:-}"_?* ]] || run="waggle stack run --rm --stack $BACKUP_STACK ${service#"$BACKUP_STACK"_}"
 read_secret
 # shellcheck source-path=SCRIPTDIR source=postgres.sh
 . "/backup/$BACKUP_KIND.sh"

@@ -6,6 +6,7 @@ services:
     build: .
     environment:
       BACKUP_SERVICE: "{{.Service.Name}}"
+      BACKUP_STACK: ${COMPOSE_PROJECT_NAME:-}
       BACKUP_KEEP: --keep-within 2d --keep-daily 14 --keep-weekly 8 --keep-monthly 12
     secrets: [backup]
     deploy:

@@ -5,7 +5,7 @@
 . /backup/database.sh
 dump_file=mysql.sql
 export before_replace='Stop the application, which would meet an empty database. '
-export service flavor database user password marker=waggle_backup
+export service run flavor database user password marker=waggle_backup flag=waggle_restoring
 
 option() {
   local fallback
@@ -57,10 +57,20 @@ If the database has another version, name its image: build: {args: {IMAGE: \"NAM
 # Gives the database this identity, unless it has one. The application can write an identity, so it is not taken as SQL.
 mark() { query "create table if not exists $marker (id int primary key) comment '${1//[^0-9a-f-]/}'"; }
 
+comment_of() {
+  query "select table_comment from information_schema.tables where table_schema = database() and table_name = '$1'"
+}
+
 identity() {
-  local read="select table_comment from information_schema.tables where table_schema = database() and table_name = '$marker'"
   # Even a needless `create` would wait for locks.
-  query "$read" | grep . || { mark "$(cat /proc/sys/kernel/random/uuid)" && query "$read"; }
+  comment_of "$marker" | grep . || { mark "$(cat /proc/sys/kernel/random/uuid)" && comment_of "$marker"; }
+}
+
+require_whole() {
+  local former
+  former=$(comment_of "$flag")
+  [ -z "$former" ] || die "No backup was taken: a restore is running or was interrupted, so the database is incomplete.
+Repeat an interrupted restore, with --replace."
 }
 
 # A killed restore may have left no database at all.
@@ -79,7 +89,7 @@ dump() {
   local options=(--single-transaction --routines --events --hex-blob --no-tablespaces --max-allowed-packet=1G)
   [ "$flavor" = mariadb ] || options+=(--set-gtid-purged=OFF)
   query "select concat('ALTER DATABASE CHARACTER SET ', @@character_set_database, ' COLLATE ', @@collation_database, ';')" &&
-    client mysqldump mariadb-dump "${options[@]}" --ignore-table="$database.$marker" -- "$database"
+    client mysqldump mariadb-dump "${options[@]}" --ignore-table="$database."{"$marker","$flag"} -- "$database"
 }
 
 # Only root may create views, triggers, routines and events for others. No line of rows begins like these.
@@ -89,11 +99,12 @@ adopt() {
   LC_ALL=C sed -E -e '' "$@"
 }
 
-# Replaces the database with a snapshot, or with nothing. Its users keep their rights. A half-loaded one has lost its
-# identity, so it is not backed up.
+# Replaces the database with a snapshot, or with nothing. Its users keep their rights. Until all is loaded, a table
+# says so. Its comment $2 is the way back: the former identity, and the snapshot of the former data.
 load() {
   sql -e "drop database if exists \`${database//\`/\`\`}\`" && create &&
-    { [ -z "$1" ] || fetch "$1" | adopt | sql --database="$database"; }
+    query "create table $flag (id int primary key) comment '$2'" &&
+    { [ -z "$1" ] || fetch "$1" | adopt | sql --database="$database"; } && query "drop table $flag"
 }
 
 # Reads the whole snapshot. With a binary log, MySQL's default, only root may create triggers and functions. Then
@@ -110,12 +121,14 @@ Give this service MYSQL_ROOT_PASSWORD, or start the database with --log-bin-trus
 }
 
 restore() {
-  local old count aside=''
+  local old count former aside='' present='former data'
   create
   check "$1"
   count=$(query 'select count(*) from information_schema.processlist where db = database() and id <> connection_id()')
   [ "$count" = 0 ] || die "The database is in use, so nothing was restored. Stop its clients: waggle stack stop SERVICE"
   old=$(identity)
+  former=$(comment_of "$flag")
+  [ -z "$former" ] || present='incomplete database that an interrupted restore has left'
   count=$(query "select (select count(*) from information_schema.tables where table_schema = database())
     + (select count(*) from information_schema.routines where routine_schema = database())
     + (select count(*) from information_schema.events where event_schema = database())")
@@ -123,11 +136,17 @@ restore() {
     save "$old" --host "before_restore_$2" --tag "$old" ||
       die "Cannot set the present data aside, so nothing was restored. To give that data up, drop the database."
     aside=$(service=before_restore_$2 newest id)
-    echo "The former data is in the snapshot ${aside:0:8}. When you no longer need it:
-  waggle stack run --rm ${service##*_} restic forget --prune ${aside:0:8}"
+    echo "The $present is in the snapshot ${aside:0:8}. When you no longer need it:
+  $run restic forget --prune ${aside:0:8}"
   fi
-  if ! load "$1"; then
-    load "$aside" && mark "$old" && die "The restore has failed. The database has its former data again."
+  if [ -n "$former" ]; then
+    # The application can write this comment.
+    [[ $former =~ ^([0-9a-f-]+)/([0-9a-f]*)$ ]] || die "The table $flag is damaged, so nothing was restored. Drop it."
+    old=${BASH_REMATCH[1]} aside=${BASH_REMATCH[2]}
+    [ -z "$aside" ] || echo "The data from before that restore is in the snapshot ${aside:0:8}."
+  fi
+  if ! load "$1" "$old/$aside"; then
+    load "$aside" "$old/$aside" && mark "$old" && die "The restore has failed. The database has its former data again."
     die "The restore has failed, and the database may be incomplete. Mend the cause, and restore with --replace."
   fi
   echo "Restored $database."

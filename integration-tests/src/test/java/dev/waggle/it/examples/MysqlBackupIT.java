@@ -55,7 +55,8 @@ class MysqlBackupIT {
     String snapshots = job(0, "backup list | grep mysql.sql");
     failADump();
     sql("drop database my_shop; create database my_shop");
-    assertThat(job(1, "backup now")).contains("not the database of the last one");
+    assertThat(job(1, "backup now"))
+        .contains("not the database of the last one", "--stack " + kind + " backup restore");
     assertThat(job(0, "backup list | grep mysql.sql")).isEqualTo(snapshots);
 
     job(0, "backup restore");
@@ -63,7 +64,8 @@ class MysqlBackupIT {
         .containsExactly(BEE, "latin1");
 
     sql("insert into orders values (2, 'A'); create table newer (id int)");
-    assertThat(job(1, "backup restore")).contains("Add --replace");
+    assertThat(job(1, "backup restore")).contains("Add --replace only", "was not lost");
+    killARestore();
     failARestore();
     refuseWhileInUse();
     String aside = job(0, "backup restore --replace").replaceAll("(?s).*--prune (\\w+).*", "$1");
@@ -101,14 +103,31 @@ class MysqlBackupIT {
     sql("drop view broken");
   }
 
+  private String snapshotOf(String statements) {
+    return job(
+            0,
+            "backup restic backup --host bad --stdin-filename mysql.sql --stdin-from-command --"
+                + " echo '%s'".formatted(statements))
+        .replaceAll("(?s).*snapshot (\\w+) saved.*", "$1");
+  }
+
+  /** The next restore that fails must go back to the data from before this one. */
+  private void killARestore() {
+    String slow = snapshotOf("create table half (id int); do sleep(2000)");
+    String run = "waggle stack run --rm backup restore --replace " + slow;
+    manager.run(inProject("(" + run + " || echo status $?) >restore.log 2>&1 &"));
+    manager.await(client() + "-e 'show processlist'", "sleep(2000)");
+    example.engine(1).run("docker ps -q -f name=" + kind + "_backup-run | xargs docker kill");
+    manager.await(inProject("cat restore.log"), "status ");
+    // The server may have noticed that its client is gone.
+    String kills = "select concat('kill ', id, ';') from information_schema.processlist";
+    manager.run("%s-e \"%s where user = 'clerk'\" | (%1$s) || true".formatted(client(), kills));
+    assertThat(job(1, "backup accept")).contains("the database is incomplete");
+  }
+
   /** The snapshot is readable, and the server refuses it after its first table. */
   private void failARestore() {
-    String bad =
-        job(
-                0,
-                "backup restic backup --host bad --stdin-filename mysql.sql --stdin-from-command --"
-                    + " echo 'create table half (id int); nonsense'")
-            .replaceAll("(?s).*snapshot (\\w+) saved.*", "$1");
+    String bad = snapshotOf("create table half (id int); nonsense");
     assertThat(job(1, "backup restore --replace " + bad)).contains("has its former data again");
     assertThat(job(1, "backup restore --replace 00000000")).contains("nothing was restored");
     assertThat(sql(ROWS + "; show tables like 'half'")).isEqualTo(BEE + ",41");
