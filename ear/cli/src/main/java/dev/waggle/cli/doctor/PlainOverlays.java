@@ -13,6 +13,7 @@ import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.protocol.network.NodeRow;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,29 +51,35 @@ final class PlainOverlays {
     return table.networks().stream()
         .filter(row -> !row.encrypted() && !row.ingress() && used.contains(row.id()))
         .filter(row -> !labels(row).containsKey(OverlayLabels.ENCRYPT))
-        .collect(
-            Collectors.partitioningBy(
-                row -> labels(row).containsKey(Labels.STACK),
-                Collectors.mapping(NetworkRow::name, Collectors.toList())))
-        .entrySet()
+        .collect(Collectors.partitioningBy(row -> labels(row).containsKey(Labels.STACK)))
+        .values()
         .stream()
-        .filter(kind -> !kind.getValue().isEmpty())
+        .filter(rows -> !rows.isEmpty())
         .map(
-            kind ->
-                finding(kind.getValue().stream().sorted().toList(), kind.getKey(), exposed.get()))
+            rows ->
+                finding(
+                    rows.stream().sorted(Comparator.comparing(NetworkRow::name)).toList(),
+                    exposed.get()))
         .toList();
   }
 
-  private static Finding finding(List<String> names, boolean ofStack, String address) {
+  private static Finding finding(List<NetworkRow> rows, String address) {
+    List<String> names = rows.stream().map(NetworkRow::name).toList();
+    String stack = labels(rows.get(0)).get(Labels.STACK);
     String old = ShellWord.argument(names.get(0));
     String next = ShellWord.argument(names.get(0) + "2");
     List<String> remedy = new ArrayList<>();
-    if (ofStack) {
+    if (stack != null) {
+      // A network with a name of its own does not show its key in the file.
+      String key =
+          names.get(0).startsWith(stack + "_") ? names.get(0).substring(stack.length() + 1) : "KEY";
       remedy.add("waggle settings encrypt=on   # all on a manager");
       remedy.add(
-          "# In the stack's file, set another name:   networks: {default: {name: %s}}"
-              .formatted(next));
-      remedy.add("waggle stack deploy   # restarts the tasks, and keeps their volumes");
+          "# In the stack's file, set another name:   networks: {%s: {name: %s}}"
+              .formatted(ShellWord.argument(key), next));
+      remedy.add(
+          "waggle stack deploy %s   # restarts the tasks, and keeps their volumes"
+              .formatted(ShellWord.argument(stack)));
     } else {
       remedy.add(
           "docker network create -d overlay --opt encrypted %s   # all on a manager"
@@ -81,6 +88,8 @@ final class PlainOverlays {
           "docker service update --network-rm %s --network-add %s SERVICE   # or in its stack's file"
               .formatted(old, next));
     }
+    remedy.add(
+        "# Plan an outage: until all its tasks have moved, old and new ones cannot reach each other.");
     remedy.add("docker network rm " + old);
     return new Finding(
         Finding.Level.WARN,

@@ -15,6 +15,10 @@ class PlainOverlaysTest {
   private static final String ID = "n".repeat(25);
 
   private static List<Finding> check(String addresses, String network, boolean used) {
+    return check(addresses, "shop_default", network, used);
+  }
+
+  private static List<Finding> check(String addresses, String name, String network, boolean used) {
     String nodes =
         Stream.of(addresses.split(" "))
             .map(address -> "{'ID':'%s','Address':'%s'}".formatted(ID, address))
@@ -22,8 +26,8 @@ class PlainOverlaysTest {
     String member =
         "{'ID':'t','Node':'%1$s','Duty':'serving','Addresses':[{'Network':'%1$s'}]}".formatted(ID);
     String json =
-        "{'Nodes':[%s],'Networks':[{'ID':'%s','Name':'shop_default'%s}],'Members':[%s]}"
-            .formatted(nodes, ID, network, used ? member : "");
+        "{'Nodes':[%s],'Networks':[{'ID':'%s','Name':'%s'%s}],'Members':[%s]}"
+            .formatted(nodes, ID, name, network, used ? member : "");
     return PlainOverlays.check(
         EngineJson.log().fromJson(json.replace('\'', '"'), NetworkTable.class));
   }
@@ -55,6 +59,18 @@ class PlainOverlaysTest {
   void a_network_that_is_encrypted_published_opted_out_or_unused_is_not_named(
       String network, boolean used) {
     assertThat(check("203.0.113.1 203.0.113.2", network, used)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop_back_end, back_end", "named, KEY"})
+  void the_advice_names_the_networks_own_key_and_stack_and_the_outage(String name, String key) {
+    String ofStack = ",'Description':{'Labels':{'com.docker.stack.namespace':'shop'}}";
+    assertThat(
+            String.join("\n", check("10.0.0.1 203.0.113.2", name, ofStack, true).get(0).remedy()))
+        .contains(
+            "{%s: {name: %s2}}".formatted(key, name),
+            "waggle stack deploy shop",
+            "cannot reach each other");
   }
 
   @Test
