@@ -10,6 +10,7 @@ import dev.waggle.model.stack.StackName;
 import dev.waggle.protocol.Paths;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -30,6 +31,10 @@ public final class ResetCommand extends DataCommand {
       terminal.print(
           "A deploy or rollback starts all services. If your CI gives it --yes, pause CI until the data is restored.");
     }
+    if (plan.ofMember() && affectsServices(plan)) {
+      terminal.print(
+          "More members of its cluster are away. Each has newer data than a backup: if one can return, start it first.");
+    }
     if (!yes) {
       terminal.requireConsent("Give the data up?");
     }
@@ -39,6 +44,12 @@ public final class ResetCommand extends DataCommand {
     }
     terminal.print(done.name() + " is reset.");
     nextSteps(done).forEach(terminal::print);
+    for (String node : done.oldCopies()) {
+      terminal.print(
+          node
+              + " has an old copy, which may be the last one: keep it until the restore has succeeded. The data cannot start beside it. If no other node suits, save its files, and delete it:");
+      terminal.print("  " + DataCommands.remove(done.name(), node));
+    }
   }
 
   private VolumeReset request(Connection connection, String method, String node) {
@@ -59,10 +70,6 @@ public final class ResetCommand extends DataCommand {
 
   private static List<String> nextSteps(VolumeReset done) {
     List<String> lines = new ArrayList<>();
-    for (String node : done.oldCopies()) {
-      lines.add(node + " has an old copy, and the data cannot start there until you delete that:");
-      lines.add("  " + DataCommands.remove(done.name(), node));
-    }
     if (!affectsServices(done)) {
       // A restore would put a backup in the place of a cluster's newer rows.
       lines.add(
@@ -74,7 +81,10 @@ public final class ResetCommand extends DataCommand {
           "If the restore needs a stopped database, stop its clients in other stacks, and start only it: docker service scale NAME=1");
     }
     lines.add(
-        "Restore it now" + (done.jobs().isEmpty() ? "." : ". With a job of the backup example:"));
+        (done.ofMember()
+                ? "Restore only if all members are lost, and each is reset"
+                : "Restore it now")
+            + (done.jobs().isEmpty() ? "." : ". With a job of the backup example:"));
     for (Affected job : done.jobs()) {
       job.stack()
           .ifPresent(
@@ -84,16 +94,24 @@ public final class ResetCommand extends DataCommand {
                           .formatted(stack, StackName.shortName(stack, job.service()))));
     }
     if (!done.stopped().isEmpty()) {
-      lines.add("Then start the stopped services again, a stack's from its project's directory:");
+      lines.add("Then start the stopped services again:");
       done.stopped().stream()
-          .map(
-              one ->
-                  one.stack()
-                      .map(stack -> "  waggle stack deploy " + stack)
-                      .orElse("  docker service rollback " + one.service()))
+          .map(one -> startCommand(one, done.stopped()))
           .distinct()
           .forEach(lines::add);
     }
     return lines;
+  }
+
+  /** No deploy: it would also release whatever files the present directory has. */
+  private static String startCommand(Affected service, List<Affected> all) {
+    if (service.stack().isEmpty()) {
+      return "  docker service rollback " + service.service();
+    }
+    String stack = service.stack().get();
+    return all.stream()
+        .filter(one -> one.stack().equals(service.stack()))
+        .map(one -> StackName.shortName(stack, one.service()))
+        .collect(Collectors.joining(" ", "  waggle stack start --stack " + stack + " ", ""));
   }
 }

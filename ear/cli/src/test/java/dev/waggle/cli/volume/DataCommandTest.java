@@ -50,7 +50,7 @@ class DataCommandTest {
     assertThat(type("reset shop_data --yes", 0, RESET))
         .containsSubsequence(
             "  waggle stack run --rm --stack shop backup restore\n",
-            "  waggle stack deploy shop\n  docker service rollback own\n");
+            "  waggle stack start --stack shop backup web\n  docker service rollback own\n");
     assertThat(posts).containsExactly("reset?name=shop_data&node=id");
   }
 
@@ -68,6 +68,23 @@ class DataCommandTest {
     assertThat(type("reset shop_data -y", 0, RESET.replaceAll("\\[.*?]", "[]")))
         .contains("copies its data from the others")
         .doesNotContain("Restore it now", "pause CI");
+  }
+
+  @Test
+  void a_reset_of_a_member_that_stops_its_clients_warns_of_the_restore() {
+    String member = RESET.replace("{\"Name", "{\"OfMember\":true,\"Name");
+    assertThat(type("reset shop_data", 1, member)).containsSubsequence("newer", "--yes");
+    assertThat(type("reset shop_data -y", 0, member))
+        .containsSubsequence("is reset", "only if all members are lost", "backup restore")
+        .doesNotContain("Restore it now");
+  }
+
+  @Test
+  void a_reset_does_not_begin_with_deleting_what_may_be_the_last_copy() {
+    String moved = RESET.replace("{\"Name", "{\"OldCopies\":[\"a\"],\"Name");
+    assertThat(type("reset shop_data -y", 0, moved))
+        .containsSubsequence(
+            "backup restore", "may be the last", "\n  waggle volume rm --node a shop_data");
   }
 
   private String type(String words, int status, String answer) {

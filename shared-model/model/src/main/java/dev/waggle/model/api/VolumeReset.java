@@ -8,6 +8,7 @@ import java.util.Optional;
  * The plan or the result of {@code waggle volume reset}.
  *
  * @param node the node whose pin is given up
+ * @param ofMember whether it is the data of one member of a cluster
  * @param stopped the services that would meet the empty data. A scheduled job is suspended
  * @param servers the services that run on it, so that a restore can reach it
  * @param jobs the scheduled jobs that may be able to restore it
@@ -18,11 +19,12 @@ public record VolumeReset(
     String node,
     String nodeId,
     boolean nodeIsDown,
+    boolean ofMember,
     List<Affected> stopped,
     List<Affected> servers,
     List<Affected> jobs,
     List<String> oldCopies) {
-  /** A service, and the stack whose deploy starts it again. */
+  /** A service, and its stack. */
   public record Affected(String service, Optional<String> stack) {}
 
   public VolumeReset {

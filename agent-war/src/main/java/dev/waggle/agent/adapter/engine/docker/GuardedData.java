@@ -128,7 +128,7 @@ final class GuardedData {
 
   private static EngineFailure missingData(LocalData data, String command, String hint) {
     return EngineFailure.unclear(
-        "%s%s: scale the service to 0 and restore it, or accept an empty one with \"%s\" there%s"
+        "%s%s: scale the service to 0 and restore it, or accept an empty one with \"%s\" there%s. A member of a cluster needs only the empty one"
             .formatted(
                 FrozenText.PINNED.text(data.shown()), FrozenText.DATA_GONE.text(), command, hint));
   }

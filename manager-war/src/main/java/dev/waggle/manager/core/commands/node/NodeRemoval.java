@@ -1,10 +1,12 @@
 package dev.waggle.manager.core.commands.node;
 
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.LostData;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Removes a node, blocks its certificate and orphans its tasks, all in one transaction. */
@@ -39,7 +42,7 @@ final class NodeRemoval {
   private NodeRemoval() {}
 
   static Verdict<NodeId> decide(Draft draft, Node node, boolean force, DecisionContext context) {
-    Optional<Rejection> refusal = refusal(node, force);
+    Optional<Rejection> refusal = refusal(draft.state(), node, force);
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
@@ -58,7 +61,7 @@ final class NodeRemoval {
     return Verdict.accepted(node.id());
   }
 
-  private static Optional<Rejection> refusal(Node node, boolean force) {
+  private static Optional<Rejection> refusal(ClusterState state, Node node, boolean force) {
     if (node.spec().wantedRole() == Role.MANAGER && node.bookkeeping().raftId().isPresent()) {
       return Optional.of(
           Rejection.failedPrecondition(
@@ -81,23 +84,41 @@ final class NodeRemoval {
                   : "%s. It has the pinned %s: first move each with \"%s\""
                       .formatted(notDown, listed(pinned), NodePins.moveCommand(pinned.get(0)))));
     }
-    return pinned.isEmpty() ? Optional.empty() : Optional.of(pinRefusal(node, pinned));
+    return pinned.isEmpty() ? Optional.empty() : Optional.of(pinRefusal(state, node, pinned));
   }
 
-  private static Rejection pinRefusal(Node node, List<LocalData> pinned) {
-    LocalData first = pinned.get(0);
+  private static Rejection pinRefusal(ClusterState state, Node node, List<LocalData> pinned) {
+    Predicate<LocalData> isOfMember =
+        data -> DataClaims.isOfMember(state.servicesWithPolicies().values(), data);
+    String own =
+        pinned.stream()
+            .filter(isOfMember.negate())
+            .findFirst()
+            .map(NodeRemoval::howToRestore)
+            .orElse("");
+    String member =
+        pinned.stream().filter(isOfMember).findFirst().map(NodeRemoval::howToRefill).orElse("");
     return Rejection.failedPrecondition(
         """
         node %s has the pinned %s.
         If its machine lives, join it first: the new node takes the pins over once this one is Down.
+        %sAfter --force, tasks start elsewhere at once, empty or on a copy that another node has"""
+            .formatted(node.displayName(), listed(pinned), own + member));
+  }
+
+  private static String howToRestore(LocalData data) {
+    return """
         If the data is lost, give up each with "%s", and restore it.
         If another node has it, scale its services to 0 and move the label %s there.
-        After --force, tasks start elsewhere at once, empty or on a copy that another node has"""
-            .formatted(
-                node.displayName(),
-                listed(pinned),
-                NodePins.resetCommand(first),
-                Label.PIN.key() + first.key()));
+        """
+        .formatted(NodePins.resetCommand(data), Label.PIN.key() + data.key());
+  }
+
+  private static String howToRefill(LocalData data) {
+    return """
+        The %s belongs to a cluster: give it up with "%s", and restore no backup while another member has the data.
+        """
+        .formatted(data.shown(), NodePins.resetCommand(data));
   }
 
   private static String listed(List<LocalData> pinned) {

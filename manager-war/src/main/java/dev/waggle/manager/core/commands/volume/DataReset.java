@@ -10,6 +10,7 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.LostData;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
@@ -41,6 +42,7 @@ public final class DataReset {
   private final Node node;
   private final DataAudience audience;
   private final boolean isDown;
+  private final boolean isOfMember;
   private final List<Task> tasks;
   private final List<String> oldCopies;
 
@@ -50,6 +52,7 @@ public final class DataReset {
     KnownData.requireAtRest(state, data);
     audience = new DataAudience(state, data);
     isDown = NodeStanding.isLost(state, node.id());
+    isOfMember = DataClaims.isOfMember(state.servicesWithPolicies().values(), data);
     oldCopies =
         state.nodes().stream()
             .filter(
@@ -155,6 +158,7 @@ public final class DataReset {
         node.displayName(),
         node.key(),
         isDown,
+        isOfMember,
         affected(audience.applications()),
         affected(audience.servers()),
         affected(audience.jobs()),

@@ -7,7 +7,6 @@ import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.Service;
 import dev.waggle.model.object.node.LeftData;
 import dev.waggle.model.policy.DataCommands;
 import dev.waggle.model.policy.Label;
@@ -37,7 +36,7 @@ public record DataLoss(LocalData data, NodeId node, boolean hasTurnedUp, String 
     for (Node node : state.nodes()) {
       for (LocalData old : NodePins.oldCopies(node)) {
         if (NodePins.note(node, old.key()).forced()) {
-          all.add(turnedUp(old, node, Optional.ofNullable(holders.get(old.key()))));
+          all.add(turnedUp(state, old, node, Optional.ofNullable(holders.get(old.key()))));
         }
       }
       for (String key : Labels.pins(node.spec())) {
@@ -69,31 +68,31 @@ public record DataLoss(LocalData data, NodeId node, boolean hasTurnedUp, String 
 
   /** A restore would replace what the other members of a cluster have written since the backup. */
   private static String remedy(ClusterState state, LocalData data) {
-    boolean ofMember =
-        state.servicesWithPolicies().stream()
-            .map(Service::spec)
-            .filter(DataClaims::replicatesItself)
-            .flatMap(spec -> DataClaims.mountedByOneSlot(spec).stream())
-            .anyMatch(own -> own.key().equals(data.key()));
-    return ofMember
+    return DataClaims.isOfMember(state.servicesWithPolicies().values(), data)
         ? "Its replica copies it from the other members, so restore a backup only if all of them were lost"
         : "Restore it, or let that machine join again";
   }
 
-  private static DataLoss turnedUp(LocalData data, Node node, Optional<Node> holder) {
+  private static DataLoss turnedUp(
+      ClusterState state, LocalData data, Node node, Optional<Node> holder) {
     String unpin =
         holder.map(own -> "\"%s\", then ".formatted(NodePins.removalCommand(data, own))).orElse("");
+    // A member's old data is behind the others, and scaling to 0 would stop them all.
+    String choice =
+        DataClaims.isOfMember(state.servicesWithPolicies().values(), data)
+            ? "Its cluster has gone on without it. Once all members are in sync,"
+            : "To go back to it, without what was written since, scale its services to 0 and run %s\"%s\". Otherwise"
+                .formatted(unpin, NodePins.command(List.of(data), node.id().value()));
     return new DataLoss(
         data,
         node.id(),
         true,
         Printable.line(
-            "the old data of %s has turned up on %s, after its node was removed by force. To go back to it, without what was written since, scale its services to 0 and run %s\"%s\". Otherwise delete it with \"%s\""
+            "the old data of %s has turned up on %s, after its node was removed by force. %s delete it with \"%s\""
                 .formatted(
                     data.shown(),
                     node.displayName(),
-                    unpin,
-                    NodePins.command(List.of(data), node.id().value()),
+                    choice,
                     DataCommands.remove(NodePins.argument(data), node.id().value()))));
   }
 }

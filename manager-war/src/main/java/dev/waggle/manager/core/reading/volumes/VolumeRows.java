@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.api.DataSize;
@@ -75,7 +76,7 @@ final class VolumeRows {
       } else {
         place.services.addAll(idle);
         advice =
-            pin.map(node -> pinAdvice(data, place))
+            pin.map(node -> pinAdvice(data, place, services))
                 .orElseGet(
                     () ->
                         hasSeveralCopies && place.presence == Presence.PRESENT
@@ -125,11 +126,13 @@ final class VolumeRows {
     return place;
   }
 
-  private Optional<Advice> pinAdvice(LocalData data, DataPlace place) {
+  private Optional<Advice> pinAdvice(LocalData data, DataPlace place, List<Service> services) {
     if (place.presence == Presence.GONE) {
       return Optional.of(
           new Advice(
-              "Its node has lost it. Scale its services to 0 and restore it there. To go on without this data",
+              DataClaims.isOfMember(services, data)
+                  ? "Its node has lost it. To let this member copy it from the others"
+                  : "Its node has lost it. Scale its services to 0 and restore it there. To go on without this data",
               Optional.of(DataCommands.reset(data.source()))));
     }
     if (place.services.isEmpty()) {

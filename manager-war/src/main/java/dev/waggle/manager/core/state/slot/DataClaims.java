@@ -9,6 +9,7 @@ import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -63,7 +64,7 @@ public final class DataClaims {
   }
 
   /** The data that each slot has for itself, without what the slots share. */
-  public static List<LocalData> mountedByOneSlot(ServiceSpec spec) {
+  private static List<LocalData> mountedByOneSlot(ServiceSpec spec) {
     List<LocalData> shared = mounted(spec, 1).stream().filter(mounted(spec, 2)::contains).toList();
     return mounted(spec).stream().filter(data -> !shared.contains(data)).toList();
   }
@@ -86,6 +87,15 @@ public final class DataClaims {
   /** Without the label, a volume for each slot may hold a shard that no other replica has. */
   public static boolean replicatesItself(ServiceSpec spec) {
     return Labels.maxUnavailable(spec).isPresent() && isClustered(spec);
+  }
+
+  /** Whether it is one member's data. The others have it, too, and newer than any backup. */
+  public static boolean isOfMember(Collection<Service> services, LocalData data) {
+    return services.stream()
+        .map(Service::spec)
+        .filter(DataClaims::replicatesItself)
+        .flatMap(spec -> mountedByOneSlot(spec).stream())
+        .anyMatch(own -> own.key().equals(data.key()));
   }
 
   boolean isEmpty() {

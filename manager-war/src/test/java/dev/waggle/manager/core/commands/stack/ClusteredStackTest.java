@@ -3,6 +3,7 @@ package dev.waggle.manager.core.commands.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.commands.move.MoveChange;
 import dev.waggle.manager.core.commands.move.MovePlan;
 import dev.waggle.manager.core.commands.node.NodeCommands;
@@ -439,6 +440,28 @@ class ClusteredStackTest {
     assertThat(DataReset.plan(world.state(), "shop_pg-1").stopped())
         .as("no member is left")
         .isNotEmpty();
+    assertThat(DataReset.plan(world.state(), "shop_pg-1").ofMember()).isTrue();
+  }
+
+  @Test
+  void a_member_that_is_reset_starts_on_the_machine_that_replaces_its_own() {
+    deploy(FILE);
+    String lost = nodeOf(1);
+    world.set(lost, NodeState.DOWN);
+    world.pass(30);
+    world.submit(DataReset.command("shop_pg-1", world.node(lost).key()));
+    world.submit(NodeCommands.remove(lost, false));
+    assertThat(pass(30)).isEqualTo(2);
+
+    Node fresh = Clusters.node("n4").build();
+    var network = world.node(nodeOf(2)).bookkeeping().network();
+    world.change(
+        draft -> draft.put(fresh.withBookkeeping(fresh.bookkeeping().withNetwork(network))));
+    Disks.upgrade(world);
+    shop.disks.settle(world);
+    world.pass(60);
+    assertThat(nodeOf(1)).isEqualTo("n4");
+    assertThat(world.warnings()).isEmpty();
   }
 
   @ParameterizedTest

@@ -117,6 +117,19 @@ class StackResetTest extends MovedProject {
   }
 
   @Test
+  void the_start_that_a_reset_prints_brings_back_what_was_deployed() {
+    String[] services = {DB, WEB, BACKUP};
+    deployAndLose(services);
+    List<String> stopped =
+        reset("shop_data").stopped().stream().map(VolumeReset.Affected::service).toList();
+    world.submit(StackSwitch.START.command("shop", new ServiceNames(stopped)));
+    world.pass(70);
+    assertThat(nodesOf("web")).hasSize(1);
+    assertThat(nodesOf("backup")).hasSize(1);
+    assertThat(deploy(services).changes()).isEmpty();
+  }
+
+  @Test
   void a_directory_that_compose_left_is_created_on_the_next_node() {
     String db = "db: {image: 'db:1', volumes: ['/srv/rows:/db']}";
     disks.fill("/srv/rows", "n2");

@@ -327,14 +327,48 @@ class RejoinedMachineTest {
     assertThat(world.warnings()).isEmpty();
   }
 
-  @Test
-  void after_force_nobody_is_told_to_restore_over_the_other_members_of_a_cluster() {
+  private void deployCluster() {
     world.deploy(
         spec(
             mounting(service("pg").replicas(3), "pg-{{.Task.Slot}}"),
             "volumes=pinned",
             "max-unavailable=1"));
     disks.settle(world);
+  }
+
+  @Test
+  void nobody_is_told_to_stop_a_cluster_for_the_old_data_of_a_member() {
+    deployCluster();
+    disks.fill("pg-3", "n1");
+    leave();
+    remove(true);
+    join(now(), List.copyOf(disks.of("n1").keySet()), List.of());
+
+    assertThat(world.warnings())
+        .filteredOn(warning -> warning.contains("old data of volume pg-"))
+        .singleElement()
+        .asString()
+        .contains("waggle volume rm")
+        .doesNotContain("scale");
+  }
+
+  @Test
+  void a_refused_removal_tells_a_members_data_from_what_needs_a_restore() {
+    deployCluster();
+    leave();
+    assertThatThrownBy(() -> remove(false))
+        .hasMessageFindingMatch("volume reset data.*restore it")
+        .hasMessageFindingMatch("volume pg-\\d belongs to a cluster.*restore no backup");
+
+    reset();
+    assertThatThrownBy(() -> remove(false))
+        .hasMessageContaining("waggle volume reset pg-")
+        .hasMessageNotContainingAny("and restore it", "scale");
+  }
+
+  @Test
+  void after_force_nobody_is_told_to_restore_over_the_other_members_of_a_cluster() {
+    deployCluster();
     leave();
     remove(true);
 

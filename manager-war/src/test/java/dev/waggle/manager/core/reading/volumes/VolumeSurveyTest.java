@@ -19,6 +19,7 @@ import dev.waggle.model.api.DataSize;
 import dev.waggle.model.api.VolumeListing;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.protocol.data.DataReport;
@@ -77,6 +78,17 @@ class VolumeSurveyTest {
     assertThat(rows(listing))
         .containsExactly("data [a] pinned GONE 0 [] []", "new [a] pinned UNWRITTEN 0 [] []");
     assertThat(commands(listing)).containsExactly("waggle volume reset data");
+  }
+
+  @Test
+  void nobody_is_told_to_stop_a_cluster_whose_member_has_lost_its_volume() {
+    has("a", "one", List.of());
+    Service plain = mounting("volume", "pg-{{.Task.Slot}}").replicas(3).build();
+    Service cluster =
+        plain.withSpec(plain.spec().withLabels(Map.of("dev.waggle.max-unavailable", "1")));
+    VolumeListing listing = list(node("a").label(PIN + "pg-1", "here"), () -> Stream.of(cluster));
+    assertThat(commands(listing)).containsExactly("waggle volume reset pg-1");
+    assertThat(listing.rows().get(0).advice().orElseThrow()).doesNotContain("Scale");
   }
 
   @Test
