@@ -103,7 +103,7 @@ adopt() {
 # says so. Its comment $2 is the way back: the former identity, and the snapshot of the former data.
 load() {
   sql -e "drop database if exists \`${database//\`/\`\`}\`" && create &&
-    query "create table $flag (id int primary key) comment '$2'" &&
+    query "create table $flag (id int primary key) comment '${2//[^0-9a-f\/-]/}'" &&
     { [ -z "$1" ] || fetch "$1" | adopt | sql --database="$database"; } && query "drop table $flag"
 }
 
@@ -141,7 +141,7 @@ restore() {
   fi
   if [ -n "$former" ]; then
     # The application can write this comment.
-    [[ $former =~ ^([0-9a-f-]+)/([0-9a-f]*)$ ]] || die "The table $flag is damaged, so nothing was restored. Drop it."
+    [[ $former =~ ^([0-9a-f-]*)/([0-9a-f]*)$ ]] || die "The table $flag is damaged, so nothing was restored. Drop it."
     old=${BASH_REMATCH[1]} aside=${BASH_REMATCH[2]}
     [ -z "$aside" ] || echo "The data from before that restore is in the snapshot ${aside:0:8}."
   fi
