@@ -80,7 +80,7 @@ class FailoverIT {
     assertThat(shop.run(WHAT_IF)).containsOnlyOnce("https://shop.test stops");
     move("## From a single database", "COMPOSE_FILE=compose.replicated.yaml\n");
     whole("the move to three members");
-    assertThat(shop.run(MANUAL.block("## Look at it", "$ ").lines().findFirst().get().substring(2)))
+    assertThat(shop.run(MANUAL.commands("## Look at it").get(0)))
         .contains("Leader", "Quorum Standby", "streaming", "Lag");
     assertThat(shop.run(WHAT_IF)).contains("shop_pg continues").doesNotContain(" stops: ");
     pgbench("three members");
@@ -257,12 +257,12 @@ class FailoverIT {
     broken = false;
   }
 
-  /** Runs the manual's steps. Its comment stands for the change of the files. */
+  /** Runs the manual's steps. The editor stands for the change of the files. */
   private void move(String heading, String files) throws IOException {
     shop.startBucket();
     customers.stopProbes(); // the manual stops all that writes
-    for (String line : MANUAL.block(heading, "waggle stack stop").lines().toList()) {
-      if (line.startsWith("#")) {
+    for (String line : MANUAL.commands(heading)) {
+      if (line.startsWith("vi ")) {
         Files.writeString(
             shop.project().resolve(".env"),
             "SITE=shop.test\nDB_PASSWORD=secret\nCOMPOSE_PROFILES=backup\n" + files);
