@@ -96,7 +96,7 @@ class ComposeAdviceTest {
 
   @Test
   void the_manual_has_the_table() throws IOException {
-    assertThat(Path.of("../../docs/guides/from-compose.md"))
+    assertThat(Path.of("../../docs/reference/compose-commands.md"))
         .content()
         .contains(Files.readString(Path.of("src/main/resources/dev/waggle/cli/compose-advice.md")));
   }
