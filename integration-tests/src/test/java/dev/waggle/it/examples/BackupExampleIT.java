@@ -50,7 +50,7 @@ class BackupExampleIT {
     sql("alter database postgres set search_path = public, pg_catalog");
     sql("create table orders as select generate_series(1, 999); grant all on orders to clerk");
     manager.run(APP + "sh -c 'echo cat >/uploads/photo; chown -R 33 /uploads'");
-    manager.run(SHOP + documented("waggle stack run --rm backup now"));
+    manager.run(SHOP + BackupManual.backUpAndList());
     sql("insert into orders values (1000)");
     manager.run("docker service update --quiet --force shop_backup");
     String snapshots = snapshots();
@@ -87,7 +87,7 @@ class BackupExampleIT {
         .engine(1)
         .run("docker run -d --network host rest-server:local --no-auth --listen " + server);
     manager.checkOut("backed-up.yaml", "/srv/shop");
-    manager.run(SHOP + "echo word >db_password; " + documented("cp -r"));
+    manager.run(SHOP + "echo word >db_password; " + BackupManual.block("", "cp -r"));
     Files.writeString(project.resolve("compose.override.yaml"), BackupManual.jobs(""));
     writeSecret(repository, "a $ecret");
     String availability = "docker node update " + example.hosts().name(1) + " --availability ";
@@ -109,15 +109,13 @@ class BackupExampleIT {
 
   private void rehearse() throws IOException {
     List<String> lines =
-        BackupManual.block("### Rehearse", "waggle")
-            .replace("deploy", "deploy --resolve-image never")
-            .replace("exec", "exec -T")
-            .replace("volume rm", "volume rm --yes")
-            .lines()
+        BackupManual.commands("## Rehearse a restore").stream()
+            .map(line -> line.replace("deploy", "deploy --resolve-image never"))
+            .map(line -> line.replace("exec", "exec -T").replace("volume rm", "volume rm --yes"))
             .toList();
     String id = manager.run(SHOP + lines.get(0) + " | grep postgres.dump | tail -1 | cut -c -8");
     manager.run(SHOP + lines.get(1));
-    manager.run(SHOP + lines.get(2).replace("ID", id));
+    manager.run(SHOP + lines.get(2).replaceFirst("[0-9a-f]{8}$", id));
     assertThat(manager.run(SHOP + lines.get(3))).contains("1000 rows");
     assertThat(manager.run("docker stack services rehearsal"))
         .doesNotContain("rehearsal_app", "rehearsal_backup ", "rehearsal_backup-uploads");
@@ -145,12 +143,14 @@ class BackupExampleIT {
 
   private void restoreAsDocumented() throws IOException {
     loseTheWorker();
-    for (String line : documented("waggle volume reset").lines().toList()) {
-      if (line.endsWith("deploy")) {
+    for (String line : BackupManual.commands("### When a machine is lost")) {
+      if (line.startsWith("waggle stack start")) {
         assertThat(manager.run("docker service ls -f name=shop_app")).contains("0/0");
       }
       String typed =
-          line.replace("reset", "reset --yes").replace("deploy", "deploy -y --resolve-image never");
+          line.replace("reset", "reset --yes")
+              .replace("host3", example.hosts().name(WORKER))
+              .replace(" web", " app");
       // The only node that is left has the old copies of the moves.
       manager
           .run(SHOP + typed)
@@ -215,10 +215,5 @@ class BackupExampleIT {
 
   private String sql(String statements) {
     return manager.run(PSQL + "-c \"" + statements + "\"");
-  }
-
-  /** Returns the manual's code block that begins with these words. */
-  private static String documented(String first) throws IOException {
-    return BackupManual.block("", first).replace("host2", example.hosts().name(WORKER));
   }
 }

@@ -43,14 +43,14 @@ class TotalLossIT {
       writeProject(manager, old.hosts().address(1, 8000));
       manager.run(blog + DEPLOY);
       upload = publish(manager);
-      manager.run(blog + BackupManual.block("", "waggle stack run --rm backup now"));
+      manager.run(blog + BackupManual.backUpAndList());
     }
 
     try (ExampleSwarm fresh = ExampleSwarm.of("gone", "10.55.63", 1, 0);
         Pebble ca = Pebble.start(fresh.hosts(), authority, Duration.ofDays(1))) {
       assertThat(fresh.engine(1).run("docker volume ls -q; docker ps -aq")).isEmpty();
       Terminal manager = setUp(fresh, ca);
-      for (String line : BackupManual.block(SECTION, "waggle stack").lines().toList()) {
+      for (String line : BackupManual.commands("### Bring each project back")) {
         assertThat(manager.run("docker service ls")).doesNotContain("blog_wordpress");
         assertThat(manager.run(CURL + "-i " + SITE)).contains(" 404").doesNotContain("WordPress");
         manager.run(blog + line.replace("waggle stack deploy", DEPLOY));
@@ -59,7 +59,7 @@ class TotalLossIT {
       assertThat(manager.run(CURL + "'" + SITE + "?rest_route=/wp/v2/posts'")).contains("Bees fly");
       assertThat(manager.run(CURL + upload)).isEqualTo("honey");
       assertThat(manager.run(CURL + SITE + "wp-admin/install.php")).contains("Already Installed");
-      manager.run(blog + BackupManual.block("", "waggle stack run --rm backup now"));
+      manager.run(blog + BackupManual.backUpAndList());
     }
   }
 
