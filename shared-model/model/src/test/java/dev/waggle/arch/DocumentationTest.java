@@ -104,6 +104,7 @@ class DocumentationTest {
   static void reads_pages_and_sources() throws IOException {
     PAGES.addAll(files(ROOT.resolve("docs"), ".md"));
     PAGES.add(ROOT.resolve("README.md"));
+    PAGES.add(ROOT.resolve("CHANGELOG.md"));
     PAGES.add(ROOT.resolve("examples/README.md"));
     readModulesIn(ROOT);
     readModulesIn(ROOT.resolve("ear"));
@@ -175,6 +176,18 @@ class DocumentationTest {
       }
     }
     assertThat(broken).isEmpty();
+  }
+
+  @Test
+  void the_readme_lists_every_page_of_the_manual() throws IOException {
+    String readme = Files.readString(ROOT.resolve("README.md"));
+    String contents = readme.substring(readme.indexOf("## Documentation"));
+
+    assertThat(PAGES.stream().map(page -> ROOT.relativize(page).toString()))
+        .filteredOn(page -> page.matches("docs/(guides|operation|reference)/.*"))
+        .isNotEmpty()
+        .filteredOn(page -> !contents.contains("(" + page + ")"))
+        .isEmpty();
   }
 
   private static List<String> unknown(Path page, List<String> lines) {
