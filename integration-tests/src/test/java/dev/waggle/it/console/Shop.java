@@ -131,8 +131,12 @@ final class Shop implements AutoCloseable {
         "POST", "/waggle/v1/services/" + service + "/update", "{\"Replicas\":" + replicas + "}");
   }
 
+  /** On a busy machine the removal of many tasks can time out, and take effect all the same. */
   void remove(String service) {
-    swarm.send("DELETE", "/services/" + service, "");
+    Browser.soon("the removal of " + service)
+        .until(
+            () -> swarm.api(1).send("DELETE", "/services/" + service, "").status(),
+            status -> status == 200 || status == 404);
   }
 
   JsonNode spec(String service) {
