@@ -35,6 +35,11 @@ etcd --name "$me" --data-dir $home --log-level error --auto-compaction-retention
   --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls "http://$me:2379" \
   --initial-cluster "$me=$url,$one=http://$one:2380,$other=http://$other:2380" --initial-cluster-state $state &
 etcd=$!
+# Patroni crashes if it meets a new cluster that has not yet agreed on its version.
+until get 127.0.0.1:2379/version 2>/dev/null | jq -e '.etcdcluster | test("^[0-9]")' >/dev/null; do
+  kill -0 $etcd
+  sleep 1
+done
 
 password=$(<"$POSTGRES_PASSWORD_FILE")
 # The API is announced by address. Patroni caches a peer's name for ten minutes, and would elect nobody meanwhile.
