@@ -1,6 +1,7 @@
 package dev.waggle.it.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.StreamSupport;
 
 /** A small shop on a swarm, and a browser in which its administrator anna is signed in. */
@@ -133,10 +135,16 @@ final class Shop implements AutoCloseable {
 
   /** On a busy machine the removal of many tasks can time out, and take effect all the same. */
   void remove(String service) {
+    AtomicInteger tries = new AtomicInteger();
     Browser.soon("the removal of " + service)
         .until(
             () -> swarm.api(1).send("DELETE", "/services/" + service, "").status(),
-            status -> status == 200 || status == 404);
+            status -> {
+              assertThat(tries.getAndIncrement() == 0 && status == 404)
+                  .as("no " + service)
+                  .isFalse();
+              return status == 200 || status == 404;
+            });
   }
 
   JsonNode spec(String service) {
