@@ -51,8 +51,7 @@ record PlanAnswer(StackPlan stack, Forecast forecast) {
   }
 
   boolean startsAfterReset() {
-    return stack.changes().stream()
-        .anyMatch(change -> change.fields().contains(StackPlan.Field.START_AFTER_RESET));
+    return stack.changes().stream().anyMatch(StackPlan.Change::startsAfterReset);
   }
 
   List<String> lines() {

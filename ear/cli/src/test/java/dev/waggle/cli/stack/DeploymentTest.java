@@ -175,8 +175,7 @@ class DeploymentTest {
 
   @Test
   void only_a_person_starts_what_a_reset_has_stopped() {
-    String state = "{'Name':'State','Action':'update','From':'stopped by a reset','To':'started'}";
-    String plan = Session.plan("c1", Session.WEB.replace("}", ",'Fields':[" + state + "]}"));
+    String plan = Session.plan("c1", Session.WEB.replace("}", ",'Stopped':'by_reset'}"));
     user.answer("plan", plan);
     user.answer("rollback/plan", plan);
 

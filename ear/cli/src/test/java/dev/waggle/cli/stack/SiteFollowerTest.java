@@ -68,8 +68,7 @@ class SiteFollowerTest {
 
   @Test
   void a_deploy_answers_for_the_services_that_it_starts() {
-    String state = "{'Name':'State','Action':'update','From':'stopped','To':'started'}";
-    String change = Session.WEB.replace("}", ",'Fields':[" + state + "]}");
+    String change = Session.WEB.replace("}", ",'Stopped':'by_hand'}");
     user.answer("plan", Session.plan("c1", change));
     user.answer(CHECK, site("passed", UP));
 

@@ -42,12 +42,33 @@ public record StackPlan(
     }
   }
 
+  /** What had stopped a service that the plan starts. */
+  public enum Stop {
+    BY_HAND,
+    /** The service may meet empty data: nothing tells whether that was restored. */
+    BY_RESET;
+
+    public String apiName() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
   /**
    * @param type {@code network}, {@code secret}, {@code config} or {@code service}
+   * @param stopped empty unless the change starts a stopped service
    */
-  public record Change(String type, String name, Action action, List<Field> fields) {
+  public record Change(
+      String type, String name, Action action, List<Field> fields, Optional<Stop> stopped) {
+    public Change(String type, String name, Action action, List<Field> fields) {
+      this(type, name, action, fields, Optional.empty());
+    }
+
     public boolean startsService() {
-      return fields.contains(Field.START) || fields.contains(Field.START_AFTER_RESET);
+      return stopped.isPresent();
+    }
+
+    public boolean startsAfterReset() {
+      return stopped.equals(Optional.of(Stop.BY_RESET));
     }
   }
 
@@ -60,13 +81,5 @@ public record StackPlan(
   public record DataLine(String name, Optional<String> node, List<String> services, String text) {}
 
   /** A changed field, such as {@code Image} or {@code Env.DB_HOST}. Hidden values are empty. */
-  public record Field(String name, Action action, Optional<String> from, Optional<String> to) {
-    public static final Field START =
-        new Field("State", Action.UPDATE, Optional.of("stopped"), Optional.of("started"));
-
-    /** The service may meet empty data: nothing tells whether that was restored. */
-    public static final Field START_AFTER_RESET =
-        new Field(
-            "State", Action.UPDATE, Optional.of("stopped by a reset"), Optional.of("started"));
-  }
+  public record Field(String name, Action action, Optional<String> from, Optional<String> to) {}
 }

@@ -36,6 +36,7 @@ import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackPlan.Action;
 import dev.waggle.model.stack.StackPlan.Change;
 import dev.waggle.model.stack.StackPlan.Field;
+import dev.waggle.model.stack.StackPlan.Stop;
 import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;
 import java.util.ArrayList;
@@ -99,7 +100,14 @@ record ServicesWriter(
     changes.add(new Change("service", service.name(), Action.REMOVE, List.of()));
   }
 
-  private record Step(ServiceSpec spec, Optional<Service> running, List<Field> fields) {}
+  private record Step(ServiceSpec spec, Optional<Service> running, List<Field> fields) {
+    Optional<Stop> stopped() {
+      return running
+          .map(Service::spec)
+          .filter(Stopped::is)
+          .map(stored -> Stopped.isByReset(stored) ? Stop.BY_RESET : Stop.BY_HAND);
+    }
+  }
 
   /** Writes the services that changed. Returns the number of unchanged ones. */
   int writeAll() {
@@ -113,7 +121,7 @@ record ServicesWriter(
             .toList();
     boolean changed =
         !changes.isEmpty() || steps.stream().anyMatch(step -> !step.fields().isEmpty());
-    if (steps.stream().anyMatch(step -> step.fields().contains(Field.START_AFTER_RESET))) {
+    if (steps.stream().anyMatch(step -> step.stopped().equals(Optional.of(Stop.BY_RESET)))) {
       notes.add(
           Note.warning(
                   "this starts what \"waggle volume reset\" has stopped: restore the data first, or visitors meet it empty")
@@ -169,7 +177,8 @@ record ServicesWriter(
     List<Field> fields =
         StackFields.of(stack.withNames(Stopped.start(stored)), stack.withNames(spec));
     if (Stopped.is(stored)) {
-      Field starts = Stopped.isByReset(stored) ? Field.START_AFTER_RESET : Field.START;
+      String was = Stopped.isByReset(stored) ? "stopped by a reset" : "stopped";
+      Field starts = new Field("State", Action.UPDATE, Optional.of(was), Optional.of("started"));
       fields = Stream.concat(Stream.of(starts), fields.stream()).toList();
     }
     if (fields.isEmpty()
@@ -258,7 +267,7 @@ record ServicesWriter(
         .map(Note::warning)
         .filter(note -> !notes.contains(note))
         .forEach(notes::add);
-    changes.add(new Change("service", name, action, step.fields()));
+    changes.add(new Change("service", name, action, step.fields(), step.stopped()));
   }
 
   /** The label changes with the replicas, and scaling must not restart tasks. */

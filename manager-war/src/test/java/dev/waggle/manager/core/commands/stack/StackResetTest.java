@@ -99,7 +99,7 @@ class StackResetTest extends MovedProject {
     assertThat(problems()).containsExactly("shop_backup");
     StackPlan plan = deploy(DB, WEB, BACKUP);
     assertThat(plan.changes())
-        .filteredOn(change -> change.fields().contains(StackPlan.Field.START_AFTER_RESET))
+        .filteredOn(StackPlan.Change::startsAfterReset)
         .extracting(StackPlan.Change::name)
         .containsExactly("shop_backup");
     assertThat(plan.notes()).anyMatch(note -> note.text().contains("restore the data first"));
