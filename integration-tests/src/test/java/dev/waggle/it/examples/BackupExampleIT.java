@@ -111,7 +111,7 @@ class BackupExampleIT {
     List<String> lines =
         BackupManual.commands("## Rehearse a restore").stream()
             .map(line -> line.replace("deploy", "deploy --resolve-image never"))
-            .map(line -> line.replace("exec", "exec -T").replace("volume rm", "volume rm --yes"))
+            .map(line -> line.replace("exec", "exec -T").replace(" down ", " down --yes "))
             .toList();
     String id = manager.run(SHOP + lines.get(0) + " | grep postgres.dump | tail -1 | cut -c -8");
     manager.run(SHOP + lines.get(1));
@@ -119,7 +119,8 @@ class BackupExampleIT {
     assertThat(manager.run(SHOP + lines.get(3))).contains("1000 rows");
     assertThat(manager.run("docker stack services rehearsal"))
         .doesNotContain("rehearsal_app", "rehearsal_backup ", "rehearsal_backup-uploads");
-    lines.stream().skip(4).forEach(line -> manager.run(SHOP + line));
+    assertThat(manager.run(SHOP + lines.get(4))).containsOnlyOnce("Removed volume");
+    assertThat(manager.run("waggle volume ls")).contains("shop_data").doesNotContain("rehearsal");
   }
 
   private void loseTheWorker() {
