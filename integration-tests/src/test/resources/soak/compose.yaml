@@ -1,12 +1,14 @@
-# The project of `make soak`: proxy -> app -> cache and db. Docker Compose runs it first, then Waggle.
+# The project of `make soak`: proxy -> app -> cache and db. A cron job writes to reports.
+include:
+  - path: [../../../../../examples/postgres/compose.yaml, on-managers.yaml]
+
 x-health: &health {interval: 30s, timeout: 30s, start_period: 3m, start_interval: 2s}
 x-rolling: &rolling {order: start-first, parallelism: 3}
 x-sql: &sql
   image: ${REGISTRY}/db:1
-  entrypoint: [sh, -c, 'PGPASSWORD=$$(cat /run/secrets/password) exec psql -h db -d postgres -c "$$0"']
+  entrypoint: [sh, -c, 'PGPASSWORD=$$(cat /run/secrets/db_password) exec psql -U postgres "$$@"', psql]
   environment: {PGCONNECT_TIMEOUT: 15}
-  secrets: [password]
-  networks: [back]
+  secrets: [db_password]
 
 services:
   proxy:
@@ -27,8 +29,8 @@ services:
   app:
     build: {context: app, network: none, args: {BUILD: "${BUILD}"}}
     command: gunicorn --bind :8000 --threads 4 --timeout 120 --chdir /srv ${MODULE:-app}:serve
-    secrets: [password, token]
-    networks: [front, back]
+    secrets: [db_password, token]
+    networks: [front, default]
     depends_on:
       cache: {condition: service_healthy}
       migrate: {condition: service_completed_successfully}
@@ -45,24 +47,20 @@ services:
   cache:
     image: ${REGISTRY}/cache:1
     command: [redis-server, --save, "", --protected-mode, "no", --hz, "1"]
-    networks: [back]
     healthcheck: {<<: *health, test: [CMD, redis-cli, ping]}
     deploy: {update_config: *rolling}
 
-  db:
+  reports: # a single PostgreSQL, which Docker Compose runs first
     image: ${REGISTRY}/db:1
-    command: sh /srv/db.sh
+    command: sh /srv/reports.sh
     stop_signal: SIGINT
-    volumes: ["data:/data", "./db.sh:/srv/db.sh:ro"]
-    secrets: [password]
-    networks: [back]
-    healthcheck: {<<: *health, test: [CMD, pg_isready, -h, 127.0.0.1, -d, postgres]}
+    volumes: ["data:/data", "./reports.sh:/srv/reports.sh:ro"]
+    secrets: [db_password]
+    healthcheck: {<<: *health, test: [CMD, pg_isready, -h, 127.0.0.1, -U, postgres]}
 
   migrate:
     <<: *sql
-    command:
-      - create table if not exists numbered (n bigint primary key);
-        create table if not exists ticks (at timestamptz default now())
+    command: [-h, db, -c, create table if not exists numbered (n bigint primary key)]
     depends_on:
       db: {condition: service_healthy}
     deploy:
@@ -71,20 +69,18 @@ services:
 
   tick:
     <<: *sql
-    command: [insert into ticks default values]
+    command: [-h, reports, -c, insert into ticks default values]
     deploy:
       mode: replicated-job
       labels: {dev.waggle.cron: "* * * * *"}
 
 networks:
   front:
-  back:
   web: {external: true}
 volumes:
   data:
 
 secrets:
-  password: {environment: PASSWORD}
   token: {environment: TOKEN}
   login:
     file: ${LOGIN}

@@ -10,14 +10,15 @@ import psycopg2  # type: ignore
 import redis  # type: ignore
 
 TIMEOUT = 15
-PASSWORD = Path("/run/secrets/password").read_text()
+PASSWORD = Path("/run/secrets/db_password").read_text()
 RELEASE = f"{os.environ['BUILD']}/{Path('/run/secrets/token').read_text()}"
 
 
 class Database:
     """One connection, kept for as long as it works."""
 
-    def __init__(self) -> None:
+    def __init__(self, host: str) -> None:
+        self.host = host
         self.lock = threading.Lock()
         self.connection: Any = None
 
@@ -26,8 +27,8 @@ class Database:
             try:
                 if self.connection is None:
                     self.connection = psycopg2.connect(
-                        host="db",
-                        dbname="postgres",
+                        host=self.host,
+                        user="postgres",
                         password=PASSWORD,
                         connect_timeout=TIMEOUT,
                         tcp_user_timeout=TIMEOUT * 1000,
@@ -43,7 +44,7 @@ class Database:
                 raise
 
 
-DATABASE = Database()
+DATABASE = Database("db")
 
 
 def write(number: int) -> str:
@@ -66,7 +67,8 @@ def answer(path: str) -> str:
     if path == "/rows":
         return "\n".join(map(str, DATABASE.query("select n from numbered")))
     if path == "/ticks":
-        return str(DATABASE.query("select count(distinct date_trunc('minute', at)) from ticks")[0])
+        minutes = "select distinct extract(epoch from at)::bigint / 60 from ticks"
+        return "\n".join(map(str, Database("reports").query(minutes)))
     return work() if path == "/work" else RELEASE
 
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -66,14 +67,14 @@ record Changes(Site site, Shop shop, Clients clients) {
   }
 
   String cron() {
-    int before = ticks();
-    soon("a run of the cron job", () -> assertThat(ticks()).isGreaterThan(before));
-    return "run " + (before + 1) + " has written its row";
+    int before = ticks().size();
+    soon("a run of the cron job", () -> assertThat(ticks()).hasSizeGreaterThan(before));
+    return "run " + before + " has written its row";
   }
 
-  /** Returns the number of minutes in which the cron job has written a row. */
-  int ticks() {
-    return Integer.parseInt(clients.get("/ticks"));
+  /** Returns the minutes in which the cron job or Docker Compose has written a row. */
+  List<Long> ticks() {
+    return clients.get("/ticks").lines().map(Long::valueOf).toList();
   }
 
   String autoscale() throws IOException {

@@ -11,8 +11,9 @@ record Event(Kind kind, int chance) {
   enum Kind {
     ROTATE_CA,
     FILL_REVISIONS,
-    MOVE_DATABASE,
+    MOVE_VOLUME,
     BLACKOUT,
+    CUT_PRIMARY,
     RENEW_CERTIFICATES,
     DEPLOY,
     ROLLBACK,
@@ -21,6 +22,7 @@ record Event(Kind kind, int chance) {
     CRON,
     AUTOSCALE,
     BACKUP,
+    UPDATE_DATABASE,
     DRAIN_AND_REBALANCE,
     STOP_NODE,
     KILL_NODE,

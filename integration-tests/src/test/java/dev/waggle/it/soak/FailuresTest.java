@@ -15,9 +15,9 @@ class FailuresTest {
   private static final long RECOVERY = 200 + Outage.RECOVERY.toSeconds();
 
   /** Returns a fault that starts at second 100 and ends at second 200. */
-  private static Episode fault(boolean database, long end) {
+  private static Episode fault(boolean everywhere, long end) {
     return new Episode(
-        "fault", at(90), at(end), Optional.of(new Outage(STRUCK, database, at(100), at(200))));
+        "fault", at(90), at(end), Optional.of(new Outage(STRUCK, everywhere, at(100), at(200))));
   }
 
   private static Instant at(long second) {
@@ -53,7 +53,7 @@ class FailuresTest {
   }
 
   @Test
-  void without_the_database_all_machines_have_the_time_of_a_recovery() {
+  void a_fault_that_hits_all_machines_gives_each_the_time_of_a_recovery() {
     assertThat(excused(fault(true, 999), OTHER, RECOVERY)).isTrue();
     assertThat(excused(fault(true, 999), OTHER, RECOVERY + 1)).isFalse();
   }

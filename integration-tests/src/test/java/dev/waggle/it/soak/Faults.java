@@ -8,6 +8,7 @@ import dev.waggle.it.compat.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,9 @@ final class Faults {
   private final Shop shop;
   private final HostRegistries registry;
   private final Clients clients;
-  private int database;
+  private final Members members;
+  private int reports;
+  private long minutesWithoutReports;
   private Optional<Outage> outage = Optional.empty();
 
   Faults(Site site, Shop shop, HostRegistries registry, Clients clients) {
@@ -27,12 +30,18 @@ final class Faults {
     this.shop = shop;
     this.registry = registry;
     this.clients = clients;
-    database = shop.machinesOf("db").get(0);
+    members = new Members(site);
+    reports = shop.machinesOf("reports").get(0);
   }
 
-  /** The machine that the database is pinned to. */
-  int database() {
-    return database;
+  /** The machine that the single database is pinned to. */
+  int reports() {
+    return reports;
+  }
+
+  /** The minutes that events without an outage have kept the cron job from its database. */
+  long minutesWithoutReports() {
+    return minutesWithoutReports;
   }
 
   /** Returns and clears the outage of the last event. */
@@ -42,19 +51,25 @@ final class Faults {
     return taken;
   }
 
-  private void healed(int host, Instant struck) {
-    outage = Optional.of(new Outage(host, host == database, struck, Instant.now()));
+  private void healed(int host, boolean everywhere, Instant struck) {
+    outage = Optional.of(new Outage(host, everywhere, struck, Instant.now()));
   }
 
-  /** Moves the database to a worker. The old copy stays, and must never be used again. */
-  String moveDatabase() {
+  private void disturbed(int host, Instant struck) {
+    if (host == reports) {
+      minutesWithoutReports += Duration.between(struck, Instant.now()).toMinutes() + 2;
+    }
+  }
+
+  /** Moves the single database to a worker. The old copy stays, and must never be used again. */
+  String moveVolume() {
     int target = site.swarm().workers().get(0);
     Instant struck = Instant.now();
     try {
       site.waggle("", "volume move --yes shop_data " + site.name(target)).required();
-      database = target;
+      reports = target;
     } finally {
-      healed(database, struck);
+      disturbed(reports, struck);
     }
     return "it runs on " + site.name(target);
   }
@@ -62,7 +77,7 @@ final class Faults {
   /** Cuts the power of all machines at once. Their disks lose unsynced writes. */
   String blackout() throws IOException {
     Set<String> tasks = shop.running().keySet();
-    Path canary = site.disk(database).resolve("canary");
+    Path canary = site.disk(reports).resolve("canary");
     Files.writeString(canary, "written without fsync");
     Instant struck = Instant.now();
     site.hosts().blackoutAndWipe();
@@ -72,11 +87,9 @@ final class Faults {
       site.nodes().launch(host);
     }
     site.swarm().machines().forEach(site.nodes()::awaitAnswer);
-    healed(database, struck);
+    healed(reports, true, struck);
     awaitReplaced(tasks);
-    return "all tasks are new; the database's disk has "
-        + (forgot ? "lost" : "kept")
-        + " an unsynced file";
+    return "all tasks are new; a disk has " + (forgot ? "lost" : "kept") + " an unsynced file";
   }
 
   /** Powers the machine off until the others have taken over its tasks. */
@@ -95,17 +108,16 @@ final class Faults {
                 .hasSizeGreaterThanOrEqualTo(Shop.REPLICAS)
                 .doesNotContain(host);
           });
-      if (host == database) {
-        assertThat(shop.running("db", asked)).as("a database without its volume").isEmpty();
-      } else {
-        clients.awaitServed(others, shop.release());
+      clients.awaitServed(others, shop.release());
+      if (host == reports) {
+        assertThat(shop.running("reports", asked)).as("a database without its volume").isEmpty();
       }
     } finally {
       site.hosts().powerOn(host);
       registry.launch(host);
       site.nodes().launch(host);
       site.nodes().awaitAnswer(host);
-      healed(host, struck);
+      healed(host, false, struck);
     }
     return "it was Down, and its tasks ran elsewhere";
   }
@@ -121,7 +133,7 @@ final class Faults {
       Site.stopEngine(site.hosts(), host);
     } finally {
       site.hosts().startEngine(host);
-      healed(host, struck);
+      healed(host, false, struck);
     }
     awaitReplaced(Set.copyOf(tasks));
     return "its " + tasks.size() + " tasks were replaced";
@@ -131,7 +143,21 @@ final class Faults {
     soon("new tasks", () -> assertThat(shop.running().keySet()).noneMatch(tasks::contains));
   }
 
-  /** Drains and reactivates a node. Requests may fail only if it runs the database. */
+  /** Replaces the members, one after the other. The primary hands over when it stops. */
+  String updateDatabase() {
+    Set<String> tasks = shop.running("pg", 1).keySet();
+    int primary = members.awaitPrimary();
+    Instant struck = Instant.now();
+    try {
+      site.waggle("", "stack restart --stack shop pg").required();
+    } finally {
+      healed(primary, true, struck);
+    }
+    awaitReplaced(tasks);
+    return "the primary is on " + site.name(members.awaitPrimary());
+  }
+
+  /** Drains and reactivates a node. A manager's drain ends the sessions of the database's proxy. */
   String drainAndRebalance(int host) {
     Instant struck = Instant.now();
     site.docker("node update --availability drain " + site.name(host));
@@ -142,19 +168,22 @@ final class Faults {
             assertThat(shop.running().values()).doesNotContain(host);
             assertThat(shop.machinesOf("app")).hasSizeGreaterThanOrEqualTo(Shop.REPLICAS);
           });
-    } finally {
-      if (host == database) {
-        healed(host, struck);
+      if (site.swarm().managers().contains(host)) {
+        healed(host, true, struck);
       }
+      clients.awaitServed(site.swarm().machines(), shop.release());
+    } finally {
+      disturbed(host, struck);
       site.docker("node update --availability active " + site.name(host));
     }
     shop.awaitBalanced();
     return "its tasks left, and one of the application came back";
   }
 
-  /** Fills a node's disk. Requests may fail only if the database shares that disk. */
+  /** Fills a node's disk. Requests may fail only if the primary shares that disk. */
   String fullDisk(int host) throws IOException {
     Path filler = site.disk(host).resolve("filler");
+    int primary = members.awaitPrimary();
     Instant struck = Instant.now();
     try {
       // fallocate takes the room without writing it, and cat takes the rest.
@@ -172,8 +201,9 @@ final class Faults {
       throw new AssertionError(e);
     } finally {
       Files.deleteIfExists(filler);
-      if (host == database) {
-        healed(host, struck);
+      disturbed(host, struck);
+      if (host == primary) {
+        healed(host, true, struck);
       }
     }
     soon("the end of the warning", () -> assertThat(status(host)).doesNotContain("the disk of"));

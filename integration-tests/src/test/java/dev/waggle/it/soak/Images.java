@@ -2,13 +2,14 @@ package dev.waggle.it.soak;
 
 import dev.waggle.it.chaos.HostRegistries;
 import dev.waggle.it.compat.Command;
+import dev.waggle.it.examples.ExampleSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Makes the project's ready-made images, and the base image of its build. */
+/** Makes the project's ready-made images, and the base images of its builds. */
 final class Images {
   private static final Path TREE = Site.RESULTS.resolve("tree.tar");
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
@@ -24,8 +25,9 @@ final class Images {
     }
   }
 
-  /** The base image stays on the first machine. The others are left only in the registry. */
+  /** The base images stay on the first machine. The others are left only in the registry. */
   static void publish(Site site, HostRegistries registry) {
+    new ExampleSwarm(site.swarm()).load(List.of(1), "postgres:18.6-trixie");
     site.onEngine(
         "docker import -c 'USER shop' -c 'ENV PATH=/usr/lib/postgresql/15/bin:/usr/sbin:/usr/bin:/bin' %s tree"
             .formatted(TREE));

@@ -7,10 +7,10 @@ import java.time.Instant;
  * A fault's window for failed requests. {@code docs/design/soak.md} explains the bounds.
  *
  * @param machine the affected machine
- * @param database whether that machine runs the only database
+ * @param everywhere whether the other machines cannot take over before it is healed
  * @param healed when its node or engine answered again, or it had disk space or was active again
  */
-record Outage(int machine, boolean database, Instant struck, Instant healed) {
+record Outage(int machine, boolean everywhere, Instant struck, Instant healed) {
   /** The time allowed for the other machines to take over. */
   static final Duration FAILOVER = Duration.ofSeconds(60);
 
@@ -19,7 +19,7 @@ record Outage(int machine, boolean database, Instant struck, Instant healed) {
 
   /** Returns the time after which no new request to that machine may fail. */
   Instant bound(int asked) {
-    return database || asked == machine ? healed.plus(RECOVERY) : struck.plus(FAILOVER);
+    return everywhere || asked == machine ? healed.plus(RECOVERY) : struck.plus(FAILOVER);
   }
 
   boolean allowsFailureOf(Request request) {

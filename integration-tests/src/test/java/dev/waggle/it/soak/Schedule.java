@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 final class Schedule {
   /**
    * A blackout restarts every node, so a later one would hide what has leaked. It follows the move,
-   * whose copy must be fsynced by then.
+   * whose copy must be fsynced by then. Later the primary may be on a machine that is spared.
    */
   static final List<Event> OPENING =
-      fixed(Kind.ROTATE_CA, Kind.FILL_REVISIONS, Kind.MOVE_DATABASE, Kind.BLACKOUT);
+      fixed(Kind.ROTATE_CA, Kind.FILL_REVISIONS, Kind.MOVE_VOLUME, Kind.BLACKOUT, Kind.CUT_PRIMARY);
 
   /** Before each measurement: a node's first renewal loads 4 MB of classes and their manifest. */
   static final List<Event> LEVELLING = fixed(Kind.ROTATE_CA);

@@ -16,8 +16,8 @@ final class Shop {
   /** The application's autoscaling minimum: one replica for each machine. */
   static final int REPLICAS = 5;
 
-  /** The row that is written while Docker Compose runs the project. */
-  static final long COMPOSE_ROW = -1;
+  /** The minute of the row that is written while Docker Compose runs {@code reports}. */
+  static final long COMPOSE_MINUTE = 0;
 
   private final Site site;
   private final HostRegistries registry;
@@ -29,20 +29,21 @@ final class Shop {
     this.registry = registry;
     this.site = site;
     variables =
-        "REGISTRY=%s LOGIN=%s PASSWORD=%s"
+        "REGISTRY=%s LOGIN=%s DB_PASSWORD=%s"
             .formatted(registry.name(), registry.login(), UUID.randomUUID());
   }
 
-  /** Runs the project with Docker Compose on the first machine. Only its volume stays. */
+  /** Runs {@code reports} with Docker Compose on the first machine. Only its volume stays. */
   void runByCompose() {
     site.onEngine(
         """
    export %s %s DOCKER_CONFIG=%s COMPOSE_PROJECT_NAME=shop &&
-     docker network create web && docker-compose up -d --wait proxy app &&
-     docker-compose exec -T proxy wget -qO- http://127.0.0.1:8080/write/%d </dev/null &&
-     docker-compose down --rmi local && docker network rm web
+     docker-compose up -d --wait reports &&
+     docker-compose run --rm -T tick -h reports -c 'create table ticks (at timestamptz default now())' \
+       -c 'insert into ticks values (to_timestamp(%d))' </dev/null &&
+     docker-compose down
    """
-            .formatted(variables, release.variables(), registry.configuration(), COMPOSE_ROW));
+            .formatted(variables, release.variables(), registry.configuration(), COMPOSE_MINUTE));
   }
 
   /** Returns a value of the build's argument that gives a new image. */
@@ -100,7 +101,8 @@ final class Shop {
   /** Returns the machine of each running task of all services except jobs. */
   Map<String, Integer> running() {
     Map<String, Integer> tasks = new TreeMap<>();
-    List.of("proxy", "app", "cache", "db").forEach(service -> tasks.putAll(running(service, 1)));
+    List.of("proxy", "app", "cache", "reports", "db", "pg")
+        .forEach(service -> tasks.putAll(running(service, 1)));
     return tasks;
   }
 
@@ -116,7 +118,9 @@ final class Shop {
           assertThat(machinesOf("proxy")).as("proxy").isEqualTo(site.swarm().machines());
           assertThat(machinesOf("app")).as("app").hasSizeGreaterThanOrEqualTo(REPLICAS);
           assertThat(machinesOf("cache")).as("cache").hasSize(1);
-          assertThat(machinesOf("db")).as("db").hasSize(1);
+          assertThat(machinesOf("reports")).as("reports").hasSize(1);
+          assertThat(machinesOf("db")).as("db").isEqualTo(site.swarm().managers());
+          assertThat(machinesOf("pg")).as("pg").isEqualTo(site.swarm().managers());
           assertThat(site.docker("stack services --format {{.Replicas}} https").lines())
               .containsExactlyInAnyOrder("5/5", "3/3", "1/1");
         });

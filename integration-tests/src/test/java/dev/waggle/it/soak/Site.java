@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ThrowingRunnable;
 
 /** Three managers and two workers. Each has a disk for its data directory and its volumes. */
@@ -22,7 +23,7 @@ final class Site implements AutoCloseable {
   static final Path RESULTS = Path.of("target/soak").toAbsolutePath();
 
   /** The image store leaves 2 GB free. */
-  static final int DISK_GB = 3;
+  static final int DISK_GB = 4;
 
   private static final String DISK = "mounted";
 
@@ -123,14 +124,17 @@ final class Site implements AutoCloseable {
     return new Client(nodes().socket(1), TIMEOUT);
   }
 
-  /** Polls seldom: the swarm needs the CPU time. */
   static void soon(String what, ThrowingRunnable assertion) {
-    FaultSwarm.eventually(what)
+    polling(what).untilAsserted(assertion);
+  }
+
+  /** Polls seldom: the swarm needs the CPU time. */
+  static ConditionFactory polling(String what) {
+    return FaultSwarm.eventually(what)
         .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofSeconds(2))
-        .pollInSameThread()
-        .untilAsserted(assertion);
+        .pollInSameThread();
   }
 
   @Override

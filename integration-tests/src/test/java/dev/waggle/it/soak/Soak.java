@@ -29,6 +29,7 @@ final class Soak {
   private final Changes changes;
   private final Faults faults;
   private final Certificates certificates;
+  private final Members members;
   private final Instant start = Instant.now();
   private final List<Episode> episodes = new ArrayList<>();
 
@@ -37,6 +38,7 @@ final class Soak {
 
   private final List<Measurement> measurements = new ArrayList<>();
   private final Plateau plateau = new Plateau();
+  private List<Long> ticks = List.of(Shop.COMPOSE_MINUTE);
   private long minuteOfBaseline;
 
   Soak(Changes changes, HostRegistries registry, Report report) {
@@ -47,6 +49,7 @@ final class Soak {
     clients = changes.clients();
     faults = new Faults(site, shop, registry, clients);
     certificates = new Certificates(site);
+    members = new Members(site);
   }
 
   /** The first round is played to its end, however long it takes. */
@@ -71,9 +74,9 @@ final class Soak {
     measure("end");
   }
 
-  /** Picks a follower and a worker to never restart, so faults can still hit leader and db. */
+  /** Picks a follower and a worker to never restart, so faults can hit leader and reports. */
   private void chooseWitnesses() {
-    List<Integer> exposed = List.of(site.swarm().leader(), faults.database());
+    List<Integer> exposed = List.of(site.swarm().leader(), faults.reports());
     for (List<Integer> role : List.of(site.swarm().managers(), site.swarm().workers())) {
       int host = role.stream().filter(it -> !exposed.contains(it)).findFirst().orElseThrow();
       witnesses.put(host, site.nodes().jvm(host));
@@ -96,8 +99,12 @@ final class Soak {
       case ROTATE_CA -> episode(name, certificates::rotate);
       case RENEW_CERTIFICATES -> episode(name, certificates::assertRenewed);
       case FILL_REVISIONS -> episode(name, changes::fillRevisions);
-      case MOVE_DATABASE -> episode(name, faults::moveDatabase);
+      case MOVE_VOLUME -> episode(name, faults::moveVolume);
       case BLACKOUT -> episode(name, faults::blackout);
+      case CUT_PRIMARY -> {
+        int primary = members.awaitPrimary();
+        episode(at("power cut", primary), () -> faults.powerCut(primary));
+      }
       case DEPLOY -> episode(name, changes::deploy);
       case ROLLBACK -> episode(name, changes::rollback);
       case FAILED_DEPLOY -> episode(name, changes::failedDeploy);
@@ -105,6 +112,7 @@ final class Soak {
       case CRON -> episode(name, changes::cron);
       case AUTOSCALE -> episode(name, changes::autoscale);
       case BACKUP -> episode(name, changes::backup);
+      case UPDATE_DATABASE -> episode(name, faults::updateDatabase);
       case DRAIN_AND_REBALANCE -> episode(at(name, any), () -> faults.drainAndRebalance(any));
       case STOP_NODE ->
           episode(at(name, restartable), () -> changes.restartNode(restartable, "TERM"));
@@ -118,12 +126,13 @@ final class Soak {
 
   private String at(String name, int host) {
     String role = site.swarm().managers().contains(host) ? "follower" : "worker";
-    return "%s %s (%s%s)"
+    return "%s %s (%s%s%s)"
         .formatted(
             name,
             site.name(host),
             host == site.swarm().leader() ? "leader" : role,
-            host == faults.database() ? ", db" : "");
+            host == members.awaitPrimary() ? ", primary" : "",
+            host == faults.reports() ? ", reports" : "");
   }
 
   private void episode(String name, Callable<String> action) {
@@ -159,8 +168,12 @@ final class Soak {
 
   private String recover() {
     shop.awaitRunning();
+    members.awaitPrimary();
     clients.awaitServed(site.swarm().machines(), shop.release());
-    assertThat(shop.machinesOf("db")).as("the database").containsExactly(faults.database());
+    assertThat(shop.machinesOf("reports")).as("reports").containsExactly(faults.reports());
+    List<Long> earlier = ticks;
+    ticks = changes.ticks();
+    assertThat(ticks).as("the rows of reports").containsAll(earlier);
     return "recovered";
   }
 
@@ -218,7 +231,6 @@ final class Soak {
 
   private String judgeRows(Failures failures) {
     Set<Long> stored = clients.get("/rows").lines().map(Long::valueOf).collect(Collectors.toSet());
-    assertThat(stored.contains(Shop.COMPOSE_ROW)).as("the row written under Compose").isTrue();
     List<Long> lost = failures.lost(stored);
     if (!lost.isEmpty()) {
       report.violation("acknowledged rows are lost: " + some(lost));
@@ -231,14 +243,14 @@ final class Soak {
   private String judgeCron() {
     long tolerated =
         episodes.stream()
-            .filter(episode -> episode.outage().isPresent())
-            .mapToLong(episode -> Duration.between(episode.start(), episode.end()).toMinutes() + 2)
-            .sum();
-    int ticks = changes.ticks();
-    assertThat((long) ticks)
-        .as("minutes with a run")
-        .isGreaterThanOrEqualTo(minutes() - tolerated - 1);
-    return "The cron job wrote in " + ticks + " minutes.";
+                .filter(episode -> episode.outage().isPresent())
+                .mapToLong(
+                    episode -> Duration.between(episode.start(), episode.end()).toMinutes() + 2)
+                .sum()
+            + faults.minutesWithoutReports();
+    long runs = ticks.size() - 1L;
+    assertThat(runs).as("minutes with a run").isGreaterThanOrEqualTo(minutes() - tolerated - 1);
+    return "The cron job wrote in " + runs + " minutes.";
   }
 
   private long minutes() {

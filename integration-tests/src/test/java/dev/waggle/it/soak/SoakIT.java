@@ -39,11 +39,11 @@ class SoakIT {
         HostRegistries registry = new HostRegistries(site.swarm());
         Https https = new Https(site)) {
       site.shortenLimits();
-      report.progress("pushing the images, and running the project with Docker Compose");
+      report.progress("pushing the images, and running a database with Docker Compose");
       Images.publish(site, registry);
       Shop shop = new Shop(site, registry);
       shop.runByCompose();
-      report.progress("setting up HTTPS, and deploying the same project");
+      report.progress("setting up HTTPS, and deploying the whole project");
       https.setUp();
       shop.deploy(shop.release());
       https.awaitCertificate();

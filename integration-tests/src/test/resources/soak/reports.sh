@@ -2,7 +2,7 @@
 set -eu
 if [ ! -d /data/pg ]; then
   rm -rf /data/new
-  initdb -D /data/new -A scram-sha-256 --pwfile /run/secrets/password
+  initdb -U postgres -D /data/new -A scram-sha-256 --pwfile /run/secrets/db_password
   echo 'host all all all scram-sha-256' >>/data/new/pg_hba.conf
   mv /data/new /data/pg
   sync -f /data
