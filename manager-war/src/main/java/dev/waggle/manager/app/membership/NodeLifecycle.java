@@ -132,6 +132,9 @@ final class NodeLifecycle implements SwarmMembership {
 
   @Override
   public void leave(boolean force) {
+    if (!force && preconditions().isBeingDemoted()) {
+      tryAwait(new NodeRequest.AwaitDemotion(), CHANGE_WAIT);
+    }
     preconditions().requireMayLeave(force);
     await(new NodeRequest.Leave(force), CHANGE_WAIT, stillRunning("leave"));
     tryAwait(new NodeRequest.AwaitCleanHost(), CHANGE_WAIT);

@@ -48,6 +48,9 @@ public sealed interface NodeRequest {
   /** Answered when the agent has had a session: then the node is listed as ready. */
   record AwaitSession(Duration timeout) implements NodeRequest {}
 
+  /** Answered when a manager that has been demoted is a worker, or after half a minute. */
+  record AwaitDemotion() implements NodeRequest {}
+
   /** Answered when the agent has removed its tasks and networks, or after half a minute. */
   record AwaitCleanHost() implements NodeRequest {}
 }

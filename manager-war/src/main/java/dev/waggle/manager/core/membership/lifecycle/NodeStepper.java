@@ -99,6 +99,8 @@ public final class NodeStepper {
       return goBack(back);
     } else if (request instanceof NodeRequest.AwaitSession await) {
       return AgentWaits.awaitSession(node, node.deadlineIn(await.timeout()));
+    } else if (request instanceof NodeRequest.AwaitDemotion) {
+      return SwarmLeave.awaitDemotion(node);
     } else if (request instanceof NodeRequest.AwaitCleanHost) {
       return AgentWaits.awaitCleanup(node);
     }

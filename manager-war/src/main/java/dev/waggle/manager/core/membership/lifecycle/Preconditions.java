@@ -8,6 +8,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.NodeIdentity;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,18 @@ public record Preconditions(LocalStatus status, NodeFacts facts) {
     if (refusal.isPresent()) {
       throw unavailable(refusal.get());
     }
+  }
+
+  /** {@code docker node demote} returns seconds before the node has become a worker. */
+  public boolean isBeingDemoted() {
+    if (status.state() instanceof LocalNodeState.Switching switching) {
+      return switching.next().raftMember().isEmpty();
+    }
+    return status
+        .identity()
+        .flatMap(self -> facts.appliedState().flatMap(state -> state.nodes().get(self.nodeId())))
+        .filter(listed -> listed.spec().wantedRole() == Role.WORKER)
+        .isPresent();
   }
 
   private LeaverState leaverState() {

@@ -20,11 +20,22 @@ final class SwarmLeave {
   private static final int TRIES = 5;
   private static final Duration RETRY = Duration.ofMillis(300);
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration DEMOTION_TIMEOUT = Duration.ofSeconds(30);
 
   /** The attempts to leave the voters. Those during an election are not {@code counted}. */
   private record Attempts(long deadline, int counted, boolean hadQuorum) {}
 
   private SwarmLeave() {}
+
+  static Flow awaitDemotion(LocalNode node) {
+    return awaitDemotion(node, node.deadlineIn(DEMOTION_TIMEOUT));
+  }
+
+  private static Flow awaitDemotion(LocalNode node, long deadline) {
+    return Preconditions.of(node).isBeingDemoted() && !node.isPast(deadline)
+        ? flow().pause(RETRY).then(() -> awaitDemotion(node, deadline))
+        : flow();
+  }
 
   /** If the leave cannot be stored, nothing changes. */
   static Flow begin(LocalNode node, boolean force) {

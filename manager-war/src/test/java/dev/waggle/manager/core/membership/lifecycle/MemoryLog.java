@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
@@ -8,9 +7,8 @@ import dev.waggle.protocol.RaftSeat;
 import java.util.Optional;
 import java.util.Set;
 
-/** A log that holds just the cluster object. Only a lone voter leads it. */
+/** A log without entries. Only a lone voter leads it. */
 final class MemoryLog implements OpenLog {
-  private final ClusterState state = Clusters.clusterWith(Clusters.cluster());
   private final RaftSeat seat;
   private final MemoryNode node;
 
@@ -21,7 +19,7 @@ final class MemoryLog implements OpenLog {
 
   @Override
   public ClusterState state() {
-    return state;
+    return node.state;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
+import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.CopyLog;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.DropLogCopy;
@@ -34,6 +35,7 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
 import dev.waggle.manager.core.membership.raft.DamagedLogException;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.protocol.Epoch;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity;
@@ -55,6 +57,7 @@ public final class MemoryNode implements NodeFacts {
   boolean portOpen;
   boolean logDamaged;
   boolean elected = true;
+  ClusterState state = Clusters.clusterWith(Clusters.cluster());
   Optional<String> logFailure = Optional.empty();
 
   public MemoryNode(Optional<NodeIdentity> identity) {
