@@ -199,7 +199,7 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
     ContainerSpec container = spec.taskTemplateOrEmpty().containerOrEmpty();
     ContainerSpec others = other.taskTemplate().containerOrEmpty();
     boolean isTool =
-        state.serviceNamed(service.name()).isEmpty()
+        (spec.isJob() || state.serviceNamed(service.name()).isEmpty())
             && !wordsOf(container).isEmpty()
             && !wordsOf(container).equals(wordsOf(others));
     return own.isTwinOf(its) || (own.hasImageOf(its) && !isTool);

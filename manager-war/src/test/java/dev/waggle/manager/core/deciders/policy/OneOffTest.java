@@ -17,6 +17,7 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.stack.RunRequestBuilder;
 import dev.waggle.model.task.TaskState;
@@ -159,6 +160,20 @@ class OneOffTest {
     run(DUMP.withDetach(true));
     world.submit(ServiceCommands.remove("db"));
     assertThat(existsAfter(0)).isFalse();
+  }
+
+  @Test
+  void a_cron_job_with_a_command_of_its_own_runs_by_hand_beside_the_server() {
+    ServiceSpec job = spec(mounting(service("check").job(1, 1), "data-1"), "cron=manual");
+    TaskSpec task = job.taskTemplateOrEmpty();
+    world.deploy(job);
+    assertThatThrownBy(() -> create(BARE.withService("check"))).hasMessageContaining("db is using");
+    world.deploy(
+        job.withTaskTemplate(
+            task.withContainerSpec(
+                task.containerOrEmpty().withArgs(Optional.of(List.of("check"))))));
+    run(BARE.withService("check"));
+    assertThat(world.running("once")).hasSize(1);
   }
 
   @Test
