@@ -8,9 +8,11 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.stack.Reason;
 import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackStatus;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.Paths;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -136,29 +138,52 @@ public abstract class DockerStackCommand extends StackCommand {
       service.ifPresent(full -> options.add("--filter=service=" + full));
       // If all tasks have ended, their errors say more than "nothing found in stack".
       if (filters.isEmpty()
-          && service
-              .map(api::tasksOf)
-              .orElseGet(
-                  () -> api.list("/tasks", "label", Labels.STACK + "=" + stacks.get(0), Task.class))
-              .stream()
+          && service.map(api::tasksOf).orElseGet(() -> tasksOf(api, stacks.get(0))).stream()
               .anyMatch(task -> CURRENT.contains(task.desiredState()))) {
         CURRENT.forEach(state -> options.add("--filter=desired-state=" + state.apiName()));
       }
       return options;
     }
 
-    /** The current task of a crash loop has no error, and may even run. */
+    private static List<Task> tasksOf(StackApi api, String stack) {
+      return api.list("/tasks", "label", Labels.STACK + "=" + stack, Task.class);
+    }
+
     @Override
     List<String> remarks(StackApi api, List<String> stacks) {
-      return stacks.stream()
-          .filter(one -> isTable() && filters.isEmpty() && one.matches(PATH_SAFE))
-          .flatMap(one -> api.status(one).stream())
+      String stack = stacks.get(0);
+      if (!isTable() || !filters.isEmpty() || !stack.matches(PATH_SAFE)) {
+        return List.of();
+      }
+      List<Task> tasks = tasksOf(api, stack);
+      return api.status(stack).stream()
           .flatMap(status -> status.services().stream())
-          .filter(part -> part.state() != Rollout.CONVERGED || part.has(Reason.STOPPED))
-          .filter(part -> !part.text().isEmpty())
           .filter(part -> service.orElse(part.name()).equals(part.name()))
-          .map(part -> part.name() + ": " + crashLoop(api, part.name()).orElse(part.text()))
+          .flatMap(part -> remark(api, part, tasks).map(text -> part.name() + ": " + text).stream())
           .toList();
+    }
+
+    /** The current task of a crash loop has no error, and may even run. */
+    private static Optional<String> remark(StackApi api, StackStatus.Part part, List<Task> tasks) {
+      if (part.state() == Rollout.CONVERGED && !part.has(Reason.STOPPED)) {
+        return failedRun(part, tasks);
+      }
+      return Optional.of(part.text())
+          .filter(text -> !text.isEmpty())
+          .map(text -> crashLoop(api, part.name()).orElse(text));
+    }
+
+    /** A cron job has converged whatever its runs do, and a failed run leaves no current task. */
+    private static Optional<String> failedRun(StackStatus.Part part, List<Task> tasks) {
+      return tasks.stream()
+          .filter(task -> task.jobIteration().isPresent())
+          .filter(task -> task.serviceId().filter(id -> id.value().equals(part.id())).isPresent())
+          .max(Comparator.comparing(Task::createdAt))
+          .filter(task -> task.state() == TaskState.FAILED || task.state() == TaskState.REJECTED)
+          .map(
+              task ->
+                  "its last task has failed: %s. See waggle explain %s"
+                      .formatted(task.status().err().orElse("no error"), part.name()));
     }
 
     /** The status of a paused update has only its first failure. */

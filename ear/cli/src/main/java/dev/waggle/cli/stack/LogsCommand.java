@@ -115,10 +115,8 @@ public final class LogsCommand extends StackCommand {
 
   private boolean print(ServiceLog.Line line, int width, Terminal terminal) {
     if (index.isEmpty() || line.task().endsWith("." + index.get())) {
-      String prefix =
-          noPrefix
-              ? ""
-              : line.task() + " ".repeat(Math.max(0, width - line.task().length())) + " | ";
+      String task = line.task() + (line.hasEnded() ? " (ended)" : "");
+      String prefix = noPrefix ? "" : task + " ".repeat(Math.max(0, width - task.length())) + " | ";
       if (terminal.coloured() && !noColour) {
         prefix =
             "\033[" + (32 + Math.floorMod(line.task().hashCode(), 5)) + "m" + prefix + "\033[0m";

@@ -5,10 +5,20 @@ import dev.waggle.model.stack.StackName;
 import dev.waggle.model.stack.StackStatus;
 import java.util.Optional;
 
-/** The line of a Compose file that helps where a swarm is stricter than Compose. */
+/** What helps a rollout: mostly a line of the Compose file, where a swarm is stricter. */
 final class RolloutAdvice {
 
   private RolloutAdvice() {}
+
+  /** A health check with the default settings takes minutes to fail. The output tells sooner. */
+  static Optional<String> whileWaiting(String stack, StackStatus.Part part) {
+    boolean isStarting =
+        part.ready() < part.wanted() && !part.has(Reason.WAITING) && !part.has(Reason.STOPPED);
+    String logs =
+        "%s is not ready yet. To see what it prints: waggle stack logs --stack %s --tail 20 %1$s"
+            .formatted(StackName.shortName(stack, part.name()), stack);
+    return of(stack, part).or(() -> Optional.of(logs).filter(any -> isStarting));
+  }
 
   static Optional<String> of(String stack, StackStatus.Part part) {
     String key = StackName.shortName(stack, part.name());

@@ -68,14 +68,14 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
       }
       pending = parts(current, Rollout.PROGRESSING);
       if (System.nanoTime() - began > PATIENCE.toNanos()) {
-        advice(stack, pending).filter(advised::add).forEach(progress);
+        adviceWhileWaiting(stack, pending).filter(advised::add).forEach(progress);
       }
       if (!pending.isEmpty() && pending.stream().allMatch(part -> part.has(Reason.RUNS_AGAIN))) {
         return reportSuccess(current, isFresh, started);
       }
     } while (api.awaitNextPoll());
     pending.forEach(part -> terminal.printErr(line(part)));
-    advice(stack, pending).forEach(terminal::printErr);
+    adviceWhileWaiting(stack, pending).forEach(terminal::printErr);
     throw new Failure(
         Exit.UNKNOWN,
         "timed out, and revision " + revision + " still rolls out: see waggle stack ps " + stack);
@@ -117,6 +117,10 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
         .forEach(this::printLog);
     failed.forEach(part -> terminal.printErr(part.name() + " has failed: " + part.text()));
     advice(stack, parts).forEach(terminal::printErr);
+  }
+
+  private static Stream<String> adviceWhileWaiting(String stack, List<StackStatus.Part> pending) {
+    return pending.stream().flatMap(part -> RolloutAdvice.whileWaiting(stack, part).stream());
   }
 
   private static Stream<String> advice(String stack, List<StackStatus.Part> parts) {

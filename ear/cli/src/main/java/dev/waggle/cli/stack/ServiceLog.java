@@ -5,12 +5,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.waggle.cli.command.Duplex;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,12 +27,14 @@ final class ServiceLog {
   private final Duplex connection;
   private final DataInputStream stream;
   private final Map<String, String> slots = new HashMap<>();
+  private final Set<String> ended = new HashSet<>();
 
   /**
    * @param task such as {@code web.2}; without a slot, the start of the task's id follows the dot
+   * @param hasEnded whether the replica had ended when its first line came
    * @param text one character for each byte, so that no byte changes
    */
-  record Line(ServiceLog log, String time, String task, String text) {}
+  record Line(ServiceLog log, String time, String task, boolean hasEnded, String text) {}
 
   ServiceLog(StackApi api, Service service, String query) {
     this.api = api;
@@ -72,10 +77,12 @@ final class ServiceLog {
     String text = raw.endsWith("\n") ? raw.substring(0, raw.length() - 1) : raw;
     String name = StackChoice.shortName(service);
     Matcher head = LINE.matcher(text);
-    return head.lookingAt()
-        ? new Line(
-            this, head.group(1), name + "." + slotOf(head.group(2)), text.substring(head.end()))
-        : new Line(this, "", name, text);
+    if (!head.lookingAt()) {
+      return new Line(this, "", name, false, text);
+    }
+    String task = name + "." + slotOf(head.group(2));
+    return new Line(
+        this, head.group(1), task, ended.contains(head.group(2)), text.substring(head.end()));
   }
 
   static int taskWidth(Service service) {
@@ -85,8 +92,12 @@ final class ServiceLog {
 
   private String slotOf(String id) {
     if (!slots.containsKey(id) && service.spec().isReplicated()) {
-      api.tasksOf(service.id().value())
-          .forEach(task -> slots.put(task.id().value(), Long.toString(task.slot())));
+      for (Task task : api.tasksOf(service.id().value())) {
+        slots.put(task.id().value(), Long.toString(task.slot()));
+        if (task.state().isTerminal()) {
+          ended.add(task.id().value());
+        }
+      }
     }
     return slots.computeIfAbsent(id, "%.4s"::formatted);
   }

@@ -172,6 +172,37 @@ class DailyCommandsTest {
   }
 
   @Test
+  void logs_mark_the_lines_of_a_task_that_has_ended() {
+    user.answer("/tasks", task("failed", "exit 1"));
+    user.answer("/services/" + WEB + "/logs", log(1));
+    user.type("logs --index 2 web");
+    assertThat(user.out.lines()).containsExactly("web.2 (ended) | line 1");
+  }
+
+  @Test
+  void ps_tells_of_a_cron_job_whose_last_task_has_failed() {
+    String run =
+        "{'ID':'%s','ServiceID':'%s','CreatedAt':'2027-01-0%dT00:00:00Z','JobIteration':{'Index':1},"
+            + "'DesiredState':'shutdown','Status':{'State':'%s','Err':'exit 3'}}";
+    user.answer("/waggle/v1/settings", json(200, "{}"));
+    user.answer(
+        "status",
+        json(
+            200,
+            "{'Stack':'shop','Dialect':'docker','State':'converged','Services':[{'ID':'%s','Name':'shop_web','State':'converged'}]}"
+                .formatted(WEB)));
+    for (int day : List.of(1, 3)) {
+      List<String> runs =
+          List.of(run.formatted(TASK, WEB, 2, "failed"), run.formatted(DB, WEB, day, "complete"));
+      user.answer("/tasks", json(200, runs.toString()));
+      user.type("ps");
+      assertThat(user.err.contains("shop_web: its last task has failed: exit 3"))
+          .as(user.err)
+          .isEqualTo(day == 1);
+    }
+  }
+
+  @Test
   void run_attaches_before_the_start_and_removes_its_job() {
     assertThat(runUntil(COMPLETE, container("exited", 9))).as(user.err).isEqualTo(9);
     assertThat(List.of(user.out, user.err)).containsExactly("a\0\r\n", "b");

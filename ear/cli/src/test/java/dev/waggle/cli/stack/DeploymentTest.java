@@ -255,6 +255,14 @@ class DeploymentTest {
     assertThat(user.out + user.err).contains(line);
   }
 
+  @Test
+  void a_long_wait_for_a_task_names_the_command_for_its_output() {
+    user.answer("status", status(2, "progressing", "starting','Wanted':2,'Id':'s1"));
+
+    assertThat(user.type("deploy --timeout 1s")).isEqualTo(4);
+    assertThat(user.err).contains("waggle stack logs --stack shop --tail 20 web");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
