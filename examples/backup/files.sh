@@ -43,4 +43,5 @@ restore() {
   chmod "$(stat -c %a "$new/data")" /data
   sync -f /data
   echo "Restored the volume. Any former files are in its directory $aside: delete that when you no longer need it."
+  echo "If a service that uses the volume is running, restart it now: it may still have the former files open."
 }
