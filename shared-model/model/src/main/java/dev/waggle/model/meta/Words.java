@@ -69,10 +69,10 @@ public final class Words {
     return part + " of " + count(whole, noun) + " " + (part == 1 || whole == 1 ? one : many);
   }
 
-  /** "a, b and c", or for longer lists "a, b and 5 others". */
+  /** "a, b and c", or for longer lists "a, b and 5 others". A message must not fail for "none". */
   public static String names(List<String> names) {
-    if (names.size() == 1) {
-      return names.get(0);
+    if (names.size() < 2) {
+      return names.isEmpty() ? "none" : names.get(0);
     }
     int first = Math.min(names.size(), MAX_NAMES) - 1;
     return String.join(", ", names.subList(0, first))

@@ -31,5 +31,6 @@ class WordsTest {
   void more_than_three_names_are_counted() {
     assertThat(Stream.of("a", "ab", "abc", "abcd").map(all -> Words.names(List.of(all.split("")))))
         .containsExactly("a", "a and b", "a, b and c", "a, b and 2 others");
+    assertThat(Words.names(List.of())).isEqualTo("none");
   }
 }

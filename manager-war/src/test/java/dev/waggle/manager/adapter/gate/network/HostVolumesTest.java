@@ -51,6 +51,16 @@ class HostVolumesTest {
         .isCompletedWithValue(new NextHop.Answered(DockerAnswer.error(404, said)));
   }
 
+  @Test
+  void the_removal_of_a_volume_that_no_node_has_is_not_found() {
+    sources.inspected.put(Paths.LOCAL_VOLUMES, "{'Rows':[]}");
+    sources.meanwhile = () -> sources.slowLeader = Optional.empty();
+    DockerAnswer missing = DockerAnswer.error(404, "volume v not found");
+    leader.complete(missing);
+    assertThat(ClusterVolumes.remove(request()))
+        .isCompletedWithValue(new NextHop.Answered(missing));
+  }
+
   private ApiRequest request() {
     sources.slowLeader = Optional.of(leader);
     return new ApiRequest(
