@@ -17,7 +17,7 @@ final class RolloutAdvice {
     String logs =
         "%s is not ready yet. To see what it prints: waggle stack logs --stack %s --tail 20 %1$s"
             .formatted(StackName.shortName(stack, part.name()), stack);
-    return of(stack, part).or(() -> Optional.of(logs).filter(any -> isStarting));
+    return of(stack, part).or(() -> isStarting ? Optional.of(logs) : Optional.empty());
   }
 
   static Optional<String> of(String stack, StackStatus.Part part) {
