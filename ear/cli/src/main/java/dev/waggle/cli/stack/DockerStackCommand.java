@@ -12,7 +12,6 @@ import dev.waggle.model.stack.StackStatus;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.Paths;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -155,35 +154,24 @@ public abstract class DockerStackCommand extends StackCommand {
       if (!isTable() || !filters.isEmpty() || !stack.matches(PATH_SAFE)) {
         return List.of();
       }
-      List<Task> tasks = tasksOf(api, stack);
       return api.status(stack).stream()
           .flatMap(status -> status.services().stream())
           .filter(part -> service.orElse(part.name()).equals(part.name()))
-          .flatMap(part -> remark(api, part, tasks).map(text -> part.name() + ": " + text).stream())
+          .flatMap(part -> remark(api, part).map(text -> part.name() + ": " + text).stream())
           .toList();
     }
 
     /** The current task of a crash loop has no error, and may even run. */
-    private static Optional<String> remark(StackApi api, StackStatus.Part part, List<Task> tasks) {
+    private static Optional<String> remark(StackApi api, StackStatus.Part part) {
+      if (part.has(Reason.RUN_FAILED)) { // a failed run leaves no current task
+        return Optional.of(part.text() + ". See waggle explain " + part.name());
+      }
       if (part.state() == Rollout.CONVERGED && !part.has(Reason.STOPPED)) {
-        return failedRun(part, tasks);
+        return Optional.empty();
       }
       return Optional.of(part.text())
           .filter(text -> !text.isEmpty())
           .map(text -> crashLoop(api, part.name()).orElse(text));
-    }
-
-    /** A cron job has converged whatever its runs do, and a failed run leaves no current task. */
-    private static Optional<String> failedRun(StackStatus.Part part, List<Task> tasks) {
-      return tasks.stream()
-          .filter(task -> task.jobIteration().isPresent())
-          .filter(task -> task.serviceId().filter(id -> id.value().equals(part.id())).isPresent())
-          .max(Comparator.comparing(Task::createdAt))
-          .filter(task -> task.state() == TaskState.FAILED || task.state() == TaskState.REJECTED)
-          .map(
-              task ->
-                  "its last task has failed: %s. See waggle explain %s"
-                      .formatted(task.status().err().orElse("no error"), part.name()));
     }
 
     /** The status of a paused update has only its first failure. */

@@ -10,10 +10,8 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,8 +24,9 @@ final class ServiceLog {
   private final Service service;
   private final Duplex connection;
   private final DataInputStream stream;
-  private final Map<String, String> slots = new HashMap<>();
-  private final Set<String> ended = new HashSet<>();
+  private final Map<String, Replica> replicas = new HashMap<>();
+
+  private record Replica(String slot, boolean hasEnded) {}
 
   /**
    * @param task such as {@code web.2}; without a slot, the start of the task's id follows the dot
@@ -80,9 +79,9 @@ final class ServiceLog {
     if (!head.lookingAt()) {
       return new Line(this, "", name, false, text);
     }
-    String task = name + "." + slotOf(head.group(2));
-    return new Line(
-        this, head.group(1), task, ended.contains(head.group(2)), text.substring(head.end()));
+    Replica replica = replica(head.group(2));
+    String task = name + "." + replica.slot();
+    return new Line(this, head.group(1), task, replica.hasEnded(), text.substring(head.end()));
   }
 
   static int taskWidth(Service service) {
@@ -90,16 +89,19 @@ final class ServiceLog {
     return (StackChoice.shortName(service) + slot).length();
   }
 
-  private String slotOf(String id) {
-    if (!slots.containsKey(id) && service.spec().isReplicated()) {
+  /** The tasks of a job are meant to end, so they get no mark. */
+  private Replica replica(String id) {
+    if (!replicas.containsKey(id) && !service.spec().isJob()) {
       for (Task task : api.tasksOf(service.id().value())) {
-        slots.put(task.id().value(), Long.toString(task.slot()));
-        if (task.state().isTerminal()) {
-          ended.add(task.id().value());
-        }
+        String slot = service.spec().isReplicated() ? Long.toString(task.slot()) : cut(task.key());
+        replicas.put(task.key(), new Replica(slot, task.state().isTerminal()));
       }
     }
-    return slots.computeIfAbsent(id, "%.4s"::formatted);
+    return replicas.computeIfAbsent(id, unknown -> new Replica(cut(unknown), false));
+  }
+
+  private static String cut(String id) {
+    return "%.4s".formatted(id);
   }
 
   void close() {

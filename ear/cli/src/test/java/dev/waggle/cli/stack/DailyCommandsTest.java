@@ -180,26 +180,31 @@ class DailyCommandsTest {
   }
 
   @Test
-  void ps_tells_of_a_cron_job_whose_last_task_has_failed() {
-    String run =
-        "{'ID':'%s','ServiceID':'%s','CreatedAt':'2027-01-0%dT00:00:00Z','JobIteration':{'Index':1},"
-            + "'DesiredState':'shutdown','Status':{'State':'%s','Err':'exit 3'}}";
+  void logs_mark_the_ended_task_of_a_global_service_too() {
+    String global =
+        "[{'ID':'%s','Spec':{'Name':'shop_web','Labels':{'com.docker.stack.namespace':'shop'},'Mode':{'Global':{}}}}]";
+    user.answer("/services", json(200, global.formatted(WEB)));
+    user.answer("/tasks", task("failed", "exit 1"));
+    user.answer("/services/" + WEB + "/logs", log(1));
+    user.type("logs web");
+    assertThat(user.out.lines()).containsExactly("web.%.4s (ended) | line 1".formatted(TASK));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"run_failed, true", "other, false"})
+  void ps_tells_of_a_cron_job_whose_last_run_has_failed(String reason, boolean isTold) {
     user.answer("/waggle/v1/settings", json(200, "{}"));
+    user.answer("/tasks", task("failed", "exit 3"));
     user.answer(
         "status",
         json(
             200,
-            "{'Stack':'shop','Dialect':'docker','State':'converged','Services':[{'ID':'%s','Name':'shop_web','State':'converged'}]}"
-                .formatted(WEB)));
-    for (int day : List.of(1, 3)) {
-      List<String> runs =
-          List.of(run.formatted(TASK, WEB, 2, "failed"), run.formatted(DB, WEB, day, "complete"));
-      user.answer("/tasks", json(200, runs.toString()));
-      user.type("ps");
-      assertThat(user.err.contains("shop_web: its last task has failed: exit 3"))
-          .as(user.err)
-          .isEqualTo(day == 1);
-    }
+            "{'Stack':'shop','Dialect':'docker','State':'converged','Services':[{'Name':'shop_web','State':'converged','Text':'why','Reasons':['%s']}]}"
+                .formatted(reason)));
+    user.type("ps");
+    assertThat(user.err.contains("shop_web: why. See waggle explain shop_web"))
+        .as(user.err)
+        .isEqualTo(isTold);
   }
 
   @Test

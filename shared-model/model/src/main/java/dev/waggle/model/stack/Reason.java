@@ -20,7 +20,9 @@ public enum Reason implements OpenEnum {
   /** It is stopped, or its tasks are stopping. */
   STOPPED,
   /** The stop of a task is not confirmed, because its node is Down. */
-  NODE_DOWN;
+  NODE_DOWN,
+  /** The last run of a cron job has failed. Such a job has converged whatever its runs do. */
+  RUN_FAILED;
 
   public String apiName() {
     return name().toLowerCase(Locale.ROOT);
@@ -29,7 +31,7 @@ public enum Reason implements OpenEnum {
   /** Whether the text of a stored status, or of a manager up to 0.4, gives this reason. */
   boolean isIn(String text) {
     return switch (this) {
-      case OTHER, STOPPED, NODE_DOWN -> false;
+      case OTHER, STOPPED, NODE_DOWN, RUN_FAILED -> false;
       case OVERTAKEN -> FrozenText.OVERTAKEN.ends(text);
       case RUNS_AGAIN -> FrozenText.RUNS_AGAIN.ends(text);
       case WAITING -> FrozenText.WAITS.isIn(text);

@@ -31,6 +31,7 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.stack.Reason;
 import dev.waggle.model.stack.Rollout;
@@ -172,13 +173,24 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     Dependencies.Unready blocker =
         service.previousSpecServes() ? dependencies.blockerOfHold(service).orElse(null) : null;
     if (blocker == null) {
-      return progress(Rollout.CONVERGED, 0, 0, "runs by its schedule");
+      return ofLastRun();
     }
     String text = "runs its previous spec: its new spec waits for " + blocker.name();
     // The failed run of another cron job may be just what this deploy mends.
     return blocker.failed() && state.serviceNamed(blocker.name()).flatMap(Service::cron).isEmpty()
         ? progress(Rollout.FAILED, 0, 0, text + ", which has failed")
         : progress(Rollout.CONVERGED, 0, 0, text);
+  }
+
+  private Part ofLastRun() {
+    String text = "runs by its schedule";
+    return service
+        .cron()
+        .flatMap(CronState::last)
+        .filter(run -> run.result() == CronState.Result.FAILED)
+        .map(run -> text + "; its last run failed: " + TaskErrors.withoutTemplates(run.why()))
+        .map(failed -> progress(Rollout.CONVERGED, 0, 0, failed, Reason.RUN_FAILED))
+        .orElseGet(() -> progress(Rollout.CONVERGED, 0, 0, text));
   }
 
   /** Reports a crash loop. A looping service has not converged, even while its tasks run. */

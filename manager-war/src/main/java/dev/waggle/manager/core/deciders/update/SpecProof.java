@@ -207,7 +207,7 @@ public final class SpecProof {
     }
     return undecided.stream().anyMatch(task -> task.state() == TaskState.STARTING)
             && !anyOfSpec(state, service, task -> isHealthy(state, task))
-        ? Optional.of("waits for the first new task to become healthy")
+        ? Optional.of("waits for the first new task to start and pass any health check")
         : Optional.empty();
   }
 }

@@ -73,7 +73,7 @@ class StackStatusTest {
     assertThat(part("shop_web").text()).endsWith(": pulling the image: 1 of 3");
 
     report(status -> status.withState(TaskState.STARTING));
-    assertThat(part("shop_web").text()).containsAnyOf("any health check", "to become healthy");
+    assertThat(part("shop_web").text()).contains("any health check");
   }
 
   private void report(UnaryOperator<TaskStatus> change) {

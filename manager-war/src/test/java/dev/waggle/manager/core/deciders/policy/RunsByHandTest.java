@@ -5,6 +5,7 @@ import static dev.waggle.manager.core.deciders.policy.Specs.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.commands.service.OneOffCommands;
+import dev.waggle.manager.core.deciders.stack.ServiceRollout;
 import dev.waggle.manager.core.reading.console.JobsView;
 import dev.waggle.manager.core.reading.console.ViewQuery;
 import dev.waggle.manager.core.reading.console.Views;
@@ -13,8 +14,11 @@ import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.object.service.CronState.Result;
+import dev.waggle.model.stack.Reason;
+import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.stack.RunRequestBuilder;
+import dev.waggle.model.stack.StackStatus;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,6 +85,22 @@ class RunsByHandTest {
     assertThat(cron().unsuccessfulRuns()).isOne();
     run(NOW, TaskState.COMPLETE);
     assertThat(cron().unsuccessfulRuns()).isZero();
+  }
+
+  @Test
+  void the_stacks_status_names_a_failed_run_until_one_succeeds() {
+    deploy("cron=manual");
+    failScheduledRun();
+    assertThat(status().state()).isEqualTo(Rollout.CONVERGED);
+    assertThat(status().has(Reason.RUN_FAILED)).isTrue();
+    assertThat(status().text()).contains("its last run failed").endsWith("exit status 1");
+    run(BARE, TaskState.COMPLETE);
+    assertThat(status().has(Reason.RUN_FAILED)).isFalse();
+    assertThat(status().text()).isEqualTo("runs by its schedule");
+  }
+
+  private StackStatus.Part status() {
+    return new ServiceRollout(world.state(), world.stored("backup"), 0).progress();
   }
 
   static Stream<RunRequest> others() {
