@@ -8,7 +8,6 @@ import dev.waggle.it.compat.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +21,7 @@ final class Faults {
   private final Clients clients;
   private final Members members;
   private int reports;
-  private long minutesWithoutReports;
+  private boolean hitReports;
   private Optional<Outage> outage = Optional.empty();
 
   Faults(Site site, Shop shop, HostRegistries registry, Clients clients) {
@@ -39,9 +38,11 @@ final class Faults {
     return reports;
   }
 
-  /** The minutes that events without an outage have kept the cron job from its database. */
-  long minutesWithoutReports() {
-    return minutesWithoutReports;
+  /** Returns and clears whether the last event may have kept the cron job from its database. */
+  boolean takeHitOfReports() {
+    boolean taken = hitReports;
+    hitReports = false;
+    return taken;
   }
 
   /** Returns and clears the outage of the last event. */
@@ -55,22 +56,12 @@ final class Faults {
     outage = Optional.of(new Outage(host, everywhere, struck, Instant.now()));
   }
 
-  private void disturbed(int host, Instant struck) {
-    if (host == reports) {
-      minutesWithoutReports += Duration.between(struck, Instant.now()).toMinutes() + 2;
-    }
-  }
-
   /** Moves the single database to a worker. The old copy stays, and must never be used again. */
   String moveVolume() {
     int target = site.swarm().workers().get(0);
-    Instant struck = Instant.now();
-    try {
-      site.waggle("", "volume move --yes shop_data " + site.name(target)).required();
-      reports = target;
-    } finally {
-      disturbed(reports, struck);
-    }
+    hitReports = true;
+    site.waggle("", "volume move --yes shop_data " + site.name(target)).required();
+    reports = target;
     return "it runs on " + site.name(target);
   }
 
@@ -173,7 +164,7 @@ final class Faults {
       }
       clients.awaitServed(site.swarm().machines(), shop.release());
     } finally {
-      disturbed(host, struck);
+      hitReports = host == reports;
       site.docker("node update --availability active " + site.name(host));
     }
     shop.awaitBalanced();
@@ -201,7 +192,7 @@ final class Faults {
       throw new AssertionError(e);
     } finally {
       Files.deleteIfExists(filler);
-      disturbed(host, struck);
+      hitReports = host == reports;
       if (host == primary) {
         healed(host, true, struck);
       }

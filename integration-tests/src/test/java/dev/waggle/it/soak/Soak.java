@@ -40,6 +40,7 @@ final class Soak {
   private final Plateau plateau = new Plateau();
   private List<Long> ticks = List.of(Shop.COMPOSE_MINUTE);
   private long minuteOfBaseline;
+  private long minutesExcusedForCron;
 
   Soak(Changes changes, HostRegistries registry, Report report) {
     this.changes = changes;
@@ -139,7 +140,11 @@ final class Soak {
     Instant began = Instant.now();
     String seen = attempt(name, action);
     attempt("recovery from " + name, this::recover);
-    episodes.add(new Episode(name, began, Instant.now(), faults.takeOutage()));
+    Episode episode = new Episode(name, began, Instant.now(), faults.takeOutage());
+    episodes.add(episode);
+    if (faults.takeHitOfReports() || episode.outage().isPresent()) {
+      minutesExcusedForCron += Duration.between(began, episode.end()).toMinutes() + 2;
+    }
     // The opening's ten builds would hide a slow growth.
     if (!witnesses.isEmpty()) {
       attempt("sizes after " + name, this::sample);
@@ -239,17 +244,12 @@ final class Soak {
         .formatted(failures.acknowledged().size(), lost.size(), failures.unexpected().size());
   }
 
-  /** Checks the cron job. It may miss a run in each minute that an outage touches. */
+  /** Checks the cron job. It may miss a run in each minute of an outage, or of a hit on reports. */
   private String judgeCron() {
-    long tolerated =
-        episodes.stream()
-                .filter(episode -> episode.outage().isPresent())
-                .mapToLong(
-                    episode -> Duration.between(episode.start(), episode.end()).toMinutes() + 2)
-                .sum()
-            + faults.minutesWithoutReports();
     long runs = ticks.size() - 1L;
-    assertThat(runs).as("minutes with a run").isGreaterThanOrEqualTo(minutes() - tolerated - 1);
+    assertThat(runs)
+        .as("minutes with a run")
+        .isGreaterThanOrEqualTo(minutes() - minutesExcusedForCron - 1);
     return "The cron job wrote in " + runs + " minutes.";
   }
 
