@@ -292,6 +292,7 @@ class DebianIT extends Scenes {
   @Test
   @Order(10)
   void an_ordinary_user_runs_waggle_up_from_an_installation() {
+    root.run("runuser -u bob -- env HOME=/home/bob /opt/waggle/bin/waggle prepare");
     root.run("systemd-run -u up --uid=bob /opt/waggle/bin/waggle up --nodes 1");
     try {
       root.until("journalctl -o cat -u up", "the next waggle up resumes");
