@@ -201,6 +201,7 @@ final class DataLifeWorkload {
               () -> "the shop " + DOES_NOT_RUN + ", as a former node keeps it: " + refusal);
     }
     fleet.machines().forEach(this::removeStrangers);
+    remedies.makeRoom();
     remedies.createDirectories();
     world.pass(Budgets.SESSION);
     world.invariants().require(changes.deployShop(), "the shop " + DOES_NOT_RUN + ": no deploy");

@@ -8,6 +8,7 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.api.VolumeReset;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
@@ -58,12 +59,23 @@ record Remedies(Operator operator, Fleet fleet, RowChecks rows, Set<Met> met) {
     }
   }
 
+  /** If every node has a copy that was given up, the task waits and says to delete one. */
+  void makeRoom() {
+    for (String source : rows.sources()) {
+      String key = LocalData.named(source).key();
+      if (world().state().nodes().stream().allMatch(node -> NodePins.isGivenUp(node, key))) {
+        world().trace().line("operator", "removes the manager's copy of " + source);
+        copies().remove(source, Optional.of(fleet.manager().host().id().value()), false, false);
+        rows.requireKept(source);
+      }
+    }
+  }
+
   /** Runs the {@code waggle volume rm --old} that a move has printed, however long ago. */
   void removeOldCopy(String source, Machine machine) {
     world().trace().line("operator", "removes the old copy of " + source + " on " + machine);
     try {
-      new CopyCommands(new Calls(operator), fleet, new Copier(world(), fleet))
-          .remove(source, Optional.of(machine.host().id().value()), true, false);
+      copies().remove(source, Optional.of(machine.host().id().value()), true, false);
       met.add(Met.OLD_COPY_REMOVED);
     } catch (RejectedException refused) {
       world().trace().line("operator", "nothing is removed: " + refused.getMessage());
@@ -105,6 +117,10 @@ record Remedies(Operator operator, Fleet fleet, RowChecks rows, Set<Met> met) {
     operator.label(holder.host().id(), pin, Optional.of("here"));
     rows.pinnedByHand(data.source());
     met.add(Met.PINNED_BY_HAND);
+  }
+
+  private CopyCommands copies() {
+    return new CopyCommands(new Calls(operator), fleet, new Copier(world(), fleet));
   }
 
   private Simulation world() {
