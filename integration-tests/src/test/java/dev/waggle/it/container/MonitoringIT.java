@@ -106,11 +106,11 @@ class MonitoringIT {
     String handbook = Files.readString(ROOT.resolve("docs/operation/monitoring.md"));
     List<String> served = names("(?m)(?<=^|^# TYPE )waggle_\\w+", scrape);
     // A plain process takes no limits, so those metrics have no sample here. Nor has an external
-    // CA, a registry secret or lost data.
+    // CA, a registry secret, lost data or a site. HttpsExampleIT reads those of a site.
     String named =
         (Files.readString(RULES) + handbook)
             .replaceAll(
-                "waggle_service_\\w+_limit_\\w+|waggle_external_ca_up|waggle_registry_secret_refused|waggle_data_\\w+",
+                "waggle_(service_\\w+_limit_\\w+|external_ca_up|registry_secret_refused|(data|site)_\\w+)",
                 "");
     assertThat(served).containsAll(names("waggle_\\w+\\b(?!\\()", named));
     assertThat(handbook).contains(names("(?m)(?<=^# TYPE )waggle_\\w+", scrape));

@@ -64,7 +64,9 @@ class ImagesIT {
     assertThat(readAsWorker(first, first.layer())).isEqualTo("200");
     assertThat(readAsWorker(first, second.layer())).isEqualTo("404");
     assertThat(readAsWorker(second, second.layer())).isEqualTo("404");
-    assertThat(manager.run("docker service ps site_web copy")).doesNotContain("Rejected", "Failed");
+    assertThat(manager.run("docker service ps site_web")).doesNotContain("Rejected", "Failed");
+    assertThat(manager.run("docker service ps --no-trunc --format {{.Error}} copy").lines())
+        .allMatch(error -> error.isEmpty() || error.contains("the image is lost"));
   }
 
   private Release deploy(int number) {

@@ -74,6 +74,11 @@ class HttpsExampleIT {
     assertThat(first.run("curl -sI --noproxy '*' http://shop.test/a"))
         .contains("https://shop.test/a");
     assertThat(first.run(PROXIES)).isEqualTo(proxies);
+    first.await(
+        "curl -fsS --noproxy '*' --unix-socket %s http://x/metrics | sed -n '/shop_web/s/{.*}//p'"
+            .formatted(example.swarm().nodes().socket(1)),
+        "waggle_site_up 1",
+        "waggle_site_response_seconds ");
 
     // The alerts of the last test take minutes, so their cause begins here.
     ca.point("www.shop.test", Pebble.OUTSIDE);
