@@ -43,6 +43,14 @@ public final class Migrations {
         && mayBeOne(state, job);
   }
 
+  /** Whether a task of an earlier run may still run, or is still wanted on a lost node. */
+  public static boolean hasEarlierRun(ClusterState state, Service job) {
+    return state
+        .streamTasksOf(job.id())
+        .filter(task -> !DesiredState.isOfThisRun(job, task))
+        .anyMatch(task -> isUnderWay(task) || RestartRule.mayStillRun(state, task));
+  }
+
   /** The tasks of the job's earlier runs whose containers may still run. */
   public static List<Task> stillRunning(ClusterState state, Service job) {
     return state

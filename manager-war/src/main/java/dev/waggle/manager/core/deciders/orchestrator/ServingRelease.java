@@ -52,6 +52,11 @@ public record ServingRelease(ClusterState state, Service service) {
         .orElseGet(this::newest);
   }
 
+  /** Whether a new replica would get the task's release. */
+  public boolean isLikeNewReplica(Task task) {
+    return !TaskStaleness.isDirty(state, forEmpty(Place.inSlot(task.slot()), List.of()), task);
+  }
+
   /**
    * Stops a failed update's retries beside a task that must be replaced, so that the slot stays
    * with the release that works. Returns the slot's tasks after that, without an update's task that

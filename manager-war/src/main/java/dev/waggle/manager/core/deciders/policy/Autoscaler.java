@@ -113,6 +113,13 @@ public final class Autoscaler implements Decider {
         && !new ServingRelease(state, service).isOld();
   }
 
+  /** Whether a replica has no node. One of another release says nothing about new replicas. */
+  public static boolean lacksRoom(ClusterState state, Service service) {
+    return ReplicaNeed.replicas(state, service).stream()
+        .filter(ReplicaNeed::isUnplaced)
+        .anyMatch(new ServingRelease(state, service)::isLikeNewReplica);
+  }
+
   /** Removes unschedulable replicas in an update, or updater and autoscaler would deadlock. */
   private static void removeUnschedulable(Draft draft, Service service, DecisionContext context) {
     if (service.bookkeeping().updateRun().isEmpty()
@@ -170,22 +177,19 @@ public final class Autoscaler implements Decider {
         service.scaleSteps().stream()
             .findFirst()
             .filter(step -> now - step.atMillis() < COOLDOWN_MILLIS);
-    List<Task> tasks = ReplicaNeed.replicas(state, service);
-    if (tasks.stream().anyMatch(state::isMovingAway)) {
+    if (ReplicaNeed.replicas(state, service).stream().anyMatch(state::isMovingAway)) {
       return current; // wait while a task moves to another node
     }
-    boolean isStuck = new ServingRelease(state, service).waitsForNode();
     if (need.exceeds(current)) {
       boolean waits =
           recentStep.filter(step -> step.to() > step.from()).isPresent()
-              || tasks.stream()
-                  .filter(task -> !isStuck || task.bookkeeping().trial().isEmpty())
-                  .anyMatch(ReplicaNeed::isUnplaced);
+              || lacksRoom(state, service);
       return waits
           ? current
           : Math.min((long) Math.ceil(need.min()), current + Math.max(current, MIN_STEP_LIMIT));
     }
     // Without its pending slot, a stuck update would stop the next healthy task.
+    boolean isStuck = new ServingRelease(state, service).waitsForNode();
     return recentStep.isPresent() || isStuck ? current : Math.min(current, window.highest());
   }
 

@@ -168,8 +168,8 @@ public final class JobSupervisor implements Decider {
     }
 
     private void watchEarlierRun() {
-      if (!Migrations.stillRunning(draft.state(), job).isEmpty()) {
-        // The orchestrator decides again whether it may finish, as after a drain.
+      if (Migrations.hasEarlierRun(draft.state(), job)) {
+        // The orchestrator decides again whether it may finish, as after a drain or a lost node.
         draft.markDirty(job.id());
         if (Migrations.mayBeOne(draft.state(), job)) {
           // StartGate holds and releases only the tasks of services that have a policy state.

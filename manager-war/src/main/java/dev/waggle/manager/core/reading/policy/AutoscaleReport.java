@@ -32,7 +32,7 @@ public final class AutoscaleReport {
                 Words.roughly(policy.downAfter()));
     List<PolicyReport.PolicyFact> facts = new ArrayList<>();
     warning(state, service).ifPresent(text -> facts.add(PolicyReport.PolicyFact.of(text, true)));
-    if (state.tasksOf(service.id()).stream().anyMatch(ReplicaNeed::isUnplaced)) {
+    if (Autoscaler.lacksRoom(state, service)) {
       facts.add(PolicyReport.PolicyFact.of("it does not grow while a task has no node", true));
     }
     service

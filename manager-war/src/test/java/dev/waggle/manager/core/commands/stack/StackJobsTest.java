@@ -200,6 +200,19 @@ class StackJobsTest {
   }
 
   @Test
+  void a_migration_on_a_lost_node_is_withdrawn_when_the_next_one_is_released() {
+    startSecondRelease(release(2));
+    Task first = world.running(MIGRATE).get(0);
+    String node = world.nodesOf(MIGRATE).get(0);
+    shop.deploy(release(3));
+    int entry = world.entries().size();
+    world.set(node, NodeState.DOWN);
+    assertThat(world.entries().get(entry).state().tasks().get(first.id()))
+        .map(Task::desiredState)
+        .contains(TaskState.REMOVE);
+  }
+
+  @Test
   void a_timeout_fails_a_migration_and_its_deploy() {
     startSecondRelease(withMigrationLabel(2, "timeout: 10s"));
     world.pass(20);

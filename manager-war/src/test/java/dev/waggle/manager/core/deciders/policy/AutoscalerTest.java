@@ -180,8 +180,7 @@ class AutoscalerTest {
     assertThat(world.status("api")).startsWith("paused");
   }
 
-  @Test
-  void the_old_release_only_grows_while_the_new_one_fits_on_no_node() {
+  private void deployForNoNode() {
     Placement nowhere =
         Clusters.service("api")
             .constraints("node.labels.new==yes")
@@ -191,10 +190,37 @@ class AutoscalerTest {
             .placementOrDefault();
     world.deploy(
         API.withTaskTemplate(API.taskTemplateOrEmpty().withPlacement(Optional.of(nowhere))));
+  }
+
+  @Test
+  void the_old_release_only_grows_while_the_new_one_fits_on_no_node() {
+    deployForNoNode();
     load(4, 100);
     List<Task> grown = world.running("api");
     load(0, 700);
     assertThat(world.running("api")).hasSizeGreaterThan(2).containsAll(grown);
+  }
+
+  @Test
+  void a_task_that_an_earlier_update_left_without_a_node_does_not_stop_the_growth() {
+    deployForNoNode();
+    world.hang(task -> true);
+    load(4, 50);
+    world.deploy(API.withTaskTemplate(API.taskTemplateOrEmpty().withForceUpdate(Optional.of(1L))));
+    world.pass(2);
+    long failed = world.stored("api").bookkeeping().specVersion();
+    world.hang(task -> task.bookkeeping().specVersion() == failed);
+    world.end(
+        world.tasks("api").stream()
+            .filter(task -> task.bookkeeping().specVersion() == failed)
+            .toList(),
+        TaskState.FAILED);
+    long before = replicas();
+    load(12, 200);
+    assertThat(world.status("api")).startsWith("paused");
+    assertThat(world.waits("api")).anyMatch(why -> why.contains("no suitable node"));
+    assertThat(replicas()).isGreaterThan(before);
+    assertThat(world.explain("api")).doesNotContain("it does not grow while a task has no node");
   }
 
   @Test
