@@ -18,6 +18,7 @@ import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -146,7 +147,7 @@ public final class ReleaseRules {
 
   /**
    * Whether the spec's update has succeeded, or its first deploy runs. After an update that failed
-   * or was cut short, a task must have lasted: one that runs now may still crash.
+   * or was cut short, a task must have lasted to displace an older release: it may still crash.
    */
   private static boolean hasWorked(ClusterState state, Service service, DecisionContext context) {
     boolean unfinished = service.hasUnfinishedUpdate();
@@ -154,14 +155,16 @@ public final class ReleaseRules {
       return service.updateStatus().flatMap(UpdateStatus::completedAt).isPresent()
           || workingTasks(state, service).findAny().isPresent();
     }
-
+    Predicate<Task> hasLasted =
+        task ->
+            service.lastGood().isEmpty()
+                || context.clusterMillis() >= steadyAtMillis(service, task);
     return !(unfinished && TaskStaleness.hasDirtyTask(state, service))
         && workingTasks(state, service)
             .anyMatch(
                 task ->
                     task.state() == TaskState.RUNNING
-                        ? task.status().isConfirmedRunning()
-                            && context.clusterMillis() >= steadyAtMillis(service, task)
+                        ? task.status().isConfirmedRunning() && hasLasted.test(task)
                         : !unfinished);
   }
 

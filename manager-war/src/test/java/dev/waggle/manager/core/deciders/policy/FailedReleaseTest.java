@@ -281,6 +281,18 @@ class FailedReleaseTest {
   }
 
   @Test
+  void a_paused_release_that_has_lasted_stays_good_after_a_drain() {
+    deploy(web("v1", "pause"));
+    pauseOnce(web("v2", "pause"));
+    world.pass(60);
+    world.set(world.nodesOf("web").get(0), Availability.DRAIN);
+    world.pass(10);
+    deploy(Specs.startingFirst(web("v3", "pause").constraints("node.labels.new==yes")));
+    crash("v2");
+    assertThat(serving()).containsExactly("v2");
+  }
+
+  @Test
   void a_constraint_that_replaces_no_task_leaves_no_record() {
     deploy(web("v1", "pause"));
     world.deploy(spec(web("v1", "pause").constraints("node.labels.out!=yes")));
