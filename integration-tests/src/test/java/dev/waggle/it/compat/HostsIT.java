@@ -3,6 +3,7 @@ package dev.waggle.it.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the file isolation of test hosts. Without it, no bind mount could fail in a test. */
 class HostsIT {
   private static final Hosts HOSTS = Swarms.hosts("dirs", "10.39.0");
+  private static final int WRITTEN_SECTORS = 6;
 
   @BeforeAll
   static void up() throws IOException {
@@ -60,6 +62,27 @@ class HostsIT {
 
     HOSTS.blackout();
     assertSees(2, file, "synced");
+  }
+
+  @Test
+  void a_disk_gets_no_write_from_before_a_blackout_after_it() throws IOException {
+    Path disk = HOSTS.directory(1).resolve("mounted");
+    HOSTS.addDisk(1, disk);
+    run(1, "cd %s && printf synced >rows".formatted(disk)).required();
+    Path device = Path.of(Files.getFileStore(disk).name());
+    // An open file keeps the old mount, as another mount namespace does.
+    try (FileChannel held = FileChannel.open(disk.resolve("rows"))) {
+      held.force(true);
+      HOSTS.blackout();
+      long before = writesOf(device);
+      Command.of("sync", device.toString()).run().required();
+      assertThat(writesOf(device)).isEqualTo(before);
+    }
+  }
+
+  private static long writesOf(Path device) throws IOException {
+    Path stat = Path.of("/sys/block").resolve(device.getFileName()).resolve("stat");
+    return Long.parseLong(Files.readString(stat).strip().split(" +")[WRITTEN_SECTORS]);
   }
 
   /** Asserts that both a process on the host and a bind mount see the content. */
