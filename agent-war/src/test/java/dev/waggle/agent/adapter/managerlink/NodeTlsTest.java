@@ -105,16 +105,17 @@ class NodeTlsTest {
   }
 
   private ManagerMessage.SessionStarted opened(LeaderRoute route) {
-    return HttpManagers.withTls(NodeTls.of(ours.node(WORKER), SWARM))
-        .open(
-            route,
-            new AgentMessage.Hello(
-                AgentMessage.FORMAT,
-                TestTasks.NODE,
-                "p1",
-                Optional.empty(),
-                Optional.empty(),
-                NodeDescription.EMPTY));
+    HttpManagers client = HttpManagers.withTls(NodeTls.of(ours.node(WORKER), SWARM));
+    client.extendTimeouts(Duration.ofMinutes(1)); // a JVM's first handshake is slow
+    return client.open(
+        route,
+        new AgentMessage.Hello(
+            AgentMessage.FORMAT,
+            TestTasks.NODE,
+            "p1",
+            Optional.empty(),
+            Optional.empty(),
+            NodeDescription.EMPTY));
   }
 
   private void refused(LeaderRoute route, String why) {
