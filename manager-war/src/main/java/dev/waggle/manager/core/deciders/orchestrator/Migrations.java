@@ -45,18 +45,16 @@ public final class Migrations {
 
   /** Whether a task of an earlier run may still run, or is still wanted on a lost node. */
   public static boolean hasEarlierRun(ClusterState state, Service job) {
-    return state
-        .streamTasksOf(job.id())
-        .filter(task -> !DesiredState.isOfThisRun(job, task))
+    return ofEarlierRuns(state, job)
         .anyMatch(task -> isUnderWay(task) || RestartRule.mayStillRun(state, task));
   }
 
   /** The tasks of the job's earlier runs whose containers may still run. */
   public static List<Task> stillRunning(ClusterState state, Service job) {
-    return state
-        .streamTasksOf(job.id())
-        .filter(
-            task -> !DesiredState.isOfThisRun(job, task) && RestartRule.mayStillRun(state, task))
-        .toList();
+    return ofEarlierRuns(state, job).filter(task -> RestartRule.mayStillRun(state, task)).toList();
+  }
+
+  private static Stream<Task> ofEarlierRuns(ClusterState state, Service job) {
+    return state.streamTasksOf(job.id()).filter(task -> !DesiredState.isOfThisRun(job, task));
   }
 }

@@ -52,9 +52,9 @@ public record ServingRelease(ClusterState state, Service service) {
         .orElseGet(this::newest);
   }
 
-  /** Whether a new replica would get the task's release. */
-  public boolean isLikeNewReplica(Task task) {
-    return !TaskStaleness.isDirty(state, forEmpty(Place.inSlot(task.slot()), List.of()), task);
+  /** Returns the service to create a new replica from. It is the same for every slot. */
+  public Service forNewReplica() {
+    return forEmpty(Place.inSlot(1), List.of());
   }
 
   /**

@@ -115,9 +115,10 @@ public final class Autoscaler implements Decider {
 
   /** Whether a replica has no node. One of another release says nothing about new replicas. */
   public static boolean lacksRoom(ClusterState state, Service service) {
+    Service release = new ServingRelease(state, service).forNewReplica();
     return ReplicaNeed.replicas(state, service).stream()
         .filter(ReplicaNeed::isUnplaced)
-        .anyMatch(new ServingRelease(state, service)::isLikeNewReplica);
+        .anyMatch(task -> !TaskStaleness.isDirty(state, release, task));
   }
 
   /** Removes unschedulable replicas in an update, or updater and autoscaler would deadlock. */
