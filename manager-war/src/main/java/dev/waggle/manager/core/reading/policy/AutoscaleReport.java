@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.reading.policy;
 
+import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
 import dev.waggle.manager.core.deciders.policy.Autoscaler;
 import dev.waggle.manager.core.deciders.policy.ReplicaNeed;
 import dev.waggle.manager.core.state.ClusterState;
@@ -56,19 +57,27 @@ public final class AutoscaleReport {
       return Optional.of(
           "it does not autoscale while its update is paused. Update it again, or roll it back");
     }
-    if (service.bookkeeping().updateRun().isPresent()
-        && service.hold().isEmpty()
-        && state.tasksOf(service.id()).stream().anyMatch(ReplicaNeed::isUnplaced)) {
+    boolean isPaused = Autoscaler.whyPaused(state, service).isPresent();
+    boolean waitsForNode =
+        isPaused
+            ? isUpdatingWithUnplacedTask(state, service)
+            : new ServingRelease(state, service).waitsForNode();
+    if (waitsForNode) {
       return Optional.of(
-          "it does not autoscale while its update waits for a node. See \"waggle explain "
-              + service.name()
-              + "\"");
+          "it does not %s while its update waits for a node. See \"waggle explain %s\""
+              .formatted(isPaused ? "autoscale" : "scale down", service.name()));
     }
     return service.isBeyondMax()
         ? Optional.of(
             "it has needed more than its %s for over ten minutes. Raise the maximum in the label %s"
                 .formatted(Words.count(policy.max(), "replica"), Label.AUTOSCALE.key()))
         : Optional.empty();
+  }
+
+  private static boolean isUpdatingWithUnplacedTask(ClusterState state, Service service) {
+    return service.bookkeeping().updateRun().isPresent()
+        && service.hold().isEmpty()
+        && state.tasksOf(service.id()).stream().anyMatch(ReplicaNeed::isUnplaced);
   }
 
   /**

@@ -199,6 +199,10 @@ class AutoscalerTest {
     List<Task> grown = world.running("api");
     load(0, 700);
     assertThat(world.running("api")).hasSizeGreaterThan(2).containsAll(grown);
+    assertThat(world.warnings())
+        .singleElement()
+        .asString()
+        .contains("it does not scale down while its update waits for a node");
   }
 
   @Test
@@ -327,7 +331,23 @@ class AutoscalerTest {
     world.force("api");
     world.pass(700);
     assertThat(replicas()).isEqualTo(4);
-    assertThat(world.warnings()).singleElement().asString().contains("its update waits for a node");
+    assertThat(world.warnings())
+        .singleElement()
+        .asString()
+        .contains("it does not scale down while its update waits for a node");
+  }
+
+  @Test
+  void a_waiting_update_stops_autoscaling_if_no_release_has_run() {
+    Stream.of("n1", "n2", "n3").forEach(node -> world.set(node, Availability.PAUSE));
+    world.deploy(API.withName("web"));
+    world.pass(60);
+    world.force("web");
+    world.pass(60);
+    assertThat(world.warnings())
+        .singleElement()
+        .asString()
+        .contains("web: it does not autoscale while its update waits for a node");
   }
 
   private void failNewestTask() {
