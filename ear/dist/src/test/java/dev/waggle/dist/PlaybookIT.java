@@ -60,7 +60,8 @@ class PlaybookIT extends Scenes {
   @Test
   @Order(2)
   void a_public_and_a_private_address_need_a_choice() {
-    machine(1).run("ip address add 203.0.113.1/32 dev eth0");
+    // From outside: only the package brings the machine its ip command.
+    HERE.run("ip -n play1 address add 203.0.113.1/32 dev eth0");
 
     assertThat(fails("")).contains("-e advertise=", "eth0 has 203.0.113.1 (public)");
 
