@@ -240,7 +240,7 @@ class PlaybookIT extends Scenes {
         .run(
             """
             echo WAGGLE_JAVA_OPTS=-XX:+NoSuchOption >/root/broken
-            mkdir /etc/systemd/system/waggle.service.d
+            mkdir -p /etc/systemd/system/waggle.service.d
             printf '[Service]\\nEnvironmentFile=-/root/broken\\n' >/etc/systemd/system/waggle.service.d/broken.conf
             """);
 
