@@ -23,7 +23,8 @@
 
 - name: Read what the swarm knows of its machines
   when: swarms | length > 0
-  delegate_to: "{{ manager.host }}"
+  # In a loop, newer versions of Ansible resolve this even if the task is skipped.
+  delegate_to: "{{ manager.host if swarms else inventory_hostname }}"
   run_once: true  # noqa: run-once[task]
   loop: [nodes, swarm]
   ansible.builtin.uri: {url: "http://localhost/{{ item }}", unix_socket: "{{ manager.socket }}", use_proxy: false}
