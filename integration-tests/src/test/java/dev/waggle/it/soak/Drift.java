@@ -25,9 +25,11 @@ record Drift(Measurement before, Measurement after) {
   }
 
   private boolean growsAsLeader(String machine, Figure figure) {
-    boolean hasLed = after.electionsOf(machine) > before.electionsOf(machine);
-    return !before.leaders().equals(Set.of(machine))
-        && (after.leaders().contains(machine) || (hasLed && figure.outlastsTerm()));
+    // Also if it led before: a short first term loads only some of a leader's classes.
+    boolean wasElected = after.electionsOf(machine) > before.electionsOf(machine);
+    boolean isNewLeader =
+        after.leaders().contains(machine) && !before.leaders().equals(Set.of(machine));
+    return isNewLeader || (wasElected && figure.outlastsTerm());
   }
 
   List<String> table() {

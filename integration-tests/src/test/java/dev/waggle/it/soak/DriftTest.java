@@ -64,6 +64,15 @@ class DriftTest {
   }
 
   @Test
+  void a_leader_that_was_elected_again_may_have_loaded_more_classes() {
+    Measurement before = grown(Figure.HEAP, 0, Set.of(HOST), 1, OTHER);
+    assertThat(new Drift(before, grown(Figure.HEAP, 10_000, Set.of(HOST), 2, OTHER)).violations())
+        .isEmpty();
+    assertThat(new Drift(before, grown(Figure.HEAP, 10_000, Set.of(HOST), 1, OTHER)).violations())
+        .hasSize(1);
+  }
+
+  @Test
   void a_leader_that_the_measurement_has_deposed_counts_as_a_leader() {
     Measurement deposed = grown(Figure.FILES, 60, Set.of(HOST, OTHER), 1, OTHER);
     assertThat(new Drift(grown(Figure.FILES, 0, OTHER, OTHER), deposed).violations()).isEmpty();
