@@ -15,6 +15,7 @@ import java.util.concurrent.Semaphore;
 public final class ConnectionThreads implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ConnectionThreads.class.getName());
 
+  private final String name;
   private final Semaphore permits;
   private final ExecutorService threads;
 
@@ -28,16 +29,18 @@ public final class ConnectionThreads implements AutoCloseable {
    * @param max further connections wait in the backlog
    */
   public ConnectionThreads(String name, int max) {
+    this.name = name;
     permits = new Semaphore(max);
     threads = Executors.newCachedThreadPool(work -> Threads.daemon(name, work));
   }
 
-  /** Begins to accept connections, and returns. */
+  /** Returns at once, and accepts connections until the caller closes {@code server}. */
   public void serve(ServerSocketChannel server, Handler handler) {
-    threads.execute(() -> accept(server, handler));
+    // Not in the pool: an interrupt can make accept drop a connection without closing it.
+    Threads.daemon(name, () -> accept(server, handler)).start();
   }
 
-  /** Interrupts all threads. */
+  /** Interrupts the handlers, and closes each later connection. */
   @Override
   public void close() {
     threads.shutdownNow();
@@ -64,6 +67,7 @@ public final class ConnectionThreads implements AutoCloseable {
       threads.execute(() -> run(client, handler));
     } catch (RejectedExecutionException closed) {
       client.close();
+      permits.release();
     }
   }
 
