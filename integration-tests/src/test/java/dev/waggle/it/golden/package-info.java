@@ -1,2 +1,2 @@
-/** The recordings of a real swarm, played again on Waggle: {@code docs/design/golden.md}. */
+/** The recordings of a real swarm, played again on Waggle: {@code docs/design/compat.md}. */
 package dev.waggle.it.golden;
