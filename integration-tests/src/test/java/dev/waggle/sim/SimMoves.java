@@ -1,6 +1,6 @@
 package dev.waggle.sim;
 
-import dev.waggle.manager.core.commands.move.MoveChange;
+import dev.waggle.manager.core.commands.data.move.MoveChange;
 import dev.waggle.manager.core.deciders.data.MovingData;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.id.NodeId;

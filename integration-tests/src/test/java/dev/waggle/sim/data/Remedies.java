@@ -1,14 +1,14 @@
 package dev.waggle.sim.data;
 
-import dev.waggle.manager.core.commands.volume.CopyCommands;
-import dev.waggle.manager.core.commands.volume.DataReset;
+import dev.waggle.manager.core.commands.data.reset.CopyCommands;
+import dev.waggle.manager.core.commands.data.reset.DataReset;
 import dev.waggle.manager.core.membership.backup.RestoreHold;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.data.DataClaims;
+import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.slot.DataClaims;
-import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.api.VolumeReset;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.app.move;
 
-import dev.waggle.manager.core.commands.move.MoveChange;
+import dev.waggle.manager.core.commands.data.move.MoveChange;
 import dev.waggle.manager.core.deciders.data.DataTransport;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.state.ClusterState;

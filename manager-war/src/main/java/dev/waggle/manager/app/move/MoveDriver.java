@@ -1,18 +1,18 @@
 package dev.waggle.manager.app.move;
 
 import dev.waggle.manager.adapter.gate.handler.Progress;
-import dev.waggle.manager.core.commands.move.LeftBehind;
-import dev.waggle.manager.core.commands.move.MoveChange;
-import dev.waggle.manager.core.commands.move.MovePlan;
+import dev.waggle.manager.core.commands.data.move.LeftBehind;
+import dev.waggle.manager.core.commands.data.move.MoveChange;
+import dev.waggle.manager.core.commands.data.move.MovePlan;
 import dev.waggle.manager.core.deciders.data.DataTransport;
 import dev.waggle.manager.core.deciders.data.MovingData;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.restart.UnreportedEnds;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.api.VolumeMovePlan;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;

@@ -8,7 +8,7 @@ import dev.waggle.manager.adapter.rest.RejectionMapper;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.manager.LeaderCalls;
 import dev.waggle.manager.app.manager.PeerHttp;
-import dev.waggle.manager.core.commands.move.MoveChange;
+import dev.waggle.manager.core.commands.data.move.MoveChange;
 import dev.waggle.manager.core.deciders.data.DataTransport;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.state.ClusterState;

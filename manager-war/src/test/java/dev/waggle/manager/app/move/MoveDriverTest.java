@@ -6,16 +6,16 @@ import static dev.waggle.manager.core.deciders.policy.Specs.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.manager.core.commands.move.MoveChange;
+import dev.waggle.manager.core.commands.data.move.MoveChange;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.commands.service.OneOffCommands;
 import dev.waggle.manager.core.deciders.orchestrator.MoveFence;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.service.ServiceSpec;

@@ -10,7 +10,7 @@ import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.update.Successors;
-import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.node.PinNote;

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.LostData;
+import dev.waggle.manager.core.state.data.LostData;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.node.LeftData;
 import dev.waggle.node.NodeProof;

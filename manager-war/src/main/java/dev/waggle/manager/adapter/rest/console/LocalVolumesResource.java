@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.rest.console;
 import dev.waggle.manager.adapter.rest.QueryFlag;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
-import dev.waggle.manager.core.reading.volumes.VolumeSurvey;
+import dev.waggle.manager.core.reading.data.VolumeSurvey;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.rest.peer;
 
 import dev.waggle.manager.adapter.rest.RequestBody;
 import dev.waggle.manager.adapter.rest.RestResource;
-import dev.waggle.manager.core.commands.move.MoveChange;
+import dev.waggle.manager.core.commands.data.move.MoveChange;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;

@@ -2,8 +2,8 @@ package dev.waggle.manager.adapter.rest.write;
 
 import dev.waggle.manager.adapter.rest.QueryFlag;
 import dev.waggle.manager.adapter.rest.RestResource;
-import dev.waggle.manager.core.commands.volume.CopyCommands;
-import dev.waggle.manager.core.commands.volume.DataReset;
+import dev.waggle.manager.core.commands.data.reset.CopyCommands;
+import dev.waggle.manager.core.commands.data.reset.DataReset;
 import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.state.decision.Proposals;

@@ -6,7 +6,7 @@ import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.ObjectKind;
-import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Cluster;

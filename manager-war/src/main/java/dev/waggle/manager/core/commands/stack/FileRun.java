@@ -2,6 +2,7 @@ package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.commands.service.OneOffCommands;
+import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.update.RegistryLogin;
 import dev.waggle.manager.core.deciders.write.Cause;

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.manager.core.commands.stack.desired.SentLogins;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.model.api.RegistryError;

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
 import dev.waggle.manager.core.deciders.stack.Drift;
 import dev.waggle.manager.core.deciders.stack.Stack;

@@ -1,6 +1,11 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.data.deploy.BindSources;
+import dev.waggle.manager.core.commands.data.deploy.Specs;
 import dev.waggle.manager.core.commands.payload.StackPayloads;
+import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
+import dev.waggle.manager.core.commands.stack.desired.SentLogins;
 import dev.waggle.manager.core.deciders.stack.Drift;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Rejection;

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.commands.service.StackService;
+import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.image.ImageAdmission;
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.deciders.orchestrator.Migrations;

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;

@@ -1,7 +1,10 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.manager.core.commands.data.deploy.DeployPinner;
+import dev.waggle.manager.core.commands.data.deploy.PlanDataSection;
 import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.manager.core.commands.payload.StackPayloads;
+import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.network.DefaultEncryption;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackFields;
@@ -60,7 +63,7 @@ record StackWriter(
     wanted.payloads().forEach(writer::writePayload);
     ServicesWriter services =
         new ServicesWriter(draft, context, before, wanted, writer.changes, writer.notes);
-    DataWriter data = new DataWriter(draft, context, before, wanted);
+    DeployPinner data = new DeployPinner(draft, context, before, wanted);
     data.prepare();
     List<String> leftOver = services.prune();
     int unchanged = services.writeAll();
@@ -68,8 +71,8 @@ record StackWriter(
     writer.notes.addAll(sites.check(after));
     writer.notes.addAll(sites.unreadableRules(after));
     Map<String, String> obstacles = data.pin(writer.changes);
-    DataLines lines =
-        new DataLines(before, new Stack(draft.state(), before.name()), wanted, obstacles);
+    PlanDataSection lines =
+        new PlanDataSection(before, new Stack(draft.state(), before.name()), wanted, obstacles);
     writer.notes.addAll(lines.notes());
     writer.notes.addAll(data.sharingNotes());
     return new Written(

@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.DataClaims;
-import dev.waggle.manager.core.state.slot.NodePins;
-import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.manager.core.state.data.DataClaims;
+import dev.waggle.manager.core.state.data.NodePins;
+import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.LocalData;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.data;
 
-import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.protocol.data.DataReport;

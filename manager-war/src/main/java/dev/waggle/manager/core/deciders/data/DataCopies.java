@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;

@@ -2,13 +2,13 @@ package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.data.DataClaims;
+import dev.waggle.manager.core.state.data.LostData;
+import dev.waggle.manager.core.state.data.NodePins;
+import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.slot.DataClaims;
-import dev.waggle.manager.core.state.slot.LostData;
-import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.Place;
-import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;

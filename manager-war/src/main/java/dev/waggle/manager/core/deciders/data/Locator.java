@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.DataGroup;
-import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.data.DataGroup;
+import dev.waggle.manager.core.state.data.NodePins;
+import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;

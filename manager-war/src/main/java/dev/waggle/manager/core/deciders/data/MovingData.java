@@ -2,7 +2,7 @@ package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.deciders.restart.Orphaning;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;

@@ -2,10 +2,10 @@ package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.slot.DataGroup;
+import dev.waggle.manager.core.state.data.DataGroup;
+import dev.waggle.manager.core.state.data.TaskData;
+import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.TaskData;
-import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.DataHint;

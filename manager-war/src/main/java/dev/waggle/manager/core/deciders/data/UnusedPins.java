@@ -2,9 +2,9 @@ package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.slot.DataClaims;
-import dev.waggle.manager.core.state.slot.NodePins;
-import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.data.DataClaims;
+import dev.waggle.manager.core.state.data.NodePins;
+import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.AnonymousVolumes;

@@ -2,8 +2,8 @@ package dev.waggle.manager.core.deciders.orchestrator;
 
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.data.Eviction;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
@@ -37,7 +37,7 @@ public final class Migrations {
   /** Whether the task goes on when the job's next run begins. Only --force stops it. */
   public static boolean mayFinish(ClusterState state, Service job, Task task) {
     return isUnderWay(task)
-        && !NodeStanding.mustLeave(state, task)
+        && !Eviction.mustLeave(state, task)
         && job.spec().taskTemplateOrEmpty().forceUpdateOrZero()
             <= state.templateOf(task).forceUpdateOrZero()
         && mayBeOne(state, job);

@@ -6,10 +6,10 @@ import dev.waggle.manager.core.deciders.restart.StartCondition;
 import dev.waggle.manager.core.deciders.text.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.data.Eviction;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -44,7 +44,7 @@ final class Replacement {
         && !DesiredState.isJobDone(task)
         && (task.state().isTerminal()
             ? !rule.mustAwaitDelay(task, nowMillis)
-            : NodeStanding.mustLeave(state, task) && !state.isMovingAway(task));
+            : Eviction.mustLeave(state, task) && !state.isMovingAway(task));
   }
 
   /**

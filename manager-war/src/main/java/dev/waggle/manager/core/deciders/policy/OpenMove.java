@@ -3,6 +3,7 @@ package dev.waggle.manager.core.deciders.policy;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.data.Eviction;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
@@ -61,7 +62,7 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
   }
 
   boolean isTargetGone() {
-    return NodeStanding.mustLeave(state, next);
+    return Eviction.mustLeave(state, next);
   }
 
   /** Why the new task will not run. */

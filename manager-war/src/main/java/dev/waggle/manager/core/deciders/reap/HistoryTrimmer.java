@@ -2,11 +2,11 @@ package dev.waggle.manager.core.deciders.reap;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.Place;
-import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Task;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.deciders.restart;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import java.util.Comparator;

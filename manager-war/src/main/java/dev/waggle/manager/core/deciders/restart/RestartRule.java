@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.deciders.restart;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.data.Eviction;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.TaskId;
@@ -48,7 +49,7 @@ public final class RestartRule {
     return DesiredState.isWanted(task)
         && (task.state().isTerminal()
             ? wasStoppedFromOutside(task)
-            : NodeStanding.mustLeave(state, task));
+            : Eviction.mustLeave(state, task));
   }
 
   /** Whether the swarm, or a shutdown of its engine or machine, has ended the task. */
@@ -139,7 +140,7 @@ public final class RestartRule {
   }
 
   private static long delayMillis(ClusterState state, Task old) {
-    return NodeStanding.mustLeave(state, old) ? 0 : delayOf(state, old).toMillis();
+    return Eviction.mustLeave(state, old) ? 0 : delayOf(state, old).toMillis();
   }
 
   static Duration delayOf(ClusterState state, Task task) {

@@ -2,8 +2,8 @@ package dev.waggle.manager.core.deciders.schedule;
 
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;

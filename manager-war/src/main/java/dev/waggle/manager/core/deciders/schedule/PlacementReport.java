@@ -2,7 +2,7 @@ package dev.waggle.manager.core.deciders.schedule;
 
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;

@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.deciders.schedule;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.DataClaims;
-import dev.waggle.manager.core.state.slot.DataGroup;
-import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.manager.core.state.data.DataClaims;
+import dev.waggle.manager.core.state.data.DataGroup;
+import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.Service;

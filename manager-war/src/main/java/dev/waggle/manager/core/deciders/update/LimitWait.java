@@ -2,7 +2,7 @@ package dev.waggle.manager.core.deciders.update;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;

@@ -6,7 +6,7 @@ import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NodeHealth;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
-import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Cluster;

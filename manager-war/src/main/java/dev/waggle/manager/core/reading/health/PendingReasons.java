@@ -5,7 +5,7 @@ import dev.waggle.manager.core.deciders.schedule.FreeResources;
 import dev.waggle.manager.core.deciders.schedule.NodeChecks;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.deciders.update.UpdateRules;
-import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.reading.data.DataLoss;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.history;
 
-import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;

@@ -5,13 +5,9 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.service.RestartCondition;
-import dev.waggle.model.spec.service.TaskSpec;
-import dev.waggle.model.task.TaskState;
 import java.util.Optional;
 
 /**
@@ -91,29 +87,5 @@ public final class NodeStanding {
   public static boolean isShuttingDown(ClusterState state, NodeId node) {
     return FrozenText.NODE_SHUTTING_DOWN.is(
         state.nodes().get(node).flatMap(found -> found.status().message()));
-  }
-
-  /** Whether the task must be replaced because of its node. */
-  public static boolean mustLeave(ClusterState state, Task task) {
-    return task.nodeId().filter(node -> losesTasks(state, node)).isPresent()
-        || movesForShutdown(state, task);
-  }
-
-  /**
-   * Whether the task moves because its machine shuts down. A task with local data stays, pinned or
-   * not: the machine may return before it is marked Down, as a sole manager does. A task that would
-   * not be restarted stays, too. So does a job that has begun, since a successor would repeat its
-   * work.
-   */
-  public static boolean movesForShutdown(ClusterState state, Task task) {
-    if (task.nodeId().filter(node -> isShuttingDown(state, node)).isEmpty()) {
-      return false;
-    }
-    TaskData data = new TaskData(state, task);
-    TaskSpec spec = state.templateOf(task);
-    return data.service().filter(Place::isGlobal).isEmpty()
-        && spec.restartOrDefault().conditionOrDefault() != RestartCondition.NONE
-        && (task.jobIteration().isEmpty() || task.state().isBefore(TaskState.STARTING))
-        && !data.staysThroughShutdown();
   }
 }

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.state.slot;
 
+
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Words;
@@ -70,7 +71,7 @@ public record Unavailability(
         && task.nodeId()
             .flatMap(state.nodes()::get)
             .flatMap(Node::move)
-            .filter(move -> new TaskData(state, task).mounted().stream().anyMatch(move::touches))
+            .filter(move -> TaskMounts.all(state, task).stream().anyMatch(move::touches))
             .isEmpty();
   }
 

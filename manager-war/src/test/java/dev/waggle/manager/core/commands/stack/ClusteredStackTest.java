@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.commands.move.MoveChange;
-import dev.waggle.manager.core.commands.move.MovePlan;
+import dev.waggle.manager.core.commands.data.deploy.Specs;
+import dev.waggle.manager.core.commands.data.move.MoveChange;
+import dev.waggle.manager.core.commands.data.move.MovePlan;
+import dev.waggle.manager.core.commands.data.reset.DataReset;
 import dev.waggle.manager.core.commands.node.NodeCommands;
-import dev.waggle.manager.core.commands.volume.DataReset;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.state.Draft;

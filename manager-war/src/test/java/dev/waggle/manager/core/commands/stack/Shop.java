@@ -80,18 +80,18 @@ public final class Shop {
       Pattern.compile(
           " --\\w|\"(docker|waggle) |[.:;] (?i:add|change|choose|copy|correct|deploy|give|make|name|plan|publish|remove|rename|set|start|try|upgrade|write) ");
 
-  final PolicyWorld world = new PolicyWorld();
+  public final PolicyWorld world = new PolicyWorld();
   final Registry registry = new Registry();
-  final Disks disks = new Disks();
-  final Layers layers = new Layers();
-  Optional<Integer> rules = Optional.empty();
-  final Map<String, String> files =
+  public final Disks disks = new Disks();
+  public final Layers layers = new Layers();
+  public Optional<Integer> rules = Optional.empty();
+  public final Map<String, String> files =
       new TreeMap<>(Map.of("key.txt", "first-key", ".env", "TOKEN=first-token"));
 
   /** The files that a test has put into layers, each with its content for a digest. */
-  static final class Layers implements ImageFiles {
-    final Map<Blob, Map<String, String>> files = new HashMap<>();
-    final List<String> volumes = new ArrayList<>();
+  public static final class Layers implements ImageFiles {
+    public final Map<Blob, Map<String, String>> files = new HashMap<>();
+    public final List<String> volumes = new ArrayList<>();
 
     @Override
     public List<String> volumes(ImageContent image) {
@@ -172,27 +172,27 @@ public final class Shop {
     return new Stack(world.state(), "shop");
   }
 
-  DeployRequest request(String yaml) {
+  public DeployRequest request(String yaml) {
     Map<String, Payload> sent = new TreeMap<>(Map.of("compose.yaml", bytes(yaml)));
     files.forEach((path, text) -> sent.put(path, bytes(text)));
     return DeployRequest.of(KeptSource.NONE.source().withFiles(sent)).withRules(rules);
   }
 
-  static Payload bytes(String text) {
+  public static Payload bytes(String text) {
     return Payload.of(text.getBytes(UTF_8));
   }
 
-  StackCommand command(String name, DeployRequest request) {
+  public StackCommand command(String name, DeployRequest request) {
     StackFiles loaded = StackFiles.load(new Stack(world.state(), name), request);
     assertThat(loaded.refusal()).isEmpty();
     return loaded.command(registry, disks, layers);
   }
 
-  StackPlan plan(String yaml) {
+  public StackPlan plan(String yaml) {
     return decide(command("shop", request(yaml)), new Draft(world.state())).plan().orElseThrow();
   }
 
-  StackCommand.Done submit(StackCommand command) {
+  public StackCommand.Done submit(StackCommand command) {
     List<StackCommand.Done> done = new ArrayList<>();
     world.change(draft -> done.add(decide(command.by("anna @ " + Clusters.nodeId("n1")), draft)));
     return done.get(0);
@@ -210,11 +210,11 @@ public final class Shop {
     }
   }
 
-  StackCommand.Done deploy(DeployRequest request) {
+  public StackCommand.Done deploy(DeployRequest request) {
     return submit(command("shop", request));
   }
 
-  StackPlan deploy(String yaml) {
+  public StackPlan deploy(String yaml) {
     return deploy(request(yaml)).plan().orElseThrow();
   }
 
@@ -230,16 +230,16 @@ public final class Shop {
     converge();
   }
 
-  void converge() {
+  public void converge() {
     world.pass(20);
     assertThat(status().state()).as("%s", status()).isEqualTo(Rollout.CONVERGED);
   }
 
-  StackPlan rollBack() {
+  public StackPlan rollBack() {
     return rollBack("{}");
   }
 
-  StackPlan rollBack(String json) {
+  public StackPlan rollBack(String json) {
     return submit(
             StackCommand.rollback(
                 "shop", EngineJson.api().fromJson(json, RollbackRequest.class), new LogCodec()))
@@ -281,7 +281,7 @@ public final class Shop {
     return world.state().secretNamed("shop_key").orElseThrow();
   }
 
-  StackStatus status() {
+  public StackStatus status() {
     return StackReport.status(stack());
   }
 

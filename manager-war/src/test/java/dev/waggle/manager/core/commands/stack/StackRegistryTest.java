@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.commands.stack.desired.SentLogins;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.model.api.RegistryError;
 import dev.waggle.model.object.Task;

@@ -16,7 +16,7 @@ import dev.waggle.manager.core.reading.health.Authors;
 import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
-import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.AnonymousVolumes;

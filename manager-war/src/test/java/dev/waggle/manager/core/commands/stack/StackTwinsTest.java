@@ -9,7 +9,7 @@ import dev.waggle.manager.core.commands.service.ServiceAdjustment;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.commands.service.ServiceRollback;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
-import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.node.NodeState;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.data.Eviction;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
@@ -51,7 +51,7 @@ class HandoverTest {
 
     assertThat(state.tasks().values())
         .singleElement()
-        .matches(task -> NodeStanding.movesForShutdown(state, task) == leaves);
+        .matches(task -> Eviction.movesForShutdown(state, task) == leaves);
   }
 
   @Test

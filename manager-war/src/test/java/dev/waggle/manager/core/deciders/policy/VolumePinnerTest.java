@@ -14,7 +14,7 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.deciders.schedule.PlacementReport;
 import dev.waggle.manager.core.deciders.write.Cause;
 import dev.waggle.manager.core.deciders.write.SpecWrite;
-import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.Availability;

@@ -1,0 +1,73 @@
+package dev.waggle.manager.core.commands.data.deploy;
+
+import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
+import dev.waggle.manager.core.deciders.data.DataCopies;
+import dev.waggle.manager.core.deciders.data.Locator;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.data.TaskData;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.volume.VolumeOptions;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.task.TaskState;
+import java.util.List;
+
+/** A deploy plan's notes about volumes. Most are {@code info}, so that {@code --strict} passes. */
+record DataNotes(Stack after, DesiredStack wanted, List<Note> all) {
+  /** Adds a note if a volume that the user probably expects to exist starts empty. */
+  void noteMissing(LocalData data, Service user) {
+    DataSurvey survey = wanted.survey();
+    DataCopies composeVolume =
+        survey.of(
+            after.state(),
+            LocalData.volume(survey.project() + "_" + after.shortName(data.source())));
+    if (composeVolume.copies() > 0) {
+      note(
+          user,
+          "%s starts empty, but %s is on %s. To use that one, call the stack %s, or give the volume that name"
+              .formatted(
+                  data.shown(),
+                  composeVolume.data().shown(),
+                  Locator.names(after.state(), composeVolume.filled().keySet()),
+                  survey.project()));
+    } else if (Specs.mountAt(user.spec(), data.target())
+        .filter(mount -> mount.volumeOptions().flatMap(VolumeOptions::labels).isEmpty())
+        .isPresent()) {
+      note(user, "no node has the external " + data.shown() + ", so it starts empty");
+    }
+  }
+
+  void noteUnkeptVolumes(Service service) {
+    if (after.state().tasksOf(service.id()).stream()
+        .anyMatch(
+            task ->
+                !service.spec().isJob()
+                    && task.state() == TaskState.RUNNING
+                    && task.anonymousVolumes().size()
+                        > new TaskData(after.state(), task).keptVolumes().size())) {
+      note(
+          service,
+          "its running tasks have anonymous volumes that end with them. If that data counts, copy it to a named volume before an update");
+    }
+  }
+
+  /** Only a note under the rules 1, where {@code --strict} has always passed. */
+  void warn(Service service, String text) {
+    add(wanted.memory().keepsData() ? Note.Level.WARNING : Note.Level.INFO, service, text);
+  }
+
+  void note(Service service, String text) {
+    add(Note.Level.INFO, service, text);
+  }
+
+  private void add(Note.Level level, Service service, String text) {
+    all.add(
+        wanted
+            .places()
+            .getOrDefault(
+                service.name(), new Note(Note.Level.INFO, "", 0, "service " + service.name(), ""))
+            .withMessage(level, Printable.line(text)));
+  }
+}

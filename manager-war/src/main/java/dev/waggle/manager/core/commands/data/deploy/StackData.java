@@ -1,0 +1,133 @@
+package dev.waggle.manager.core.commands.data.deploy;
+
+import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
+import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.data.DataClaims;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.DataPolicy;
+import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.ClientDirectory;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackMemory;
+import dev.waggle.model.stack.WrittenBind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Adapts the loaded specs so that services find their data. Runs on the request thread.
+ *
+ * @param hasLooked whether the client has no directory but those that it has found
+ */
+public record StackData(
+    Stack stack,
+    List<WrittenBind> written,
+    Map<String, ClientDirectory> found,
+    boolean hasLooked,
+    NodeDisks disks) {
+  /**
+   * Returns the adapted stack. Queries the nodes for their data, which may take seconds.
+   *
+   * @throws RejectedException while Compose still writes the data
+   */
+  public DesiredStack applyTo(DesiredStack loaded) {
+    String directory = loaded.source().flatMap(kept -> kept.source().directory()).orElse("");
+    BindSources sources = new BindSources(stack, directory, written);
+    List<Note> notes = new ArrayList<>(loaded.notes());
+    SentDirectories sent =
+        new SentDirectories(
+            stack, sources, found, loaded.source().orElse(KeptSource.NONE).supplies(), notes);
+    DataSurvey firstSurvey =
+        DataSurvey.of(stack, loaded.services(), sent.paths(), directory, disks);
+    sources.rebase(firstSurvey, loaded.services());
+
+    List<ServiceSpec> specs = new ArrayList<>(loaded.services());
+    boolean pinsData = loaded.memory().keepsData();
+    List<WrittenBind> binds = new ArrayList<>(written);
+    binds.removeIf(bind -> pinsData && sent.replace(bind, specs, firstSurvey));
+    sources.retain(binds);
+    specs.replaceAll(spec -> sources.applyTo(spec, notes));
+
+    Map<String, String> adopted = new TreeMap<>(stack.memory().volumes());
+    ComposeContainers compose = new ComposeContainers(stack, firstSurvey);
+    if (pinsData) {
+      specs.forEach(spec -> compose.checkSilentNodes(spec, notes));
+      specs.replaceAll(spec -> DataLabels.addAnonymousLabel(stack, firstSurvey, spec));
+    }
+    specs.replaceAll(spec -> compose.adopt(spec, adopted, notes));
+    if (!pinsData && loaded.dialect() == Dialect.COMPOSE) {
+      specs.forEach(spec -> compose.warnNotAdopted(spec, notes));
+      upgradeNote().ifPresent(notes::add);
+    }
+    if (!stack.memory().volumes().values().containsAll(adopted.values())) {
+      notes.add(
+          Note.info(
+              "the stack takes over anonymous volumes of Compose. After this deploy \"docker compose down\" is safe, without -v"));
+    }
+    specs.stream()
+        .filter(spec -> !DataPolicy.of(spec).ignoresPins())
+        .forEach(compose::refuseWriters);
+    boolean allSurveyed =
+        specs.stream()
+            .flatMap(spec -> DataClaims.mounted(spec).stream())
+            .allMatch(firstSurvey::covers);
+    DataSurvey survey =
+        allSurveyed ? firstSurvey : DataSurvey.of(stack, specs, List.of(), directory, disks);
+    if (pinsData) {
+      specs.replaceAll(new DataLabels(stack, survey, specs)::addPinLabels);
+    }
+    BindChecks checks = new BindChecks(stack, survey, found, pinsData, notes);
+    binds.forEach(
+        bind ->
+            specs.replaceAll(
+                spec ->
+                    spec.nameOrEmpty().equals(bind.service()) ? checks.check(spec, bind) : spec));
+    if (pinsData) {
+      notes.addAll(
+          new StaleFiles(stack.state(), survey, sent, hasLooked).check(specs, binds, disks));
+    }
+    StackMemory memory =
+        BindSources.merge(
+                stack.memory(),
+                loaded
+                    .memory()
+                    .withDirectories(sources.directories())
+                    .withReplaced(sent.replaced()))
+            .withVolumes(adopted);
+    List<PayloadSpec> payloads = new ArrayList<>(loaded.payloads());
+    payloads.addAll(sent.configs());
+    return loaded
+        .with()
+        .services(specs)
+        .payloads(payloads)
+        .notes(notes)
+        .memory(memory)
+        .survey(survey)
+        .build();
+  }
+
+  /** Says why a new stack gets the rules 1. An older node cannot report what Compose has left. */
+  private Optional<Note> upgradeNote() {
+    List<String> older =
+        stack.state().nodes().stream()
+            .filter(node -> !node.supports(Feature.LOCAL_DATA))
+            .map(Node::displayName)
+            .toList();
+    if (!stack.isNew() || older.isEmpty() || older.size() == stack.state().nodes().size()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Note.info(
+            "the stack gets the rules 1, which take over no data of Compose. For the rules 2, upgrade %s before the first deploy"
+                .formatted(Words.names(older))));
+  }
+}

@@ -1,0 +1,79 @@
+package dev.waggle.manager.core.commands.data.reset;
+
+import dev.waggle.manager.core.deciders.data.CopyAges;
+import dev.waggle.manager.core.deciders.data.DataCleaner;
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.update.Successors;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.model.api.VolumeRemoval;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.LocalData;
+import java.util.List;
+import java.util.Optional;
+
+/** What an administrator does to one copy of a volume or path. A refusal is thrown. */
+public record CopyCommands(Proposals proposals, NodeDisks disks, DataCleaner cleaner) {
+  /**
+   * @param node a name or an id; empty if only one node has the data
+   * @param oldOnly whether to refuse all but an old copy
+   */
+  public VolumeRemoval remove(
+      String name, Optional<String> node, boolean oldOnly, boolean planOnly) {
+    ClusterState state = proposals.read();
+    LocalData data = KnownData.named(state, name);
+    CopyToRemove copy = choose(state, data, node, oldOnly);
+    if (planOnly) {
+      cleaner.check(copy.node(), data);
+    } else {
+      Optional<String> chosen = Optional.of(copy.node().key());
+      cleaner.remove(copy.node(), data, () -> choose(proposals.read(), data, chosen, oldOnly));
+      releasePins();
+    }
+    return copy.describe();
+  }
+
+  private CopyToRemove choose(
+      ClusterState state, LocalData data, Optional<String> node, boolean oldOnly) {
+    Optional<Node> wanted = node.map(reference -> References.node(state, reference).orThrow());
+    return new CopyToRemove(state, ask(state, data), data, wanted, oldOnly);
+  }
+
+  /** The data is gone, so a failure here is none of the removal. The leader repeats this search. */
+  private void releasePins() {
+    try {
+      DataSearch.ofUnusedPins(proposals.read())
+          .flatMap(
+              search ->
+                  search.resultCommand(
+                      proposals.stale(),
+                      disks.ask(search.nodes(), search.query()),
+                      Successors::refusalOn))
+          .ifPresent(proposals::submit);
+    } catch (RejectedException noLeader) {
+      return;
+    }
+  }
+
+  /** Lets tasks start on the old copy that has the pin. */
+  public void reuse(String name) {
+    ClusterState state = proposals.read();
+    LocalData data = KnownData.named(state, name);
+    Node holder = KnownData.holder(state, data);
+    CopyAges ages = new CopyAges(ask(state, data), data, Optional.of(holder));
+    if (!ages.isMarked(holder)) {
+      throw KnownData.refusal(
+          "%s is pinned to %s, which reports no old copy of it: see \"waggle volume ls\""
+              .formatted(data.shown(), holder.displayName()));
+    }
+    cleaner.unmark(holder, data);
+  }
+
+  private Inventory ask(ClusterState state, LocalData data) {
+    return disks.ask(state.nodes().values(), DataSearch.queryFor(List.of(data)));
+  }
+}

@@ -1,5 +1,0 @@
-/** Plans, begins and ends the moves of pinned data between nodes. */
-@NullMarked
-package dev.waggle.manager.core.commands.move;
-
-import org.jspecify.annotations.NullMarked;
