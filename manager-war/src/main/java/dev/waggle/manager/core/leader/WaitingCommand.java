@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.ForwardedRequest;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -74,11 +75,13 @@ final class WaitingCommand<R> {
     return forked;
   }
 
-  // A command that throws must not bring down this leader, nor the next one on a retry.
   private Verdict<R> decideOn(Draft attempt, DecisionContext context) {
     try {
       return command.decide(attempt, context);
+    } catch (RejectedException refused) {
+      return Verdict.refused(refused.rejection());
     } catch (RuntimeException fault) {
+      // A bug must not bring down this leader, nor the next one on a retry.
       return Verdict.refused(Refusals.internalError(fault));
     }
   }

@@ -15,6 +15,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.ForwardedRequest;
 import dev.waggle.manager.core.state.decision.Outcome;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -191,6 +192,20 @@ class ControlPlaneTest {
     assertThat(proposal.transaction().changes()).isEmpty();
     world.commit(proposal);
     assertThat(answer.refusal()).isEqualTo("rpc error: code = InvalidArgument desc = no");
+  }
+
+  @Test
+  void a_command_may_refuse_by_throwing() {
+    Answer<String> answer =
+        world.submit(
+            (draft, context) -> {
+              draft.put(PlaneHarness.secret("half"));
+              throw new RejectedException(Rejection.conflict("the name is taken"));
+            });
+    world.settle();
+
+    assertThat(answer.refusal()).isEqualTo("the name is taken");
+    assertThat(holds(world.plane().state(), "half")).isFalse();
   }
 
   @Test

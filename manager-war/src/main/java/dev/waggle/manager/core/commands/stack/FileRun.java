@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 public record FileRun(String stack, DesiredStack wanted, FileRunRequest request) {
 
   public Command<ServiceId> command() {
-    return OneOffCommands.once(request.name(), Command.refusing(this::create));
+    return OneOffCommands.once(request.name(), this::create);
   }
 
   /** The warnings about the service. Those about the others are for the deploy to tell. */

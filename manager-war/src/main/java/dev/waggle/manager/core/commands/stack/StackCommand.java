@@ -116,11 +116,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
 
   @Override
   public Verdict<Done> decide(Draft draft, DecisionContext context) {
-    try {
-      return Verdict.accepted(execute(draft, context));
-    } catch (RejectedException refused) {
-      return Verdict.refused(refused.rejection());
-    }
+    return Verdict.accepted(execute(draft, context));
   }
 
   private Done execute(Draft draft, DecisionContext context) {

@@ -39,11 +39,10 @@ public enum StackSwitch {
   public Command<String> command(String stack, ServiceNames request) {
     return Command.of(
         Function.identity(),
-        Command.refusing(
-            (draft, context) -> {
-              Stack before = Stack.existing(draft.state(), stack).orThrow();
-              return Verdict.accepted(apply(draft, context, before, request.services()));
-            }));
+        (draft, context) -> {
+          Stack before = Stack.existing(draft.state(), stack).orThrow();
+          return Verdict.accepted(apply(draft, context, before, request.services()));
+        });
   }
 
   private String apply(Draft draft, DecisionContext context, Stack stack, List<String> named) {

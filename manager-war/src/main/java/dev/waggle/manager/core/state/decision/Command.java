@@ -12,7 +12,10 @@ import java.util.function.Function;
  */
 @FunctionalInterface
 public interface Command<R> {
-  /** Adds the effects to the draft, or refuses; the draft of a refused command is dropped. */
+  /**
+   * Adds the effects to the draft, or refuses: by its verdict, or by throwing a {@link
+   * RejectedException}. The draft of a refused command is dropped.
+   */
   Verdict<R> decide(Draft draft, DecisionContext context);
 
   /**
@@ -36,17 +39,6 @@ public interface Command<R> {
       @Override
       public Optional<R> replayResult(String result) {
         return Optional.of(id.apply(result));
-      }
-    };
-  }
-
-  /** Wraps a command that may refuse by throwing a {@link RejectedException}. */
-  static <R> Command<R> refusing(Command<R> command) {
-    return (draft, context) -> {
-      try {
-        return command.decide(draft, context);
-      } catch (RejectedException refused) {
-        return Verdict.refused(refused.rejection());
       }
     };
   }

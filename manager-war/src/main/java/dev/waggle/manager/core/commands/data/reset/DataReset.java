@@ -95,9 +95,8 @@ public final class DataReset {
    * @param node the id from the plan. The pin may have moved since, or belong to restored data
    */
   public static Command<VolumeReset> command(String name, String node) {
-    return Command.refusing(
-        (draft, context) ->
-            Verdict.accepted(new DataReset(draft.state(), name).apply(draft, context, node)));
+    return (draft, context) ->
+        Verdict.accepted(new DataReset(draft.state(), name).apply(draft, context, node));
   }
 
   private VolumeReset apply(Draft draft, DecisionContext context, String planned) {
