@@ -129,7 +129,7 @@ class ReleasedSchemaTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1c6774b", "3bd6566", "268f6a9", "1ff6247", "2d70465"})
+  @ValueSource(strings = {"1c6774b", "3bd6566", "268f6a9", "1ff6247", "2d70465", "e96d416"})
   void released_and_present_nodes_understand_each_other(String version) throws IOException {
     Map<String, Type> released = released(version);
     Stream.concat(ROOTS.stream(), FORMER_ROOTS.stream())

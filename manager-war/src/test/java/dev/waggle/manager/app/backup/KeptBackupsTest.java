@@ -21,9 +21,11 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.DirectoryArchive;
 import dev.waggle.model.task.TaskState;
 import java.io.IOException;
@@ -140,6 +142,26 @@ class KeptBackupsTest {
         .map(config -> DirectoryArchive.unpack(config.spec().data().orElseThrow()).orElseThrow())
         .map(directory -> directory.entries().get("app.conf").text())
         .containsExactlyInAnyOrder("one\n", "two\n");
+  }
+
+  /** The swarm of 0.4 after its upgrade, with a stopped service, new labels and encryption. */
+  @Test
+  void the_backup_of_0_5_is_restored() throws IOException {
+    ClusterState state = restored("e96d416.backup", RELEASED);
+
+    assertThat(state.cluster().orElseThrow().bookkeeping().format()).isEqualTo(6);
+    assertThat(state.services().stream()).hasSize(14);
+    assertThat(new Stack(state, "till").revisions()).hasSize(2);
+    assertThat(state.serviceNamed("till_members").orElseThrow().spec().labelsOrEmpty())
+        .containsEntry("dev.waggle.max-unavailable", "1");
+    ServiceSpec web = state.serviceNamed("till_web").orElseThrow().spec();
+    assertThat(web.labelsOrEmpty())
+        .containsEntry("dev.waggle.site.check", "/health")
+        .containsEntry("dev.waggle.site.grace", "2m");
+    assertThat(Stopped.is(web)).isTrue();
+    assertThat(Stopped.start(web).replicas()).isEqualTo(2);
+    assertThat(state.cluster().orElseThrow().spec().labelsOrEmpty())
+        .containsEntry("dev.waggle.encrypt", "on");
   }
 
   /** Restores the backup as a new machine would. */

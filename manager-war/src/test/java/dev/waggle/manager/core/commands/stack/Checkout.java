@@ -72,12 +72,12 @@ final class Checkout {
   }
 
   /**
-   * Writes the lines to {@code target}, and compares them with those that 0.4 has written. A scene
-   * in {@code corrected-NAME} takes the place of the one with the same heading.
+   * Writes the lines to {@code target}, and compares them with those that a released version has
+   * written. A scene in {@code corrected-NAME} takes the place of the one with the same heading.
    */
   static void assertAsReleased(String name, List<String> lines) throws IOException {
     Path present = Files.write(Path.of("target", name), lines);
-    String expected = Files.readString(RELEASED.resolve("2d70465-" + name));
+    String expected = Files.readString(RELEASED.resolve(name));
     Path corrected = RELEASED.resolve("corrected-" + name);
     for (String scene : Files.exists(corrected) ? scenes(corrected) : List.<String>of()) {
       int start = expected.indexOf(scene.substring(0, scene.indexOf('\n') + 1));

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Deploys each kind of mount, and compares the plans, specs and placement with those of 0.4. A
+ * Deploys each kind of mount, and compares the plans, specs and placement with those of 0.5. A
  * difference changes what users' files do. If it is intended, list it in {@code
- * docs/operation/upgrading.md}, and copy only those scenes from {@code target/mounts.txt} to {@code
- * corrected-mounts.txt}.
+ * docs/operation/upgrading.md}, and copy only those scenes from {@code target/e96d416-mounts.txt}
+ * to {@code corrected-e96d416-mounts.txt}.
  */
 class ReleasedMountsTest {
   private static final String ANONYMOUS = "a".repeat(64);
@@ -71,6 +71,7 @@ class ReleasedMountsTest {
           Kind.of("./nginx.conf:/etc/nginx.conf", "/srv/shop/nginx.conf"),
           Kind.of("/srv/files:/db", "/srv/files"),
           Kind.of("/srv/files:/db:ro", "/srv/files"),
+          Kind.of("/usr/src/files:/db", "/usr/src/files"),
           Kind.of("/nfs/files:/db", ""),
           Kind.of("/var/run/docker.sock:/var/run/docker.sock", ""),
           Kind.of("/etc/localtime:/etc/localtime:ro", ""),
@@ -87,7 +88,7 @@ class ReleasedMountsTest {
   private final List<String> lines = new ArrayList<>();
 
   @Test
-  void each_kind_of_mount_is_deployed_as_by_0_4() throws IOException {
+  void each_kind_of_mount_is_deployed_as_by_0_5() throws IOException {
     for (Kind kind : KINDS) {
       String one = "db: {%s}".formatted(kind.keys());
       for (int rules = 1; rules <= 2; rules++) {
@@ -104,7 +105,7 @@ class ReleasedMountsTest {
       record(kind, Origin.FROM_ELSEWHERE, 2, replicas);
       record(kind, Origin.FROM_ELSEWHERE, 2, one + ", " + replicas.replace("db: {", "web: {"));
     }
-    Checkout.assertAsReleased("mounts.txt", lines);
+    Checkout.assertAsReleased("e96d416-mounts.txt", lines);
   }
 
   private void record(Kind kind, Origin origin, int rules, String services) {

@@ -21,12 +21,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Users have copied the recipes of 0.4, so they must give the same plans and specs as then. Never
- * change these copies, which have the files that a deploy reads.
+ * Users have copied the recipes of released versions, so they must give the same plans and specs as
+ * then. Never change these copies. Those of 0.4 have only the files that a deploy reads.
  */
 class ReleasedRecipesTest {
-  private static final Path RECIPES = Checkout.RELEASED.resolve("2d70465-recipes");
-
   /** The lines of the guide to backups, in a project that was deployed under the rules 1. */
   private static final String WITH_BACKUPS =
       """
@@ -45,28 +43,69 @@ class ReleasedRecipesTest {
         backup: {file: backup.env}
       """;
 
+  /** The lines of the guide to backups for the jobs that came with 0.5. */
+  private static final String WITH_MYSQL_BACKUPS =
+      """
+      services:
+        mysql:
+          extends: {file: backup/compose.yaml, service: mysql}
+          environment: &login {MYSQL_DATABASE: blog, MYSQL_USER: clerk, MYSQL_PASSWORD: word}
+        mariadb:
+          extends: {file: backup/compose.yaml, service: mariadb}
+          environment: *login
+      secrets:
+        backup: {file: backup.env}
+      """;
+
   private final Checkout checkout = new Checkout();
   private final List<String> lines = new ArrayList<>();
 
   @Test
   void the_recipes_of_0_4_are_deployed_as_then() throws IOException {
+    recordTutorial("2d70465");
+
+    lines.replaceAll(line -> line.replace(" Encrypted", "")); // 0.4 did not say it in the plan
+    Checkout.assertAsReleased("2d70465-recipes.txt", lines);
+  }
+
+  @Test
+  void the_recipes_of_0_5_are_deployed_as_then() throws IOException {
+    checkout.variables.put("COMPOSE_PROFILES", "backup");
+    recordTutorial("e96d416");
+    checkout.files.put("compose.yaml", WITH_MYSQL_BACKUPS);
+    record("blog", 2);
+
+    copy("e96d416", "address", "");
+    checkout.variables.putAll(Map.of("ADDRESS", "192.0.2.7", "HCLOUD_TOKEN", "a token"));
+    record("address", 2);
+
+    copy("e96d416", "postgres", "postgres/");
+    checkout.files.put("compose.yaml", "include: [postgres/single.yaml]");
+    record("single", 2);
+    copy("e96d416", "shop", "");
+    checkout.variables.putAll(
+        Map.of("COMPOSE_FILE", "compose.replicated.yaml", "SITE", "replicated.test"));
+    record("replicated", 2);
+
+    Checkout.assertAsReleased("e96d416-recipes.txt", lines);
+  }
+
+  /** HTTPS, alerts, the shop, and a project with backup jobs under both rules. */
+  private void recordTutorial(String version) throws IOException {
     installWireGuard();
     doWhatTheSetUpsDo();
-    copy("https", "");
+    copy(version, "https", "");
     record("https", 2);
-    copy("alerts", "");
+    copy(version, "alerts", "");
     record("alerts", 2);
 
-    copy("backup", "backup/");
+    copy(version, "backup", "backup/");
     checkout.files.put("backup.env", "RESTIC_PASSWORD=x");
-    copy("shop", "");
+    copy(version, "shop", "");
     record("shop", 2);
     checkout.files.put("compose.yaml", WITH_BACKUPS);
     record("old", 1);
     record("new", 2);
-
-    lines.replaceAll(line -> line.replace(" Encrypted", "")); // 0.4 did not say it in the plan
-    Checkout.assertAsReleased("recipes.txt", lines);
   }
 
   private void installWireGuard() {
@@ -103,10 +142,11 @@ class ReleasedRecipesTest {
             "DB_PASSWORD", "a password"));
   }
 
-  private void copy(String recipe, String to) throws IOException {
-    try (Stream<Path> files = Files.list(RECIPES.resolve(recipe))) {
-      for (Path file : files.toList()) {
-        checkout.files.put(to + file.getFileName(), Files.readString(file));
+  private void copy(String version, String recipe, String to) throws IOException {
+    Path directory = Checkout.RELEASED.resolve(version + "-recipes").resolve(recipe);
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        checkout.files.put(to + directory.relativize(file), Files.readString(file));
       }
     }
   }

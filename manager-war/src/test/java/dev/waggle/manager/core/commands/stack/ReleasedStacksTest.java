@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * keys that each warned about. Never replace these files: add those of the next release.
  */
 class ReleasedStacksTest {
-  private static final List<String> SNAPSHOTS = List.of("1ff6247", "2d70465", "2d70465-rules-2");
+  private static final List<String> SNAPSHOTS =
+      List.of("1ff6247", "2d70465", "2d70465-rules-2", "e96d416", "e96d416-rules-2");
   private static final int SETTLE_SECONDS = 20;
 
   private static final List<Project> PROJECTS =
@@ -103,7 +104,7 @@ class ReleasedStacksTest {
     assertThat(plan.dialect()).isEqualTo(project.dialect());
     List<String> added = new ArrayList<>(warnings(plan));
     warned.forEach(added::remove);
-    if (snapshot.endsWith("-rules-2") && project.name().equals("relative-compose")) {
+    if (snapshot.equals("2d70465-rules-2") && project.name().equals("relative-compose")) {
       // Corrected: this request has no directories, so nobody can tell whether ./html is current.
       assertThat(added.remove("relative-compose services.web.volumes[0]")).isTrue();
     }

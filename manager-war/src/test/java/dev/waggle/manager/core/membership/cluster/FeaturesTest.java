@@ -61,7 +61,7 @@ class FeaturesTest {
   /** A released version reports its format, and would be taken to support any row added to it. */
   @Test
   void the_released_formats_keep_their_features() {
-    long newestReleased = 6;
+    long newestReleased = 6; // of 0.4 and 0.5
     assertThat(Stream.of(Feature.values()).filter(one -> one.format() <= newestReleased))
         .extracting(one -> one.format() + " " + one)
         .containsExactly(

@@ -1,0 +1,32 @@
+# One task claims the floating address for its machine. Only a quorum of managers can move that task.
+# It reads ADDRESS and HCLOUD_TOKEN from .env. guides/address.md in the manual has the steps.
+services:
+  claim:
+    image: python:3.14-alpine
+    init: true
+    network_mode: host
+    cap_add: [NET_ADMIN] # to add the address to the machine
+    environment:
+      ADDRESS: ${ADDRESS:?set ADDRESS in .env to the floating address}
+      SERVER: "{{.Node.Hostname}}"
+      HCLOUD_ENDPOINT: ${HCLOUD_ENDPOINT:-https://api.hetzner.cloud/v1}
+      HCLOUD_TOKEN_FILE: /run/secrets/token
+    secrets: [token]
+    configs: [{source: script, target: /claim.py}]
+    # It claims once: a task that is cut off keeps running, and must not take the address back.
+    command: [sh, -ec, "python3 -u /claim.py; touch /tmp/claimed; exec sleep 2147483647"]
+    healthcheck:
+      test: "[ -e /tmp/claimed ]"
+      interval: 10s
+      start_period: 5m
+    deploy:
+      # Else each worker would get the token sooner or later.
+      placement: {constraints: [node.role == manager]}
+      update_config: {order: start-first, failure_action: rollback}
+      rollback_config: {order: start-first}
+
+configs:
+  script: {file: hetzner.py}
+
+secrets:
+  token: {environment: HCLOUD_TOKEN}
