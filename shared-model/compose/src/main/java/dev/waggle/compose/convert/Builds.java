@@ -1,5 +1,6 @@
 package dev.waggle.compose.convert;
 
+import dev.waggle.compose.keys.Section;
 import dev.waggle.compose.tree.Node;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.policy.Labels;
@@ -87,8 +88,8 @@ final class Builds {
           "is built by a service without an active profile, so this one keeps the image that it runs: --profile changes that");
       return current.get();
     }
-    for (String idle : List.of("platform", "pull_policy")) {
-      stack.warnNoEffect(service.get(idle), "in a swarm" + Keys.advice(idle));
+    for (String name : List.of("platform", "pull_policy")) {
+      stack.warnNoEffect(service.get(name), "in a swarm: " + Section.SERVICE.advice(name));
     }
 
     boolean hasImage = service.entries().containsKey("image");
@@ -152,7 +153,7 @@ final class Builds {
     if (!started.add(key)) {
       return;
     }
-    Value build = stack.reader.read(service(key).get("build").node(), "build");
+    Value build = stack.reader.read(service(key).get("build").node(), Section.BUILD);
     Map<String, String> contexts = new TreeMap<>();
     build
         .get("additional_contexts")

@@ -1,5 +1,6 @@
 package dev.waggle.compose.convert;
 
+import dev.waggle.compose.keys.Section;
 import dev.waggle.compose.project.Project;
 import dev.waggle.compose.tree.LoadException;
 import dev.waggle.compose.tree.Node;
@@ -33,7 +34,7 @@ final class Conversion {
     this.project = project;
     countSize(project.root());
     reader = new ValueReader(project.notes(), project.dialect(), hasNewRules());
-    root = reader.read(project.root(), "root");
+    root = reader.read(project.root(), Section.FILE);
   }
 
   boolean isDocker() {

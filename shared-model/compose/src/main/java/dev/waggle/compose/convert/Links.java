@@ -1,5 +1,7 @@
 package dev.waggle.compose.convert;
 
+import dev.waggle.compose.keys.KeyType;
+import dev.waggle.compose.keys.Scalar;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -72,7 +74,7 @@ final class Links {
           "in this stack: deploy with --dialect compose --rules 2, or use aliases and depends_on");
       return;
     }
-    for (Value item : stack.reader.read(written.node(), "name*").items()) {
+    for (Value item : stack.reader.read(written.node(), KeyType.listOf(Scalar.NAME)).items()) {
       String[] parts = item.text().split(":", 2);
       Link link = new Link(item, key, parts[0], parts[parts.length - 1]);
       if (!services.containsKey(link.target())) {

@@ -1,5 +1,6 @@
 package dev.waggle.compose.convert;
 
+import dev.waggle.compose.keys.Scalar;
 import dev.waggle.compose.tree.Node;
 import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.WrittenBind;
@@ -150,8 +151,9 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
         case "", "rw", "noexec", "nosuid", "nodev" -> {}
         case "ro" -> body.put("ReadOnly", true);
         case "exec" -> body.put("TmpfsOptions.Options", List.of(List.of(name)));
-        case "size" -> body.put("TmpfsOptions.SizeBytes", stack.reader.read(value, "bytes").json());
-        case "mode" -> body.put("TmpfsOptions.Mode", stack.reader.read(value, "mode").json());
+        case "size" ->
+            body.put("TmpfsOptions.SizeBytes", stack.reader.read(value, Scalar.BYTES).json());
+        case "mode" -> body.put("TmpfsOptions.Mode", stack.reader.read(value, Scalar.MODE).json());
         default ->
             stack.warning(
                 item,

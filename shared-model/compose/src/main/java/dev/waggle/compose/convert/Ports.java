@@ -1,5 +1,6 @@
 package dev.waggle.compose.convert;
 
+import dev.waggle.compose.keys.Scalar;
 import dev.waggle.model.spec.network.PortConfig;
 import java.util.ArrayList;
 import java.util.Comparator;

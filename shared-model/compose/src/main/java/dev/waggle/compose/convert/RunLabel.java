@@ -1,5 +1,6 @@
 package dev.waggle.compose.convert;
 
+import dev.waggle.compose.keys.Section;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.RunOptions;
@@ -15,12 +16,6 @@ import java.util.stream.Stream;
 
 /** Converts the keys that only {@code docker run} supports to the label {@link Label#RUN}. */
 final class RunLabel {
-  private static final String OPTIONS =
-      """
-      shm_size --shm-size; security_opt --security-opt; devices --device; runtime --runtime
-      device_cgroup_rules --device-cgroup-rule; pid --pid; ipc --ipc; userns_mode --userns
-      cgroup --cgroupns; cgroupns_mode --cgroupns
-      """;
   private static final Pattern DEFAULT =
       Pattern.compile("--(ipc|cgroupns) private|--security-opt no-new-privileges[=:]false");
 
@@ -33,13 +28,9 @@ final class RunLabel {
 
   /** Adds the options to the label. Options that the label already has come last, and so win. */
   void addLabel(Value service, Map<String, String> labels) {
-    if (service.get("privileged").is(true)) {
-      add(service.get("privileged"), "--privileged", "");
-    }
-    for (String row : OPTIONS.split("; |\n")) {
-      Value value = service.get(row.split(" ")[0]);
-      for (Value item : value.scalar() == null ? value.items() : List.of(value)) {
-        add(item, row.split(" ")[1], item.scalar() == null ? device(item) : item.text());
+    for (var key : Section.SERVICE.byName.entrySet()) {
+      if (!key.getValue().runOption().isEmpty()) {
+        addOption(key.getValue().runOption(), service.get(key.getKey()));
       }
     }
     service.get("gpus").items().forEach(this::addGpu);
@@ -49,6 +40,17 @@ final class RunLabel {
           Label.RUN.key(),
           String.join(" ", options),
           (own, added) -> added + " " + own.strip().replaceFirst("^([\"'])(.*)\\1$", "$2"));
+    }
+  }
+
+  /** A list repeats the option, and a flag has no value. */
+  private void addOption(String option, Value value) {
+    for (Value item : value.scalar() == null ? value.items() : List.of(value)) {
+      if (item.is(true)) {
+        add(item, option, "");
+      } else if (!item.is(false)) {
+        add(item, option, item.scalar() == null ? device(item) : item.text());
+      }
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.waggle.compose.convert;
 
+import dev.waggle.compose.keys.Scalar;
+import dev.waggle.compose.keys.Section;
 import dev.waggle.compose.tree.Node;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -23,23 +25,24 @@ final class ShortForms {
 
   private ShortForms() {}
 
-  static String expectedSyntax(String section) {
+  static String expectedSyntax(Section section) {
     return switch (section) {
-      case "port" -> "[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL], such as 8080:80";
-      case "mount" -> "[SOURCE:]TARGET[:OPTIONS] without an empty part, such as data:/data:ro";
-      case "site" ->
+      case PORT -> "[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL], such as 8080:80";
+      case MOUNT -> "[SOURCE:]TARGET[:OPTIONS] without an empty part, such as data:/data:ro";
+      case SITE ->
           "HOST:PORT, such as shop.example.com:8000, with the port that the container listens on and without https://";
       default -> "a mapping: write each key on its own line, with a space after the colon";
     };
   }
 
   /** Returns the long form, or the node itself if it is not a short form. */
-  static Node expand(Node text, String section, ValueReader reader) {
+  static Node expand(Node text, Section section, ValueReader reader) {
     return switch (section) {
-      case "port" -> port(text);
-      case "mount" -> mount(text, reader);
-      case "reference" -> set(text.empty(Node.Kind.MAP), "source", text.raw());
-      case "site" -> site(text);
+      case PORT -> port(text);
+      case MOUNT -> mount(text, reader);
+      case SECRET_REFERENCE, CONFIG_REFERENCE ->
+          set(text.empty(Node.Kind.MAP), "source", text.raw());
+      case SITE -> site(text);
       default -> text;
     };
   }

@@ -1,5 +1,7 @@
 package dev.waggle.compose.convert;
 
+import dev.waggle.compose.keys.KeyType;
+import dev.waggle.compose.keys.Section;
 import dev.waggle.compose.tree.Node;
 import java.util.List;
 import java.util.Map;
@@ -9,24 +11,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * A type-checked YAML node. A missing or invalid value is absent, and reads as empty.
  *
- * @param type a section of {@link Keys}, or {@code list}, {@code pairs}, {@code names} or {@code
- *     scalar}; empty if it is absent
+ * @param type {@code ANY} for every scalar, and null if the value is absent
  */
 record Value(
     Node node,
-    String type,
+    @Nullable KeyType type,
     @Nullable Object scalar,
     List<Value> items,
     Map<String, Value> entries) {
   static Value absent(Node near) {
-    return mapping(near, "", Map.of());
+    return mapping(near, null, Map.of());
   }
 
   static Value of(Node node, Object scalar) {
-    return new Value(node, "scalar", scalar, List.of(), Map.of());
+    return new Value(node, KeyType.Special.ANY, scalar, List.of(), Map.of());
   }
 
-  static Value mapping(Node node, String type, Map<String, Value> entries) {
+  static Value mapping(Node node, @Nullable KeyType type, Map<String, Value> entries) {
     return new Value(node, type, null, List.of(), entries);
   }
 
@@ -40,7 +41,7 @@ record Value(
   }
 
   boolean isPresent() {
-    return !type.isEmpty();
+    return type != null;
   }
 
   boolean is(Object wanted) {
@@ -73,20 +74,22 @@ record Value(
   /** Returns a new body with the section's keys that map directly to an API field. */
   Body body() {
     Body body = new Body();
-    for (var key : Keys.of(type).entrySet()) {
-      if (!key.getValue().field().isEmpty()) {
-        body.put(key.getValue().field(), get(key.getKey()).json());
+    if (type instanceof Section section) {
+      for (var key : section.byName.entrySet()) {
+        if (!key.getValue().field().isEmpty()) {
+          body.put(key.getValue().field(), get(key.getKey()).json());
+        }
       }
     }
     return body;
   }
 
   @Nullable Object json() {
-    return switch (type) {
-      case "", "scalar" -> scalar;
-      case "list" -> items.stream().map(Value::json).toList();
-      case "pairs" -> pairs();
-      default -> body();
-    };
+    if (type == null || scalar != null) {
+      return scalar;
+    } else if (type instanceof KeyType.ListOf) {
+      return items.stream().map(Value::json).toList();
+    }
+    return type == KeyType.Special.PAIRS ? pairs() : body();
   }
 }

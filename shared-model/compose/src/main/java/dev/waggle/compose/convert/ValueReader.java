@@ -1,5 +1,10 @@
 package dev.waggle.compose.convert;
 
+import dev.waggle.compose.keys.Key;
+import dev.waggle.compose.keys.Key.Effect;
+import dev.waggle.compose.keys.KeyType;
+import dev.waggle.compose.keys.Scalar;
+import dev.waggle.compose.keys.Section;
 import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.Notes;
 import dev.waggle.model.meta.Printable;
@@ -13,63 +18,63 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Checks a tree against {@link Keys}, and notes each key that will have no effect. */
+/** Checks a tree against the table of keys, and notes each key that will have no effect. */
 record ValueReader(Notes notes, Dialect dialect, boolean hasNewRules) {
   static final String DROPPED =
       "has no effect, as with docker stack deploy: use --dialect compose to honour it";
 
-  private static final Map<String, List<String>> REQUIRED =
-      Map.of(
-          "port", List.of("target"),
-          "mount", List.of("type", "target"),
-          "reference", List.of("source"),
-          "site", List.of("host", "port"),
-          "device", List.of("source"),
-          "ulimit", List.of("soft", "hard"),
-          "generic", List.of("discrete_resource_spec"),
-          "discrete", List.of("kind", "value"));
+  private static final KeyType TEXTS = KeyType.listOf(Scalar.TEXT);
+  private static final KeyType TEXTS_BY_NAME = new KeyType.ByName(KeyType.oneOrList(Scalar.TEXT));
+  private static final Set<Scalar> MAY_BE_EMPTY =
+      Set.of(Scalar.TEXT, Scalar.NAME, Scalar.IMAGE, Scalar.CPUS, Scalar.PORTS);
 
-  Value read(Node node, String type) {
-    String item = type.substring(0, type.length() - 1);
-    if (type.equals("command")) {
-      return read(node, node.isScalar() ? "text" : "text*");
-    } else if (type.endsWith("#")) {
-      return names(node, item);
-    } else if (type.endsWith("*") && !node.isList()) {
-      return reject(node, "a list: start each item with a dash and a space");
-    } else if (type.endsWith("*") || type.endsWith("+")) {
-      Stream<Node> items = node.isList() ? node.items().stream() : Stream.of(node);
-      List<Value> valid = items.map(one -> read(one, item)).filter(Value::isPresent).toList();
-      return new Value(node, "list", null, valid, Map.of());
-    } else if (type.contains("/")) {
-      return read(node, type.split("/")[node.isMap() ? 1 : 0]);
+  Value read(Node node, KeyType type) {
+    if (type instanceof Scalar scalar) {
+      return scalar(node, scalar);
+    } else if (type instanceof Section section) {
+      return section(node, section);
+    } else if (type instanceof KeyType.OneOf oneOf) {
+      String word = node.text().toLowerCase(Locale.ROOT);
+      return oneOf.words().contains(word)
+          ? Value.of(node, word)
+          : reject(node, "one of " + String.join(", ", oneOf.words()));
+    } else if (type instanceof KeyType.ListOf list) {
+      return list(node, list);
+    } else if (type instanceof KeyType.ByName byName) {
+      return names(node, byName);
+    } else if (type instanceof KeyType.Either either) {
+      return read(node, node.isMap() ? either.mapping() : either.plain());
     }
-    return switch (type) {
-      case "any" -> Value.of(node, true);
-      case "pairs" -> pairs(node);
-      case "hosts" -> read(node, node.isMap() ? "text+#" : "text*");
-      default -> Keys.of(type).isEmpty() ? scalar(node, type) : section(node, type);
+    return switch ((KeyType.Special) type) {
+      case ANY -> Value.of(node, true);
+      case PAIRS -> pairs(node);
+      case HOSTS -> read(node, node.isMap() ? TEXTS_BY_NAME : TEXTS);
+      case COMMAND -> read(node, node.isScalar() ? Scalar.TEXT : TEXTS);
     };
   }
 
-  private Value scalar(Node node, String type) {
-    if (type.contains("|")) {
-      String word = node.text().toLowerCase(Locale.ROOT);
-      return word.matches(type)
-          ? Value.of(node, word)
-          : reject(node, "one of " + type.replace("|", ", "));
+  private Value list(Node node, KeyType.ListOf type) {
+    if (!node.isList() && !type.acceptsOne()) {
+      return reject(node, "a list: start each item with a dash and a space");
     }
-    if (type.equals("mode")
+    Stream<Node> items = node.isList() ? node.items().stream() : Stream.of(node);
+    List<Value> valid = items.map(one -> read(one, type.item())).filter(Value::isPresent).toList();
+    return new Value(node, type, null, valid, Map.of());
+  }
+
+  private Value scalar(Node node, Scalar scalar) {
+    if (scalar == Scalar.MODE
         && dialect == Dialect.DOCKER
         && node.template().isPresent()
         && node.text().matches("\\d{1,9}")) {
       notes.warning(node, "is decimal, as with docker stack deploy: --dialect compose reads octal");
-      return scalar(node, "count");
+      return scalar(node, Scalar.COUNT);
     }
-    Scalar scalar = Scalar.valueOf(type.toUpperCase(Locale.ROOT));
     return Optional.of(node)
         .filter(Node::isScalar)
         .flatMap(scalar::parse)
@@ -77,14 +82,14 @@ record ValueReader(Notes notes, Dialect dialect, boolean hasNewRules) {
         .orElseGet(() -> reject(node, scalar.expected));
   }
 
-  private Value section(Node written, String type) {
+  private Value section(Node written, Section type) {
     Node node = written.isScalar() ? ShortForms.expand(written, type, this) : written;
     if (!node.isMap() && !node.isNull()) {
       return reject(node, ShortForms.expectedSyntax(type));
     }
     Map<String, Value> entries = new HashMap<>();
     for (Node entry : node.entries()) {
-      Keys.Key key = Keys.of(type).get(entry.name());
+      Key key = type.byName.get(entry.name());
       if (key == null) {
         reportUnknownKey(entry, type);
       } else if (!isUnset(entry, key.type()) && hasEffect(entry, key)) {
@@ -92,7 +97,8 @@ record ValueReader(Notes notes, Dialect dialect, boolean hasNewRules) {
       }
     }
     Value section = Value.mapping(written, type, entries);
-    List<String> required = REQUIRED.getOrDefault(type, List.of());
+    List<String> required =
+        type.rows.stream().filter(Key::isRequired).flatMap(row -> row.names().stream()).toList();
     if (!entries.keySet().containsAll(required)) {
       notes.error(node, "needs " + Words.names(required));
     }
@@ -104,19 +110,23 @@ record ValueReader(Notes notes, Dialect dialect, boolean hasNewRules) {
    * Whether the key counts as unset. An unset variable expands to "", which is accepted only for
    * some types, so that it cannot silently lift a limit or turn a flag off.
    */
-  private static boolean isUnset(Node entry, String type) {
+  private static boolean isUnset(Node entry, KeyType type) {
     boolean isEmpty = entry.isScalar() && entry.raw().isEmpty();
-    return entry.isNull() || (isEmpty && type.matches("text|name|image|cpus|ports|.*\\|.*"));
+    boolean mayBeEmpty =
+        type instanceof Scalar scalar
+            ? MAY_BE_EMPTY.contains(scalar)
+            : type instanceof KeyType.OneOf;
+    return entry.isNull() || (isEmpty && mayBeEmpty);
   }
 
-  private boolean hasEffect(Node entry, Keys.Key key) {
-    if (key.type().equals("refused") && !entry.text().equals("false")) {
-      notes.error(entry, "is not supported" + Keys.advice(entry.name()));
+  private boolean hasEffect(Node entry, Key key) {
+    if (key.effect() == Effect.REFUSED && !entry.text().equals("false")) {
+      notes.error(entry, "is not supported: " + key.advice());
     } else if (entry.name().equals("selinux")) {
       noteSelinux(entry, "has");
-    } else if (key.type().equals("idle") || key.type().equals("refused")) {
-      notes.warning(entry, "has no effect in a swarm" + Keys.advice(entry.name()));
-    } else if (key.droppedByDocker() && dialect == Dialect.DOCKER) {
+    } else if (key.effect() == Effect.NONE || key.effect() == Effect.REFUSED) {
+      notes.warning(entry, "has no effect in a swarm: " + key.advice());
+    } else if (key.effect() == Effect.DROPPED_BY_DOCKER && dialect == Dialect.DOCKER) {
       notes.warning(entry, DROPPED);
     } else {
       return true;
@@ -129,10 +139,10 @@ record ValueReader(Notes notes, Dialect dialect, boolean hasNewRules) {
     notes.add(
         hasNewRules ? Note.Level.INFO : Note.Level.WARNING,
         at,
-        subject + " no effect in a swarm" + Keys.advice("selinux"));
+        subject + " no effect in a swarm: " + Section.BIND.advice("selinux"));
   }
 
-  private void reportUnknownKey(Node entry, String type) {
+  private void reportUnknownKey(Node entry, Section type) {
     if (entry.name().startsWith("x-")
         && Spelling.distance(Printable.cut(entry.name(), 20), Site.KEY) <= 2) {
       notes.advice(entry, "has no effect: write " + Site.KEY + " in the service, beside image");
@@ -140,30 +150,34 @@ record ValueReader(Notes notes, Dialect dialect, boolean hasNewRules) {
     if (entry.name().startsWith("x-") || notes.isFull(Note.Level.ERROR)) {
       return;
     }
-    String nearest = Spelling.nearest(entry.name(), Keys.of(type).keySet());
+    // Sorted, so that a tie does not depend on the order of the rows.
+    String nearest = Spelling.nearest(entry.name(), new TreeSet<>(type.byName.keySet()));
     String advice =
-        Stream.of("service", "deploy")
-            .filter(section -> Keys.of(section).containsKey(entry.name()))
+        Stream.of(Section.SERVICE, Section.DEPLOY)
+            .filter(section -> section.byName.containsKey(entry.name()))
+            .map(section -> section.name().toLowerCase(Locale.ROOT))
             .map(section -> "; or check the indentation, since it is a key of " + section)
             .findFirst()
             .orElse("");
     notes.error(entry, "unknown key: the nearest is " + nearest + advice);
   }
 
-  private Value names(Node node, String type) {
-    boolean isNameList = node.isList() && (type.equals("attachment") || type.equals("dependency"));
+  private Value names(Node node, KeyType.ByName byName) {
+    KeyType type = byName.item();
+    boolean isNameList =
+        node.isList() && (type == Section.ATTACHMENT || type == Section.DEPENDENCY);
     if (!isNameList && !node.isMap()) {
       return reject(node, "a mapping of names");
     }
     Map<String, Value> entries = new TreeMap<>();
     for (Node child : node.children()) {
-      Value name = read(isNameList ? child : child.withText(child.name()), "name");
+      Value name = read(isNameList ? child : child.withText(child.name()), Scalar.NAME);
       if (name.isPresent()) {
         entries.put(
             name.text(), isNameList ? Value.mapping(child, type, Map.of()) : read(child, type));
       }
     }
-    return Value.mapping(node, "names", entries);
+    return Value.mapping(node, byName, entries);
   }
 
   private Value pairs(Node node) {
@@ -183,7 +197,7 @@ record ValueReader(Notes notes, Dialect dialect, boolean hasNewRules) {
         entries.put(pair[0], pair.length == 1 ? Value.absent(child) : Value.of(child, pair[1]));
       }
     }
-    return Value.mapping(node, "pairs", entries);
+    return Value.mapping(node, KeyType.Special.PAIRS, entries);
   }
 
   private Value reject(Node node, String expected) {

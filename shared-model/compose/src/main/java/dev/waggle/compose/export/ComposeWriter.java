@@ -3,28 +3,27 @@ package dev.waggle.compose.export;
 import static dev.waggle.compose.export.ApiTree.at;
 import static dev.waggle.compose.export.ApiTree.text;
 
-import dev.waggle.model.policy.Labels;
-import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.compose.keys.Export;
+import dev.waggle.compose.keys.Export.Format;
+import dev.waggle.compose.keys.Key;
+import dev.waggle.compose.keys.KeyType;
+import dev.waggle.compose.keys.Scalar;
+import dev.waggle.compose.keys.Section;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.StackSpecs;
-import dev.waggle.model.validation.ImageReference;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
-/** Builds the tree of one Compose file by {@link KeyTable}, and declares what its services use. */
+/** Builds the tree of one Compose file by the table of keys, and declares what its services use. */
 final class ComposeWriter {
-  private static final int MEGABYTE = 1 << 20;
   private static final Map<String, String> RECURSION =
       Map.of(
           "NonRecursive",
@@ -33,6 +32,9 @@ final class ComposeWriter {
           "writable",
           "ReadOnlyForceRecursive",
           "readonly");
+
+  private static final Set<Format> CHOOSE_THEIR_KEYS =
+      Set.of(Format.MOUNTS, Format.ATTACHMENTS, Format.PORT_NAME);
 
   private final String prefix;
   private final boolean isCompose;
@@ -56,100 +58,78 @@ final class ComposeWriter {
                 writer.add(
                     "services",
                     spec.nameOrEmpty(),
-                    key -> writer.keys("service", ApiTree.of(spec))));
+                    key -> writer.keys(Section.SERVICE, ApiTree.of(spec))));
     return escapeDollars(writer.sections);
   }
 
-  private Map<Object, Object> keys(String form, Object tree) {
+  private Map<Object, Object> keys(Section section, Object tree) {
     Map<Object, Object> keys = new LinkedHashMap<>();
-    for (KeyTable.Row row : KeyTable.rows(form)) {
-      at(tree, row.path())
-          .map(value -> write(row.form(), value))
-          .filter(value -> row.defaultText().filter(value.toString()::equals).isEmpty())
-          .map(value -> row.key().equals("<<") ? (Map<?, ?>) value : Map.of(row.key(), value))
-          .ifPresent(keys::putAll);
+    for (Key row : section.rows) {
+      Export export = row.export();
+      boolean hasOwnKeys = row.names().isEmpty() || CHOOSE_THEIR_KEYS.contains(export.format());
+      if (!export.path().isEmpty()) {
+        at(tree, export.path())
+            .map(value -> write(row, value))
+            .filter(value -> export.omitted().filter(value.toString()::equals).isEmpty())
+            .map(value -> hasOwnKeys ? (Map<?, ?>) value : Map.of(row.names().get(0), value))
+            .ifPresent(keys::putAll);
+      }
     }
     return keys;
   }
 
-  private Object write(String form, Object value) {
-    return switch (form) {
-      case "plain" -> value;
-      case "duration" -> billionths(value) + "s";
-      case "cpus" -> billionths(value);
-      case "bytes" -> bytes(((Number) value).longValue());
-      case "mode" ->
-          ((Map<?, ?>) value)
-              .keySet()
-              .iterator()
-              .next()
-              .toString()
-              .replace("Job", "-job")
-              .toLowerCase(Locale.ROOT);
-      case "image" -> image(value);
-      case "labels" -> labels((Map<?, ?>) value);
-      case "hosts" -> ((List<?>) value).stream().flatMap(ComposeWriter::hosts).toList();
-      case "ulimits" -> ulimits((List<?>) value);
-      case "attachments" -> attachments(value);
-      case "mounts" -> mounts((List<?>) value);
-      case "recursion" ->
+  private Object write(Key row, Object value) {
+    return switch (row.export().format()) {
+      case BY_TYPE -> byType(row.type(), value);
+      case REPLICAS ->
+          at(value, "ReplicatedJob.TotalCompletions")
+              .or(() -> at(value, "Replicated.Replicas"))
+              .orElse("");
+      case AMOUNTS -> amounts(value);
+      case SERVICE_MODE -> ExportValues.mode((Map<?, ?>) value);
+      case IMAGE_AS_WRITTEN -> ExportValues.image(value);
+      case OWN_LABELS -> ExportValues.labels((Map<?, ?>) value);
+      case HOST_LINES -> ((List<?>) value).stream().flatMap(ExportValues::hosts).toList();
+      case ULIMITS_BY_NAME -> ulimits((List<?>) value);
+      case ATTACHMENTS -> attachments(value);
+      case MOUNTS -> mounts((List<?>) value);
+      case RECURSION ->
           RECURSION.entrySet().stream()
               .filter(mode -> at(value, mode.getKey()).isPresent())
               .map(Map.Entry::getValue)
               .sorted()
               .findFirst()
               .orElse("");
-      case "portName" -> portName(value.toString());
-      case "source" -> source(value);
-      case "secrets", "configs" -> declare(form, value.toString(), Optional.empty());
-      default ->
-          value instanceof List<?> list
-              ? list.stream().map(item -> keys(form, item)).toList()
-              : keys(form, value);
+      case PORT_NAME -> ExportValues.portName(value.toString());
+      case MOUNT_SOURCE -> source(value);
+      case SECRET_NAME -> declare("secrets", value.toString(), Optional.empty());
+      case CONFIG_NAME -> declare("configs", value.toString(), Optional.empty());
     };
   }
 
-  /** Docker would ignore the name of a loopback port and open it, but refuses {@code host_ip}. */
-  private static Object portName(String name) {
-    return name.startsWith(PortConfig.HOST_IP)
-        ? Map.of("host_ip", name.substring(PortConfig.HOST_IP.length()))
-        : Map.of("name", name);
+  private Object byType(KeyType type, Object value) {
+    if (type instanceof Section section) {
+      return keys(section, value);
+    } else if (type instanceof KeyType.ListOf list && value instanceof List<?> items) {
+      return items.stream().map(item -> byType(list.item(), item)).toList();
+    } else if (type == Scalar.DURATION) {
+      return ExportValues.billionths(value) + "s";
+    } else if (type == Scalar.CPUS) {
+      return ExportValues.billionths(value);
+    }
+    return type == Scalar.MEMORY ? ExportValues.bytes(((Number) value).longValue()) : value;
   }
 
-  private static String billionths(Object number) {
-    return new BigDecimal(number.toString()).movePointLeft(9).stripTrailingZeros().toPlainString();
-  }
-
-  private static String bytes(long count) {
-    return count % MEGABYTE == 0 ? count / MEGABYTE + "M" : Long.toString(count);
-  }
-
-  /** Returns the image as written in the file, unless it changed since. A deploy pins it again. */
-  private static String image(Object service) {
-    String running = text(service, "TaskTemplate.ContainerSpec.Image");
-    List<String> runningKeys =
-        Stream.of(running, running.replaceFirst("@.*", "")).map(ImageReference::key).toList();
-    return at(service, "Labels")
-        .map(labels -> (String) ((Map<?, ?>) labels).get(Labels.STACK_IMAGE))
-        .filter(written -> runningKeys.contains(ImageReference.key(written)))
-        .orElse(running);
-  }
-
-  private static Object labels(Map<?, ?> all) {
-    Map<Object, Object> own = new TreeMap<>(all);
-    own.keySet().removeAll(Set.of(Labels.STACK, Labels.STACK_IMAGE));
-    return own;
-  }
-
-  /** Converts a line of {@code /etc/hosts} to entries of {@code extra_hosts}. */
-  private static Stream<String> hosts(Object line) {
-    String[] words = line.toString().strip().split("\\s+", -1);
-    return Stream.of(words).skip(1).map(name -> name + ":" + words[0]);
+  /** A client may send {@code Pids} in a reservation. Once written, the header reports the key. */
+  private Object amounts(Object amounts) {
+    Map<Object, Object> keys = keys(Section.LIMITS, amounts);
+    keys.putAll(keys(Section.RESERVATIONS, amounts));
+    return keys;
   }
 
   private Object ulimits(List<?> limits) {
     Map<String, Object> byName = new LinkedHashMap<>();
-    limits.forEach(limit -> byName.put(text(limit, "Name"), keys("ulimit", limit)));
+    limits.forEach(limit -> byName.put(text(limit, "Name"), keys(Section.ULIMIT, limit)));
     return byName;
   }
 
@@ -169,8 +149,8 @@ final class ComposeWriter {
       String name = text(attachment, "Target");
       Optional<Object> network = Optional.ofNullable(ownNetworks.get(name));
       byKey.put(
-          declare("networks", name, network.map(found -> keys("network", found))),
-          keys("attachment", attachment));
+          declare("networks", name, network.map(found -> keys(Section.NETWORK, found))),
+          keys(Section.ATTACHMENT, attachment));
     }
     if (!byKey.equals(Map.of("default", Map.of()))) {
       keys.put("networks", byKey);
@@ -186,17 +166,9 @@ final class ComposeWriter {
       boolean isShort =
           isCompose && text(mount, "Type").equals("tmpfs") && (exec || keys.containsKey("tmpfs"));
       keys.computeIfAbsent(isShort ? "tmpfs" : "volumes", any -> new ArrayList<>())
-          .add(isShort ? tmpfs(mount, exec) : keys("mount", mount));
+          .add(isShort ? ExportValues.tmpfs(mount, exec) : keys(Section.MOUNT, mount));
     }
     return keys;
-  }
-
-  private static String tmpfs(Object mount, boolean exec) {
-    return text(mount, "Target")
-        + (exec ? ":exec" : ":noexec")
-        + (at(mount, "ReadOnly").isPresent() ? ",ro" : "")
-        + at(mount, "TmpfsOptions.SizeBytes").map(",size=%s"::formatted).orElse("")
-        + at(mount, "TmpfsOptions.Mode").map(",mode=0%o"::formatted).orElse("");
   }
 
   private String source(Object mount) {
@@ -211,7 +183,7 @@ final class ComposeWriter {
         at(mount, "VolumeOptions")
             .filter(
                 options -> at(options, "Labels").or(() -> at(options, "DriverConfig")).isPresent());
-    return declare("volumes", source, own.map(options -> keys("volume", options)));
+    return declare("volumes", source, own.map(options -> keys(Section.VOLUME, options)));
   }
 
   /** Adds a top-level definition, external if {@code own} is empty, and returns its key. */

@@ -6,10 +6,14 @@ import static dev.waggle.compose.convert.Stacks.with;
 import static dev.waggle.model.stack.Dialect.COMPOSE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.compose.keys.Key;
+import dev.waggle.compose.keys.KeyType;
+import dev.waggle.compose.keys.Section;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -125,7 +129,7 @@ class ConverterNotesTest {
       SplittableRandom random = new SplittableRandom(seed);
       String yaml =
           Stream.of("service", "network", "volume", "secret", "config")
-              .map(kind -> kind + "s: {a: " + section(kind, random) + "}\n")
+              .map(kind -> kind + "s: {a: " + section(definition(kind), random) + "}\n")
               .collect(Collectors.joining());
 
       assertThat(load(Dialect.values()[seed % 2], source(yaml, "a", "a")).notes())
@@ -136,26 +140,38 @@ class ConverterNotesTest {
     }
   }
 
-  private static String section(String type, SplittableRandom random) {
-    return Keys.of(type).entrySet().stream()
-        .filter(key -> !key.getValue().type().equals("any") && random.nextInt(3) > 0)
-        .map(key -> key.getKey() + ": " + value(key.getValue().type(), random))
-        .collect(Collectors.joining(", ", "{", "}"));
+  private static Section definition(String kind) {
+    return (Section) ((KeyType.ByName) Section.FILE.byName.get(kind + "s").type()).item();
   }
 
-  private static String value(String type, SplittableRandom random) {
+  private static String section(Section section, SplittableRandom random) {
+    return new TreeMap<>(section.byName)
+        .entrySet().stream()
+            .filter(key -> isChecked(key.getValue()) && random.nextInt(3) > 0)
+            .map(key -> key.getKey() + ": " + value(key.getValue().type(), random))
+            .collect(Collectors.joining(", ", "{", "}"));
+  }
+
+  private static boolean isChecked(Key key) {
+    return key.type() != KeyType.Special.ANY || key.effect() != Key.Effect.READ;
+  }
+
+  private static String value(KeyType type, SplittableRandom random) {
     String[] odd =
         "a;a;1;0;-1;1e99;99999999999999999999;true;null;'';[];{};[[a]];[null];{a: null};'{{';'./a:/a';':';1s;bind;volume;tmpfs;'\"';'a\\'"
             .split(";");
-    String item = type.substring(0, type.length() - 1);
-    String mapping = type.substring(type.indexOf('/') + 1);
-    if (type.equals("pairs")) {
+    if (type == KeyType.Special.PAIRS) {
       return random.nextInt(5) == 0 ? "{a: '{{'}" : "[a]";
     } else if (random.nextInt(5) == 0) {
       return odd[random.nextInt(odd.length)];
-    } else if (type.matches(".*[*+#]")) {
-      return (type.endsWith("#") ? "{a: %s}" : "[%s]").formatted(value(item, random));
+    } else if (type instanceof KeyType.ByName byName) {
+      return "{a: %s}".formatted(value(byName.item(), random));
+    } else if (type instanceof KeyType.ListOf list) {
+      return "[%s]".formatted(value(list.item(), random));
     }
-    return Keys.of(mapping).isEmpty() ? odd[random.nextInt(odd.length)] : section(mapping, random);
+    KeyType mapping = type instanceof KeyType.Either either ? either.mapping() : type;
+    return mapping instanceof Section section
+        ? section(section, random)
+        : odd[random.nextInt(odd.length)];
   }
 }

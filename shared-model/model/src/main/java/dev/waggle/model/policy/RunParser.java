@@ -106,7 +106,7 @@ final class RunParser {
       case "--security-opt" -> security.add(securityOpt(name));
       default ->
           throw new BadValue(
-              StackKeys.of(name)
+              Optional.ofNullable(StackKeys.byOption().get(name))
                   .map(key -> name + " has its own key in a stack file: use " + key)
                   .orElse(
                       name

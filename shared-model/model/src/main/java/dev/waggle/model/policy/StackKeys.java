@@ -1,11 +1,11 @@
 package dev.waggle.model.policy;
 
-import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The options of {@code docker run} for which a stack file has a key. */
-final class StackKeys {
+public final class StackKeys {
   private static final String TABLE =
       """
       cap_add --cap-add; cap_drop --cap-drop; sysctls --sysctl; ulimits --ulimit; init --init
@@ -22,11 +22,13 @@ final class StackKeys {
 
   private StackKeys() {}
 
-  static Optional<String> of(String option) {
-    return Stream.of(TABLE.split("; |\n"))
-        .map(row -> List.of(row.split(" ")))
-        .filter(row -> row.contains(option))
-        .map(row -> row.get(0))
-        .findFirst();
+  /** The key that replaces each option, as a dotted path in a service. */
+  public static Map<String, String> byOption() {
+    Map<String, String> keys = new TreeMap<>();
+    for (String row : TABLE.split("; |\n")) {
+      String[] words = row.split(" ");
+      Stream.of(words).skip(1).forEach(option -> keys.put(option, words[0]));
+    }
+    return keys;
   }
 }

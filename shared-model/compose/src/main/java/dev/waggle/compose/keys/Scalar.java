@@ -1,4 +1,4 @@
-package dev.waggle.compose.convert;
+package dev.waggle.compose.keys;
 
 import dev.waggle.compose.tree.Node;
 import dev.waggle.model.constraint.ConstraintParser;
@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The scalar types. Each also accepts a string, because variables expand to strings. */
-enum Scalar {
+public enum Scalar implements KeyType {
   TEXT("a text; put it in quotes if it has a colon and a space"),
   NAME("a name of at most 255 characters"),
   IMAGE("an image such as registry.example.com/app:1.2, with its name in lower case"),
@@ -26,7 +26,7 @@ enum Scalar {
   MODE("a file mode such as 0440"),
   PORTS("a port up to 65535, or a range such as 8000-8009");
 
-  static final int MAX_NAME_LENGTH = 255;
+  public static final int MAX_NAME_LENGTH = 255;
 
   private static final String NUMBER = "(\\d+\\.?\\d*|\\.\\d+)";
   private static final Pattern DECIMAL = Pattern.compile("[-+]?" + NUMBER + "(e[-+]?\\d\\d?)?");
@@ -34,14 +34,14 @@ enum Scalar {
   private static final Pattern TIME = Pattern.compile(NUMBER + "([nuµμm]?s|m|h)");
   private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
 
-  final String expected;
+  public final String expected;
 
   Scalar(String expected) {
     this.expected = expected;
   }
 
   /** Returns the value in the API's representation, or empty if it is invalid. */
-  Optional<?> parse(Node node) {
+  public Optional<?> parse(Node node) {
     String text =
         node.text().length() > MAX_NAME_LENGTH ? "" : node.text().toLowerCase(Locale.ROOT);
     Optional<String> raw = Optional.of(node.raw());
@@ -74,9 +74,9 @@ enum Scalar {
     };
   }
 
-  record Range(long first, long size) {}
+  public record Range(long first, long size) {}
 
-  static Optional<Range> range(String text) {
+  public static Optional<Range> range(String text) {
     Matcher range = RANGE.matcher(text);
     if (!range.matches()) {
       return Optional.empty();
