@@ -1,11 +1,10 @@
 package dev.waggle.compose.convert;
 
 import dev.waggle.model.policy.Label;
-import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.SiteLabels;
 import dev.waggle.model.site.Site;
 import dev.waggle.model.site.TraefikKeys;
 import dev.waggle.model.site.TraefikLabels;
-import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
 import java.util.HashMap;
 import java.util.List;
@@ -121,7 +120,7 @@ final class Sites {
 
   private void addCheck(Value site, String host, Map<String, String> labels) {
     String check = site.text("check").replaceFirst("(?i)^(false|no)$", "off");
-    if (check.matches("(?i)off|/[!-~&&[^#]]*")) {
+    if (check.matches(SiteLabels.ONE_CHECK)) {
       labels.merge(Label.SITE_CHECK.key(), host + "=" + check, (own, added) -> own + " " + added);
     } else if (!check.matches("(?i)|true")) {
       stack.error(site.get("check"), "must be a path such as /health, or false");
@@ -129,11 +128,9 @@ final class Sites {
     Value grace = site.get("grace");
     if (grace.isPresent()) {
       String key = Label.SITE_GRACE.key();
-      Labels.faults(Body.of("Labels", Map.of(key, grace.text())).as(ServiceSpec.class)).stream()
-          .findFirst()
+      SiteLabels.graceFault(grace.text())
           .ifPresentOrElse(
-              fault -> stack.error(grace, fault.reason()),
-              () -> labels.putIfAbsent(key, grace.text()));
+              fault -> stack.error(grace, fault), () -> labels.putIfAbsent(key, grace.text()));
       if (!grace.is(labels.getOrDefault(key, grace.text()))) {
         stack.error(grace, "the sites of a service have one grace period: remove one");
       }

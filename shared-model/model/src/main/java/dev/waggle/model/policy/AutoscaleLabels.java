@@ -18,8 +18,6 @@ record AutoscaleLabels(ServiceSpec spec, LabelReader reader) {
   private static final Pattern RANGE = Pattern.compile("(\\d{1,9}) *- *(\\d{1,9})");
   private static final Pattern PERCENT = Pattern.compile("(\\d{1,9}) ?%");
   private static final Duration DOWN_AFTER = Duration.ofMinutes(5);
-  private static final Duration MIN_DOWN_AFTER = Duration.ofSeconds(30);
-  private static final Duration MAX_DOWN_AFTER = Duration.ofDays(1);
 
   Optional<Autoscale> read() {
     if (!reader.has(Label.AUTOSCALE)) {
@@ -39,7 +37,9 @@ record AutoscaleLabels(ServiceSpec spec, LabelReader reader) {
             target(Label.AUTOSCALE_CPU, Measure.CPU),
             target(Label.AUTOSCALE_MEMORY, Measure.MEMORY));
     Duration downAfter =
-        reader.read(Label.AUTOSCALE_DOWN_AFTER, AutoscaleLabels::downAfter).orElse(DOWN_AFTER);
+        reader
+            .read(Label.AUTOSCALE_DOWN_AFTER, value -> LabelReader.duration(value, "30s", "24h"))
+            .orElse(DOWN_AFTER);
     return reader.faults().size() == faults
         ? range.map(read -> new Autoscale(read.min(), read.max(), target, downAfter))
         : Optional.empty();
@@ -88,11 +88,5 @@ record AutoscaleLabels(ServiceSpec spec, LabelReader reader) {
         "with a limit of %s the service would never grow: keep the target at 90%% of the limit or less"
             .formatted(measure.text(limit)));
     return amount;
-  }
-
-  private static Duration downAfter(String value) {
-    return GoDuration.parse(value)
-        .filter(time -> time.compareTo(MIN_DOWN_AFTER) >= 0 && time.compareTo(MAX_DOWN_AFTER) <= 0)
-        .orElseThrow(() -> new BadValue("it must be a duration from 30s to 24h"));
   }
 }

@@ -1,5 +1,6 @@
 package dev.waggle.model.policy;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -83,6 +84,14 @@ final class LabelReader {
     BadValue.unless(
         List.of(words).contains(word), "it must have the value " + String.join(" or ", words));
     return word;
+  }
+
+  /** The bounds are written as the user reads them. */
+  static Duration duration(String value, String min, String max) {
+    return GoDuration.parse(value)
+        .filter(time -> time.compareTo(GoDuration.parse(min).orElseThrow()) >= 0)
+        .filter(time -> time.compareTo(GoDuration.parse(max).orElseThrow()) <= 0)
+        .orElseThrow(() -> new BadValue("it must be a duration from " + min + " to " + max));
   }
 
   private void addFault(String key, String reason, Label meant) {

@@ -17,9 +17,6 @@ final class ServiceLabels {
   private static final Pattern SEPARATOR = Pattern.compile("[,\\s]+");
   private static final Pattern SERVICE = Pattern.compile("/?[a-zA-Z0-9][\\w-]{0,62}");
   private static final Duration DEFAULT_LATE = Duration.ofHours(1);
-  private static final Duration MIN_LATE = Duration.ofMinutes(1);
-  private static final Duration MAX_LATE = Duration.ofDays(7);
-  private static final Duration MAX_TIMEOUT = Duration.ofDays(30);
 
   private final ServiceSpec spec;
   private final LabelReader reader;
@@ -120,7 +117,10 @@ final class ServiceLabels {
         reader
             .read(Label.CRON_OVERLAP, value -> LabelReader.oneOf(value, "skip", "replace"))
             .orElse("skip");
-    Duration late = reader.read(Label.CRON_LATE, ServiceLabels::late).orElse(DEFAULT_LATE);
+    Duration late =
+        reader
+            .read(Label.CRON_LATE, value -> LabelReader.duration(value, "1m", "168h"))
+            .orElse(DEFAULT_LATE);
     return reader.faults().size() == faults
         ? expression.map(text -> new Schedule(text, zone, overlap.equals("replace"), late))
         : Optional.empty();
@@ -159,16 +159,8 @@ final class ServiceLabels {
         .orElseThrow(() -> new BadValue("there is no time zone " + GoText.quoted(value)));
   }
 
-  private static Duration late(String value) {
-    return GoDuration.parse(value)
-        .filter(late -> late.compareTo(MIN_LATE) >= 0 && late.compareTo(MAX_LATE) <= 0)
-        .orElseThrow(() -> new BadValue("it must be a duration from 1m to 168h"));
-  }
-
   private Duration timeout(String value) {
     BadValue.unless(spec.isJob(), needsMode(spec, "replicated-job or global-job"));
-    return GoDuration.parse(value)
-        .filter(time -> time.toSeconds() >= 1 && time.compareTo(MAX_TIMEOUT) <= 0)
-        .orElseThrow(() -> new BadValue("it must be a duration from 1s to 720h"));
+    return LabelReader.duration(value, "1s", "720h");
   }
 }

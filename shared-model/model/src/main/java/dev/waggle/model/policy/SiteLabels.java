@@ -18,9 +18,11 @@ import java.util.regex.Pattern;
  */
 public record SiteLabels(Map<String, String> checks, Optional<Duration> grace) {
   private static final String OFF = "off";
-  private static final Pattern CHECK =
-      Pattern.compile("(?:([\\w.-]+)=)?((?i:off)|/[\\x21-\\x7e&&[^#]]*)");
-  private static final Duration MAX_GRACE = Duration.ofMinutes(30);
+
+  /** The pattern of one site's check: {@code off}, or a path. */
+  public static final String ONE_CHECK = "(?i:off)|/[\\x21-\\x7e&&[^#]]*";
+
+  private static final Pattern CHECK = Pattern.compile("(?:([\\w.-]+)=)?(" + ONE_CHECK + ")");
 
   public static SiteLabels of(ServiceSpec spec) {
     return read(new LabelReader(spec.labelsOrEmpty(), Label.Owner.SERVICE));
@@ -29,7 +31,14 @@ public record SiteLabels(Map<String, String> checks, Optional<Duration> grace) {
   static SiteLabels read(LabelReader reader) {
     return new SiteLabels(
         reader.read(Label.SITE_CHECK, SiteLabels::parseChecks).orElse(Map.of()),
-        reader.read(Label.SITE_GRACE, SiteLabels::parseGrace));
+        reader.read(Label.SITE_GRACE, value -> LabelReader.duration(value, "1s", "30m")));
+  }
+
+  /** Says why the text is no grace period. */
+  public static Optional<String> graceFault(String text) {
+    LabelReader reader = new LabelReader(Map.of(Label.SITE_GRACE.key(), text), Label.Owner.SERVICE);
+    read(reader);
+    return reader.faults().stream().findFirst().map(LabelFault::reason);
   }
 
   public boolean isOff(String host) {
@@ -54,11 +63,5 @@ public record SiteLabels(Map<String, String> checks, Optional<Duration> grace) {
           Objects.requireNonNullElse(check.group(1), "").toLowerCase(Locale.ROOT), check.group(2));
     }
     return checks;
-  }
-
-  private static Duration parseGrace(String value) {
-    return GoDuration.parse(value)
-        .filter(time -> time.toSeconds() >= 1 && time.compareTo(MAX_GRACE) <= 0)
-        .orElseThrow(() -> new BadValue("it must be a duration from 1s to 30m"));
   }
 }

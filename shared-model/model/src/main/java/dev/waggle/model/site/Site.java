@@ -1,8 +1,11 @@
 package dev.waggle.model.site;
 
+import static dev.waggle.model.site.TraefikLabels.SECURE;
+
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.policy.SiteLabels;
 import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,12 +51,11 @@ public record Site(
                         spec,
                         rule.getKey(),
                         lacksEntryPoint.test(rule.getKey())
-                            ? List.of("websecure")
+                            ? List.of(SECURE)
                             : labels.entryPoints(rule.getKey()),
                         rule.getValue()));
     Stream<Site> meant =
-        labels.strayRules().values().stream()
-            .flatMap(rule -> of(spec, "", List.of("websecure"), rule));
+        labels.strayRules().values().stream().flatMap(rule -> of(spec, "", List.of(SECURE), rule));
     List<Site> all = Stream.concat(routed, meant).distinct().limit(MAX_PER_SERVICE).toList();
     Map<String, Site> byAddress = new TreeMap<>();
     // A router on port 80 beside one on 443 only redirects.
@@ -65,10 +67,10 @@ public record Site(
 
   private static Stream<Site> of(
       ServiceSpec spec, String router, List<String> entryPoints, String text) {
-    boolean secure = entryPoints.contains("websecure");
-    if (!secure && !entryPoints.contains("web")) {
+    if (Collections.disjoint(entryPoints, TraefikLabels.ENTRY_POINTS)) {
       return Stream.empty();
     }
+    boolean secure = entryPoints.contains(SECURE);
     Rule rule = new Rule(text);
     SiteLabels settings = SiteLabels.of(spec);
     return rule.hosts().stream()

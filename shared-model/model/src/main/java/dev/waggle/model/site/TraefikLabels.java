@@ -13,6 +13,12 @@ import java.util.regex.Pattern;
 
 /** The labels of a service that are meant for Traefik, misspelt ones included. */
 public record TraefikLabels(SortedMap<String, String> labels) {
+  /** The recipe's entry point on port 443, and its default. */
+  static final String SECURE = "websecure";
+
+  /** The recipe's entry points, on the ports 80 and 443. */
+  public static final List<String> ENTRY_POINTS = List.of("web", SECURE);
+
   private static final String ROOT = "traefik";
   private static final int MAX_EDITS = 2;
   private static final Pattern RULE = Pattern.compile("traefik\\.http\\.routers\\.([^.]+)\\.rule");
@@ -86,9 +92,8 @@ public record TraefikLabels(SortedMap<String, String> labels) {
     return Optional.ofNullable(labels.get("traefik.http.routers." + router + "." + option));
   }
 
-  /** Returns a router's entry points. The recipe's default is {@code websecure}. */
   public List<String> entryPoints(String router) {
-    return List.of(ofRouter(router, "entrypoints").orElse("websecure").strip().split("\\s*,\\s*"));
+    return List.of(ofRouter(router, "entrypoints").orElse(SECURE).strip().split("\\s*,\\s*"));
   }
 
   /** Returns the Traefik service that a router names, or else the first that is defined. */

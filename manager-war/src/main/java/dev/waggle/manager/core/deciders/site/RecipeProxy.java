@@ -98,7 +98,7 @@ public record RecipeProxy(ClusterState state, Service service) {
     return labels.entryPoints(router).stream()
         .noneMatch(
             name ->
-                List.of("web", "websecure").contains(name)
+                TraefikLabels.ENTRY_POINTS.contains(name)
                     || options.stream().anyMatch(option -> defines(option, name)));
   }
 

@@ -75,7 +75,7 @@ record SiteClaim(
               .map(host -> (matchers.size() == 1 ? "site " : "same rule for ") + host)
               .orElse("same rule");
       labels.entryPoints(router).stream()
-          .filter(List.of("web", "websecure")::contains)
+          .filter(TraefikLabels.ENTRY_POINTS::contains)
           .distinct()
           .forEach(
               at ->

@@ -62,10 +62,14 @@ public final class SiteBoard {
     Map<String, Watched> current = new TreeMap<>();
     for (Service service :
         proxy.isEmpty() ? List.<Service>of() : next.services().stream().toList()) {
-      for (Site site : proxy.orElseThrow().sitesOf(service)) {
+      List<Site> own = proxy.orElseThrow().sitesOf(service);
+      if (own.isEmpty()) {
+        continue;
+      }
+      Routing routing = Routing.of(next, service.spec());
+      for (Site site : own) {
         if (current.size() < MAX_SITES) {
           String key = site.host() + site.path() + " " + site.service();
-          Routing routing = Routing.of(next, service.spec());
           Watched watched = sites.getOrDefault(key, new Watched(site, service, routing, now));
           watched.update(site, service, routing, now);
           current.put(key, watched);
