@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * On the leader, searches the nodes' disks for the volumes and paths that tasks are pinned to. Each
@@ -32,12 +33,18 @@ public final class DataSearcher implements AutoCloseable {
   /** The minimum pause between searches, since a busy swarm's state changes constantly. */
   private static final long PAUSE_MILLIS = 200;
 
+  /**
+   * @param followUp gets each answer, after its result is stored
+   */
+  record Kind(
+      Function<ClusterState, Optional<DataSearch>> planner,
+      Duration period,
+      Consumer<Inventory> followUp) {}
+
   private final Supplier<Optional<ClusterState>> leaderState;
   private final Consumer<Command<?>> submit;
   private final NodeDisks disks;
-  private final Function<ClusterState, Optional<DataSearch>> planner;
-  private final Duration period;
-  private Consumer<Inventory> followUp = inventory -> {};
+  private final Kind kind;
   private final BlockingQueue<Boolean> changes = new ArrayBlockingQueue<>(1);
   private final Thread thread = Threads.daemon("waggle-data-search", this::run);
   private volatile boolean closed;
@@ -52,13 +59,11 @@ public final class DataSearcher implements AutoCloseable {
       Supplier<Optional<ClusterState>> leaderState,
       Consumer<Command<?>> submit,
       NodeDisks disks,
-      Function<ClusterState, Optional<DataSearch>> planner,
-      Duration period) {
+      Kind kind) {
     this.leaderState = leaderState;
     this.submit = submit;
     this.disks = disks;
-    this.planner = planner;
-    this.period = period;
+    this.kind = kind;
   }
 
   /** Creates a searcher for each kind of search, so that none delays another. */
@@ -66,27 +71,18 @@ public final class DataSearcher implements AutoCloseable {
       CurrentManager manager, NodeDisks disks, Consumer<Inventory> marker) {
     Supplier<Optional<ClusterState>> leaderState =
         () -> manager.thisNodeLeads() ? manager.localState() : Optional.empty();
-    DataSearcher taskSearcher =
-        new DataSearcher(
-            leaderState, manager::submit, disks, DataSearch::ofWaiting, Duration.ofSeconds(3));
-    manager.onStateChanged(taskSearcher::wake);
-    return List.of(
-        taskSearcher,
-        new DataSearcher(
-                leaderState, manager::submit, disks, GivenUpCopies::search, Duration.ofSeconds(15))
-            .then(marker),
-        new DataSearcher(
-            leaderState, manager::submit, disks, AdoptedVolumes::search, Duration.ofSeconds(15)),
-        new DataSearcher(
-            leaderState, manager::submit, disks, DataSearch::ofLostNodes, Duration.ofSeconds(5)),
-        new DataSearcher(
-            leaderState, manager::submit, disks, DataSearch::ofUnusedPins, Duration.ofSeconds(30)));
-  }
-
-  /** Passes each answer on, after its result is stored. Call it before {@link #start}. */
-  DataSearcher then(Consumer<Inventory> step) {
-    followUp = step;
-    return this;
+    Consumer<Inventory> nothing = inventory -> {};
+    List<DataSearcher> all =
+        Stream.of(
+                new Kind(DataSearch::ofWaiting, Duration.ofSeconds(3), nothing),
+                new Kind(GivenUpCopies::search, Duration.ofSeconds(15), marker),
+                new Kind(AdoptedVolumes::search, Duration.ofSeconds(15), nothing),
+                new Kind(DataSearch::ofLostNodes, Duration.ofSeconds(5), nothing),
+                new Kind(DataSearch::ofUnusedPins, Duration.ofSeconds(30), nothing))
+            .map(kind -> new DataSearcher(leaderState, manager::submit, disks, kind))
+            .toList();
+    manager.onStateChanged(all.get(0)::wake); // tasks wait for the first
+    return all;
   }
 
   public void start() {
@@ -121,10 +117,10 @@ public final class DataSearcher implements AutoCloseable {
   void search() {
     if (System.nanoTime() - dueNanos >= 0) {
       last = Optional.empty();
-      dueNanos = System.nanoTime() + period.toNanos();
+      dueNanos = System.nanoTime() + kind.period.toNanos();
     }
     Optional<DataSearch> before = last;
-    last = leaderState.get().flatMap(planner);
+    last = leaderState.get().flatMap(kind.planner);
     last.filter(
             latest ->
                 before
@@ -138,14 +134,14 @@ public final class DataSearcher implements AutoCloseable {
 
   private void runSearch(DataSearch search) {
     Inventory inventory = disks.ask(search.nodes(), search.query());
-    dueNanos = System.nanoTime() + period.toNanos();
+    dueNanos = System.nanoTime() + kind.period.toNanos();
     // Closing interrupts the query, so its result is incomplete.
     if (!closed) {
       leaderState
           .get()
           .flatMap(latest -> search.resultCommand(latest, inventory, Successors::refusalOn))
           .ifPresent(submit);
-      followUp.accept(inventory);
+      kind.followUp.accept(inventory);
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -40,13 +41,18 @@ class DataSearcherTest {
   }
 
   private DataSearcher searcher(Duration period, Runnable whileAsking) {
+    return searcher(
+        new DataSearcher.Kind(DataSearch::ofUnusedPins, period, answer -> {}), whileAsking);
+  }
+
+  private DataSearcher searcher(DataSearcher.Kind kind, Runnable whileAsking) {
     NodeDisks disks =
         (nodes, query) -> {
           asked.incrementAndGet();
           whileAsking.run();
           return new Inventory(Map.of(Clusters.nodeId("n"), NOTHING), Map.of());
         };
-    return new DataSearcher(() -> leading, submitted::add, disks, DataSearch::ofUnusedPins, period);
+    return new DataSearcher(() -> leading, submitted::add, disks, kind);
   }
 
   @Test
@@ -80,7 +86,8 @@ class DataSearcherTest {
   @Test
   void the_next_step_gets_the_answer_after_its_result_is_stored() {
     List<Integer> stored = new CopyOnWriteArrayList<>();
-    searcher(NEVER, () -> {}).then(answer -> stored.add(submitted.size())).search();
+    Consumer<Inventory> followUp = answer -> stored.add(submitted.size());
+    searcher(new DataSearcher.Kind(DataSearch::ofUnusedPins, NEVER, followUp), () -> {}).search();
     assertThat(stored).containsExactly(1);
   }
 

@@ -8,7 +8,6 @@ import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
-import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.ServiceId;
@@ -60,10 +59,7 @@ public final class ReplicatedOrchestrator implements Decider {
   /** Gives one replicated service the slots that its spec asks for. */
   public void reconcile(Draft draft, DecisionContext context, Service service) {
     if (Stopped.is(service.spec())) {
-      // Its tasks stay, so that their logs do.
-      draft.state().tasksOf(service.id()).stream()
-          .filter(DesiredState::isWanted)
-          .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context)));
+      TaskStamps.shutDownAll(draft, service.id(), context);
       return;
     }
     ServiceSlots slots = ServiceSlots.of(draft.state(), service, rule, context.clusterMillis());

@@ -81,7 +81,7 @@ public final class TaskFactory {
     return service.previousSpecServes() ? lastReleased(service) : service;
   }
 
-  /** The service as it was before a stop, for a one-off run. */
+  /** The service as it was before a stop. */
   public static Service started(Service service) {
     return service.withSpec(Stopped.start(service.spec()));
   }

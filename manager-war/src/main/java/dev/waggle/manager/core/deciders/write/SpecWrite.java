@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.deciders.write;
 
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -119,7 +120,7 @@ public record SpecWrite(
           case CREATE, UPDATE, AUTOSCALE, STOP_OR_START, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK ->
               before;
         };
-    return Stopped.is(origin.spec()) ? origin.withSpec(Stopped.start(origin.spec())) : origin;
+    return Stopped.is(origin.spec()) ? TaskFactory.started(origin) : origin;
   }
 
   /** Whether this round creates the service. */

@@ -3,7 +3,6 @@ package dev.waggle.manager.core.deciders.write;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.TaskStamps;
-import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.CronState;
@@ -73,9 +72,7 @@ final class StopRules {
 
   private static Service stop(SpecWrite write, Service next) {
     Draft draft = write.draft();
-    draft.state().tasksOf(next.id()).stream()
-        .filter(task -> DesiredState.isWanted(task) && !DesiredState.isJobDone(task))
-        .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, write.context())));
+    TaskStamps.shutDownAll(draft, next.id(), write.context());
     boolean isInRun = next.cron().flatMap(CronState::run).isPresent();
     if (!isInRun && !next.isUnscheduledJob()) {
       return next;

@@ -1,6 +1,8 @@
 package dev.waggle.manager.core.state.decision;
 
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
@@ -23,6 +25,13 @@ public final class TaskStamps {
         ? changed.withBookkeeping(
             task.bookkeeping().withDesiredShutdownAtMillis(context.clusterMillis()))
         : changed;
+  }
+
+  /** Stops the tasks of a stopped service. They are not removed, so that their logs stay. */
+  public static void shutDownAll(Draft draft, ServiceId service, DecisionContext context) {
+    draft.state().tasksOf(service).stream()
+        .filter(task -> DesiredState.isWanted(task) && !DesiredState.isJobDone(task))
+        .forEach(task -> draft.put(desired(task, TaskState.SHUTDOWN, context)));
   }
 
   /** The task with this status, applied now. The status keeps the timestamp that it has. */
