@@ -8,6 +8,7 @@ import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.stack.StackName;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
@@ -70,9 +71,9 @@ final class PlainOverlays {
     String next = ShellWord.argument(names.get(0) + "2");
     List<String> remedy = new ArrayList<>();
     if (stack != null) {
+      String unscoped = StackName.shortName(stack, names.get(0));
       // A network with a name of its own does not show its key in the file.
-      String key =
-          names.get(0).startsWith(stack + "_") ? names.get(0).substring(stack.length() + 1) : "KEY";
+      String key = unscoped.equals(names.get(0)) ? "KEY" : unscoped;
       remedy.add("waggle settings encrypt=on   # all on a manager");
       remedy.add(
           "# In the stack's file, set another name:   networks: {%s: {name: %s}}"

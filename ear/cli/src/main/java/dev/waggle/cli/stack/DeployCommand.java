@@ -27,7 +27,7 @@ public final class DeployCommand extends StackCommand.WithLogins {
     Failure.require(
         !(rollout.detach && rollbackOnFailure),
         "--rollback-on-failure must follow the rollout: leave out --detach");
-    Optional<DockerLogins> logins = logins(call);
+    Optional<DockerLogins> logins = registryAuth.logins(call);
     try (ImageBuilder builder = new ImageBuilder(call, api.connection(), rollout.quiet)) {
       Project project = options.project(call);
       // git runs while the files are loaded.

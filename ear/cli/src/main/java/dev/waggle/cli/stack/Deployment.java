@@ -3,14 +3,12 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.local.DockerLogins;
-import dev.waggle.json.EngineJson;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
-import dev.waggle.protocol.Paths;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -67,10 +65,9 @@ record Deployment(
 
   /** Whether the command is run again to follow a rollout. */
   private boolean isRollingOut() {
-    return api.tryGet(Paths.STACKS + "/" + stack + "/revisions").stream()
-        .flatMap(json -> EngineJson.api().listFromJson(json, RevisionSummary.class).stream())
-        .limit(1)
-        .anyMatch(newest -> newest.state() == Rollout.PROGRESSING);
+    return api.tryNewestRevision(stack)
+        .filter(one -> one.state() == Rollout.PROGRESSING)
+        .isPresent();
   }
 
   int rollBack(Optional<Long> to) {

@@ -22,7 +22,7 @@ public final class PlanCommand extends StackCommand.WithLogins {
     Terminal terminal = call.terminal();
     PlanOptions.Request request;
     try (ImageBuilder builder = new ImageBuilder(call, api.connection(), false)) {
-      request = options.load(options.project(call), call, api, logins(call), builder);
+      request = options.load(options.project(call), call, api, registryAuth.logins(call), builder);
     }
     String json = api.plan(request.stack(), "plan", request.body());
     PlanAnswer plan = PlanAnswer.of(json);

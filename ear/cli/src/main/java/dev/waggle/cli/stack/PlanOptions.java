@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 
 /** The options of both plan and deploy, and the request that follows from them. */
 final class PlanOptions extends ComposeOptions {
-  @Mixin final OnlyOption services = new OnlyOption();
+  @Mixin final OnlyOption only = new OnlyOption();
 
   @Option(names = "--prune")
   boolean prune;
@@ -38,7 +38,7 @@ final class PlanOptions extends ComposeOptions {
   @Mixin final BuildOptions builds = new BuildOptions();
 
   /** For a run: the one service that needs its image. */
-  Optional<String> only = Optional.empty();
+  Optional<String> serviceToRun = Optional.empty();
 
   /**
    * @param beforeBuild empty if nothing was built
@@ -63,14 +63,15 @@ final class PlanOptions extends ComposeOptions {
     Dialect chosen = dialectOr(api.dialect(stack));
     project.alsoBuild(
         service ->
-            builds.isBuilt(service, stack, api, only.isEmpty() ? terminal::printErr : line -> {}));
+            builds.isBuilt(
+                service, stack, api, serviceToRun.isEmpty() ? terminal::printErr : line -> {}));
     int stackRules = rules.map(Integer::valueOf).orElseGet(() -> api.rules(stack));
-    LoadedStack loaded = services.load(project, stack, chosen, stackRules);
+    LoadedStack loaded = only.load(project, stack, chosen, stackRules);
     String namesake = stack + "_" + stack;
     if (name.isPresent()
         && (loaded.places().containsKey(namesake) || loaded.inactive().contains(namesake))) {
       refuseService(stack, project, api);
-      loaded = services.load(project, stack, chosen, stackRules);
+      loaded = only.load(project, stack, chosen, stackRules);
     }
     if (loaded.isRefused()) {
       report(loaded, terminal);
@@ -132,7 +133,8 @@ final class PlanOptions extends ComposeOptions {
     Set<String> all = loaded.builds().keySet();
     Map<String, String> images =
         new TreeMap<>(
-            builder.build(loaded, only.map(loaded::buildsFor).orElse(all), project.directory()));
+            builder.build(
+                loaded, serviceToRun.map(loaded::buildsFor).orElse(all), project.directory()));
     all.forEach(one -> images.putIfAbsent(one, loaded.service(one).orElseThrow().imageOrEmpty()));
     return images;
   }

@@ -30,7 +30,7 @@ public final class RollbackCommand extends StackCommand.WithLogins {
         revision.isEmpty()
             && name.filter(word -> word.matches(NUMBER) && api.status(word).isEmpty()).isPresent();
     String stack = choice.name(call, isRevision ? Optional.empty() : name);
-    return new Deployment(stack, rollout, api, call.terminal(), logins(call))
+    return new Deployment(stack, rollout, api, call.terminal(), registryAuth.logins(call))
         .rollBack((isRevision ? name : revision).map(Long::valueOf));
   }
 }

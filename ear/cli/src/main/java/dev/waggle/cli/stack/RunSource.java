@@ -4,7 +4,6 @@ import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.image.ImageBuilder;
-import dev.waggle.cli.local.DockerLogins;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.model.object.Service;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What a run is made from: the deployed service, or the files. */
@@ -32,8 +32,7 @@ final class RunSource {
   @Option(names = "--resolve-image", paramLabel = "always|changed|never")
   Optional<String> resolveImage = Optional.empty();
 
-  @Option(names = "--with-registry-auth")
-  boolean withRegistryAuth;
+  @Mixin final LoginOption registryAuth = new LoginOption();
 
   /**
    * @param service its name in the swarm
@@ -74,15 +73,15 @@ final class RunSource {
     }
     PlanOptions options = new PlanOptions();
     options.name = Optional.of(stack);
-    options.only = Optional.of(service);
+    options.serviceToRun = Optional.of(service);
     options.build = build;
     options.resolveImage = resolveImage;
     project.alsoBuild(any -> build);
-    Optional<DockerLogins> logins =
-        withRegistryAuth ? Optional.of(new DockerLogins(call)) : Optional.empty();
     try (ImageBuilder builder = new ImageBuilder(call, api.connection(), false)) {
       return new Chosen(
-          stack, service, Optional.of(options.load(project, call, api, logins, builder).body()));
+          stack,
+          service,
+          Optional.of(options.load(project, call, api, registryAuth.logins(call), builder).body()));
     }
   }
 

@@ -111,12 +111,16 @@ final class StackApi {
 
   Optional<RevisionSummary> newestRevision(String stack) {
     HttpAnswer answer = read("GET", stack, "revisions", "");
-    return answer.status() == 404
-        ? Optional.empty()
-        : EngineJson.api()
-            .listFromJson(body(answer).getBytes(UTF_8), RevisionSummary.class)
-            .stream()
-            .findFirst();
+    return answer.status() == 404 ? Optional.empty() : newest(body(answer).getBytes(UTF_8));
+  }
+
+  /** Empty after any failure, too. */
+  Optional<RevisionSummary> tryNewestRevision(String stack) {
+    return tryGet(path(stack, "revisions")).flatMap(StackApi::newest);
+  }
+
+  private static Optional<RevisionSummary> newest(byte[] revisions) {
+    return EngineJson.api().listFromJson(revisions, RevisionSummary.class).stream().findFirst();
   }
 
   int rules(String stack) {
@@ -162,12 +166,7 @@ final class StackApi {
   Optional<StackDeployed> write(String stack, String route, Object request, boolean mayPlanAgain) {
     writtenStack = stack;
     deadline = polling.start(timeout);
-    HttpAnswer answer =
-        send(
-            "POST",
-            Paths.STACKS + "/" + stack + "/" + route,
-            EngineJson.api().toJson(request),
-            true);
+    HttpAnswer answer = send("POST", path(stack, route), EngineJson.api().toJson(request), true);
     if (answer.status() == 409 && mayPlanAgain && !mayHaveWritten) {
       return Optional.empty();
     }
@@ -180,9 +179,8 @@ final class StackApi {
     if (!mayHaveWritten) {
       deadline = polling.start(timeout);
     }
-    String path = Paths.STACKS + "/" + stack + "/" + route;
-    return EngineJson.api()
-        .fromJson(body(send("POST", path, EngineJson.api().toJson(request), true)), answer);
+    String json = EngineJson.api().toJson(request);
+    return EngineJson.api().fromJson(body(send("POST", path(stack, route), json, true)), answer);
   }
 
   /** Returns the refusal, if any. What is gone already counts as deleted. */
@@ -256,7 +254,11 @@ final class StackApi {
     if (!mayHaveWritten) {
       deadline = polling.start(Collections.min(List.of(timeout, timeoutOf(method))));
     }
-    return send(method, Paths.STACKS + "/" + stack + "/" + route, json, false);
+    return send(method, path(stack, route), json, false);
+  }
+
+  private static String path(String stack, String route) {
+    return Paths.STACKS + "/" + stack + "/" + route;
   }
 
   private static Duration timeoutOf(String method) {

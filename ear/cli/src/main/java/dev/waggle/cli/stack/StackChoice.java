@@ -42,12 +42,17 @@ public final class StackChoice {
   /** Always the same, because a file from a pipe can be read only once. */
   Project project(Invocation call) {
     if (project.isEmpty()) {
-      ComposeOptions options = new ComposeOptions();
-      options.files = files;
-      options.envFiles = envFiles;
-      project = Optional.of(new Project(options, call.caller(), call.terminal().in()));
+      project = Optional.of(newProject(call, List.of()));
     }
     return project.orElseThrow();
+  }
+
+  private Project newProject(Invocation call, List<String> profiles) {
+    ComposeOptions options = new ComposeOptions();
+    options.files = files;
+    options.envFiles = envFiles;
+    options.profiles = profiles;
+    return new Project(options, call.caller(), call.terminal().in());
   }
 
   String name(Invocation call) {
@@ -62,13 +67,8 @@ public final class StackChoice {
 
   /** The services of the project's files; none if these are missing or have errors. */
   List<ServiceSpec> declared(Invocation call) {
-    ComposeOptions options = new ComposeOptions();
-    options.files = files;
-    options.envFiles = envFiles;
-    options.profiles = List.of("*");
     try {
-      LoadedStack loaded =
-          new Project(options, call.caller(), call.terminal().in()).load(stack, Dialect.COMPOSE);
+      LoadedStack loaded = newProject(call, List.of("*")).load(stack, Dialect.COMPOSE);
       return loaded.isRefused() ? List.of() : loaded.specs().services();
     } catch (Failure noFile) {
       return List.of();

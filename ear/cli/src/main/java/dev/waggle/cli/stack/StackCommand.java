@@ -4,14 +4,13 @@ import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.SwarmCommand;
-import dev.waggle.cli.local.DockerLogins;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.policy.GoDuration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What the commands of {@code waggle stack} share: the connection and the exit statuses. */
@@ -78,11 +77,6 @@ abstract class StackCommand extends SwarmCommand {
   }
 
   abstract static class WithLogins extends WithTimeout {
-    @Option(names = "--with-registry-auth")
-    boolean withRegistryAuth;
-
-    Optional<DockerLogins> logins(Invocation call) {
-      return withRegistryAuth ? Optional.of(new DockerLogins(call)) : Optional.empty();
-    }
+    @Mixin final LoginOption registryAuth = new LoginOption();
   }
 }

@@ -3,9 +3,9 @@ package dev.waggle.cli.up;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.Subcommand;
+import dev.waggle.model.stack.StackSource;
 import java.io.File;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -20,7 +20,7 @@ public final class UpCommand implements Subcommand {
 
   @Override
   public int run(Invocation call) throws InterruptedException {
-    if (Stream.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml")
+    if (StackSource.DEFAULT_FILES.stream()
         .anyMatch(name -> new File(call.caller().workingDirectory(), name).exists())) {
       call.terminal().printErr(MEANING + ". To run this project, use \"waggle stack deploy\"");
     }

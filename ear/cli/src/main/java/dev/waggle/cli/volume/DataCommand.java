@@ -38,7 +38,7 @@ abstract class DataCommand extends SwarmCommand {
   /**
    * @param node empty text for none
    */
-  String path(String route, String node) {
+  static String path(String route, String name, String node) {
     return "%s?name=%s&node=%s"
         .formatted(
             route,

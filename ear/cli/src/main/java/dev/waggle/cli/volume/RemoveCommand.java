@@ -21,25 +21,24 @@ public final class RemoveCommand extends DataCommand {
 
   @Override
   void run(Terminal terminal, Connection connection) {
-    VolumeRemoval plan = request(connection, "GET", node, !oldOnly);
+    VolumeRemoval plan = request(connection, "GET", name, node, !oldOnly);
     if (!plan.old() && !yes) {
       terminal.print(shown(plan) + " may be the only copy of its data.");
       terminal.requireConsent("Delete it for good?");
     }
     // A copy that the plan has called old must still be so.
-    VolumeRemoval removed = request(connection, "POST", plan.nodeId(), !plan.old());
+    VolumeRemoval removed = request(connection, "POST", name, plan.nodeId(), !plan.old());
     terminal.print("Removed " + (plan.old() ? "the old copy of " : "") + shown(removed) + ".");
   }
 
   /** Deletes the copy on that node, old or not. The caller has asked. */
   public static void remove(Connection connection, String name, String node) {
-    RemoveCommand command = new RemoveCommand();
-    command.name = name;
-    command.request(connection, "POST", node, true);
+    request(connection, "POST", name, node, true);
   }
 
-  private VolumeRemoval request(Connection connection, String method, String on, boolean current) {
-    String path = path(Paths.VOLUME_REMOVAL, on) + "&current=" + current;
+  private static VolumeRemoval request(
+      Connection connection, String method, String name, String node, boolean current) {
+    String path = path(Paths.VOLUME_REMOVAL, name, node) + "&current=" + current;
     return EngineJson.api().fromJson(send(connection, method, path), VolumeRemoval.class);
   }
 

@@ -54,7 +54,8 @@ public final class ResetCommand extends DataCommand {
 
   private VolumeReset request(Connection connection, String method, String node) {
     return EngineJson.api()
-        .fromJson(send(connection, method, path(Paths.VOLUME_RESET, node)), VolumeReset.class);
+        .fromJson(
+            send(connection, method, path(Paths.VOLUME_RESET, name, node)), VolumeReset.class);
   }
 
   private static boolean affectsServices(VolumeReset reset) {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 public final class ReuseCommand extends DataCommand {
   @Override
   void run(Terminal terminal, Connection connection) {
-    send(connection, "POST", path(Paths.VOLUME_REUSE, ""));
+    send(connection, "POST", path(Paths.VOLUME_REUSE, name, ""));
     terminal.print("The pinned copy of " + name + " is the current one now. Its tasks can start.");
   }
 }

@@ -19,8 +19,8 @@ public final class VolumeCommand extends SwarmCommand {
   /** A little more than a node spends on one volume. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(70);
 
-  /** The fourth of the doubling pauses: a quick answer needs no notice. */
-  private static final long NOTICE_PAUSE_MILLIS = 1_600;
+  /** A quick answer needs no notice. These polls take about a second and a half. */
+  private static final int POLLS_UNTIL_NOTICE = 4;
 
   @Option(names = "--format", paramLabel = "json")
   @Matches(regex = "json", expected = "json")
@@ -35,7 +35,7 @@ public final class VolumeCommand extends SwarmCommand {
       String answer;
       VolumeListing listing;
       long deadline = System.nanoTime() + MAX_WAIT.toNanos();
-      for (long pause = 200; ; pause = Math.min(2 * pause, 5_000)) {
+      for (long polls = 1, pause = 200; ; polls++, pause = Math.min(2 * pause, 5_000)) {
         answer = connection.get(Paths.LOCAL_VOLUMES + (size ? "?sizes=true" : ""));
         listing = EngineJson.api().fromJson(answer, VolumeListing.class);
         if (listing.rows().stream()
@@ -44,7 +44,7 @@ public final class VolumeCommand extends SwarmCommand {
             || System.nanoTime() - deadline > 0) {
           break;
         }
-        if (pause == NOTICE_PAUSE_MILLIS) {
+        if (polls == POLLS_UNTIL_NOTICE) {
           call.terminal().printErr("the nodes are measuring, for up to a minute");
         }
         LockSupport.parkNanos(Duration.ofMillis(pause).toNanos());

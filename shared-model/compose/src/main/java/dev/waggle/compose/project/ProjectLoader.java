@@ -28,8 +28,6 @@ import java.util.stream.Stream;
 /** Finds a project's files, name and profiles, and builds the {@link Project}. Single-use. */
 public final class ProjectLoader implements Project.Reader {
   private static final int MAX_SERVICES = 200;
-  private static final List<String> DEFAULT_FILES =
-      List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
   private static final List<String> OVERRIDE_FILES =
       List.of(
           "compose.override.yml",
@@ -179,7 +177,7 @@ public final class ProjectLoader implements Project.Reader {
     if (!explicit.isEmpty()) {
       return explicit;
     }
-    String main = firstExisting(DEFAULT_FILES).orElse(DEFAULT_FILES.get(0));
+    String main = firstExisting(StackSource.DEFAULT_FILES).orElse(StackSource.DEFAULT_FILES.get(0));
     return Stream.concat(Stream.of(main), firstExisting(OVERRIDE_FILES).stream()).toList();
   }
 

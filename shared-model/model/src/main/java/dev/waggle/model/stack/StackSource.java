@@ -23,6 +23,10 @@ public record StackSource(
     Map<String, Payload> files,
     Map<String, String> variables)
     implements StackSourceBuilder.With {
+  /** The names of a project's main file. The first that exists is taken. */
+  public static final List<String> DEFAULT_FILES =
+      List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
+
   /** The profile that {@code deploy --only} gives the other services. Compose has no such name. */
   public static final String LEFT_OUT = "--only";
 
