@@ -29,7 +29,7 @@ class BackupExampleIT {
   @AutoClose private static ExampleSwarm example;
   private final Terminal manager = example.node(1);
   private final Path project = example.hosts().srv(1).resolve("shop");
-  private final String server = example.hosts().address(1, 8000);
+  private final String server = example.bucket();
   private final String repository = "rest:http://" + server + "/shop";
 
   @BeforeAll
@@ -83,9 +83,7 @@ class BackupExampleIT {
   }
 
   private void deploy() throws IOException {
-    example
-        .engine(1)
-        .run("docker run -d --network host rest-server:local --no-auth --listen " + server);
+    example.startBucket("");
     manager.checkOut("backed-up.yaml", "/srv/shop");
     manager.run(SHOP + "echo word >db_password; " + BackupManual.block("", "cp -r"));
     Files.writeString(project.resolve("compose.override.yaml"), BackupManual.jobs(""));

@@ -43,6 +43,40 @@ public record ExampleSwarm(FaultSwarm swarm) implements AutoCloseable {
     load(swarm.machines(), "traefik:v3.7.14", "goacme/lego:v4.35.2", "haproxy:3.2.26-alpine");
   }
 
+  /** Starts a server for restic on the first machine, with these options of {@code docker run}. */
+  void startBucket(String options) {
+    engine(1).run(bucketCommand(options));
+  }
+
+  public String bucketCommand(String options) {
+    return "docker run -d --network host %s rest-server:local --no-auth --listen %s"
+        .formatted(options, bucket());
+  }
+
+  /** Returns the address of the server for restic. */
+  public String bucket() {
+    return hosts().address(1, 8000);
+  }
+
+  /** Runs a command in the machine's member of the shop's database. */
+  public String inMember(int host, String command) {
+    return engine(host).run("docker exec \"$(docker ps -qf 'name=shop_pg\\.')\" " + command);
+  }
+
+  /** Returns the machine with the shop's primary. Each of the machines must run a member. */
+  public int primary(List<Integer> machines) {
+    return machines.stream()
+        .filter(host -> inMember(host, "psql -Atc 'select pg_is_in_recovery()'").equals("f"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Empties a machine that is off, from one that runs. The images stay: no registry has them. */
+  public void empty(int host, int from) {
+    String all = "cd %s; rm -rf w data/volumes data/containers data/network data/waggle-nodes";
+    engine(from).run(all.formatted(hosts().directory(host)));
+  }
+
   Hosts hosts() {
     return swarm.hosts();
   }

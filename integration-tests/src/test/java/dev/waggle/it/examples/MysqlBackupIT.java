@@ -32,11 +32,7 @@ class MysqlBackupIT {
     example = ExampleSwarm.of("mysq", "10.55.64", 1, 0);
     example.load(
         List.of(1), "mysql:8.4", "mariadb:11.8", "restic/restic:0.19.1", "rest-server:local");
-    example
-        .engine(1)
-        .run(
-            "docker run -d --network host rest-server:local --no-auth --listen "
-                + example.hosts().address(1, 8000));
+    example.startBucket("");
   }
 
   @ParameterizedTest

@@ -111,14 +111,12 @@ class ShopUpgradeIT {
   }
 
   private void deployShop() throws IOException {
-    String server = hosts.address(1, 8000);
-    example
-        .engine(1)
-        .run("docker run -d --network host rest-server:local --no-auth --listen " + server);
+    example.startBucket("");
     Files.write(home.resolve("shop/.env"), List.of("SITE=" + SITE, "DB_PASSWORD=word"));
     Files.write(
         home.resolve("shop/backup.env"),
-        List.of("RESTIC_REPOSITORY=rest:http://" + server + "/shop", "RESTIC_PASSWORD=word"));
+        List.of(
+            "RESTIC_REPOSITORY=rest:http://" + example.bucket() + "/shop", "RESTIC_PASSWORD=word"));
     release("First");
     old(PSQL + "'create table orders (id serial); insert into orders default values'");
     old(BACKUP + "now");

@@ -68,11 +68,7 @@ class TotalLossIT {
     example.loadHttps();
     example.load(List.of(1), "wordpress:6.8", "mariadb:11.8", "postgres:18.6-alpine");
     example.load(List.of(1), "restic/restic:0.19.1", "rest-server:local");
-    example
-        .engine(1)
-        .run(
-            "docker run -d --network host -v %s/bucket:/data rest-server:local --no-auth --listen %s"
-                .formatted(kept, example.hosts().address(1, 8000)));
+    example.startBucket("-v %s/bucket:/data".formatted(kept));
     ca.pointOnlyForTheCa("blog.test", 1);
     assertThat(BackupManual.block(SECTION, "ansible-playbook"))
         .contains("/https/setup\" you@example.com");

@@ -128,8 +128,7 @@ class TutorialIT {
       case "change the heading" -> type("sed -i 's/The shop is open/Fresh honey/' site/index.html");
       case "create a bucket" -> {
         example.load(List.of(1), "restic/restic:0.19.1", "rest-server:local");
-        String server = "rest-server:local --no-auth --listen 203.0.113.1:8000";
-        example.engine(1).run("docker run -d --network host " + server);
+        example.startBucket("");
       }
       case "create a webhook" -> loadAlerts(1);
       case "switch off `host3`" -> switchOff(3);
@@ -139,13 +138,11 @@ class TutorialIT {
         example.swarm().awaitHealthy();
       }
       case "install a fresh Debian on `host2`" -> {
-        // The images stay, because no registry has them.
-        String all = "cd %s; rm -rf w data/volumes data/containers data/network data/waggle-nodes";
-        example.engine(1).run(all.formatted(hosts.directory(2)));
+        example.empty(2, 1);
         hosts.powerOn(2);
         example.load(List.of(1), "postgres:18.6-trixie");
       }
-      case "switch off the primary's machine" -> switchOff(primary());
+      case "switch off the primary's machine" -> switchOff(example.primary(ALL));
       default -> throw new AssertionError("the test cannot " + words);
     }
   }
@@ -173,12 +170,6 @@ class TutorialIT {
 
   private void loadAlerts(int host) {
     example.load(List.of(host), "prom/prometheus:v3.5.3", "prom/alertmanager:v0.33.1");
-  }
-
-  private int primary() {
-    String ask =
-        "docker exec \"$(docker ps -qf 'name=shop_pg\\.')\" psql -Atc 'select pg_is_in_recovery()'";
-    return ALL.stream().filter(h -> example.engine(h).run(ask).equals("f")).findAny().orElseThrow();
   }
 
   private void switchOff(int host) {

@@ -214,11 +214,7 @@ class FailoverIT {
     gap("a second member crashes meanwhile", others);
     assertThat(shop.inMember(crashed, "hostname")).as("who has its node").isEqualTo(member);
 
-    // The images stay, because no registry has them.
-    shop.engine(crashed)
-        .run(
-            "cd %s; rm -rf w data/volumes data/containers data/network data/waggle-nodes"
-                .formatted(shop.hosts().directory(host)));
+    shop.empty(host, crashed);
     shop.swarm().nodes().powerOn(host);
     shop.swarm().join(host, others.get(0));
     whole("… an empty machine joins", others);

@@ -87,7 +87,7 @@ final class ReplicatedShop implements AutoCloseable {
     Files.writeString(project().resolve("pgbench.yaml"), PGBENCH);
     Files.writeString(
         project().resolve("backup.env"),
-        "RESTIC_REPOSITORY=rest:http://" + bucket() + "/shop\nRESTIC_PASSWORD=word\n");
+        "RESTIC_REPOSITORY=rest:http://" + example.bucket() + "/shop\nRESTIC_PASSWORD=word\n");
     try (Pebble ca = Pebble.start(hosts(), authority(), Duration.ofDays(90))) {
       ca.pointOnlyForTheCa("shop.test", 1);
       example.node(1).run(ca.setup("me@shop.test"));
@@ -96,16 +96,12 @@ final class ReplicatedShop implements AutoCloseable {
     }
   }
 
-  private String bucket() {
-    return hosts().address(1, 8000);
-  }
-
   /** Its files outlive the faults, but its container may not. */
   void startBucket() {
     engine(1)
         .run(
-            "docker start bucket || docker run -d --name bucket --network host -v /srv/bucket:/data rest-server:local --no-auth --listen "
-                + bucket());
+            "docker start bucket || "
+                + example.bucketCommand("--name bucket -v /srv/bucket:/data"));
   }
 
   FaultSwarm swarm() {
@@ -175,7 +171,7 @@ final class ReplicatedShop implements AutoCloseable {
 
   /** Runs a command in the machine's member. */
   String inMember(int host, String command) {
-    return engine(host).run("docker exec \"$(docker ps -qf 'name=shop_pg\\.')\" " + command);
+    return example.inMember(host, command);
   }
 
   /** Returns the id of the container of the machine's member, or nothing. */
@@ -185,10 +181,11 @@ final class ReplicatedShop implements AutoCloseable {
 
   /** Returns the primary's machine. All three members must run. */
   int primary() {
-    return ALL.stream()
-        .filter(host -> inMember(host, "psql -Atc 'select pg_is_in_recovery()'").equals("f"))
-        .findFirst()
-        .orElseThrow();
+    return example.primary(ALL);
+  }
+
+  void empty(int host, int from) {
+    example.empty(host, from);
   }
 
   void makePrimary(int host) {
