@@ -56,6 +56,7 @@ class ShopUpgradeIT {
 
   @Test
   void no_visitor_and_no_order_is_lost() throws IOException {
+    assertThat(Swarms.releasedCommit()).as("give make RELEASED=2d70465").startsWith("2d70465");
     setUpRecipes();
     deployShop();
     String snapshot = old(BACKUP + "list | grep postgres.dump | cut -c -8");
