@@ -28,6 +28,11 @@ class ReleasedCommandsIT {
     return replay("2d70465");
   }
 
+  @TestFactory
+  Stream<DynamicTest> each_line_exits_as_with_0_5() throws IOException {
+    return replay("e96d416");
+  }
+
   private Stream<DynamicTest> replay(String version) throws IOException {
     Hosts.assumePossible();
     hosts.up(1);

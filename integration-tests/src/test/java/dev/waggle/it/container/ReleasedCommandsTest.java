@@ -24,4 +24,10 @@ class ReleasedCommandsTest {
     return RecordedCommands.replay(
         "2d70465/commands-alone.txt", dir, line -> new Command(line, Map.of()));
   }
+
+  @TestFactory
+  Stream<DynamicTest> each_line_exits_as_with_0_5(@TempDir Path dir) throws IOException {
+    return RecordedCommands.replay(
+        "e96d416/commands-alone.txt", dir, line -> new Command(line, Map.of()));
+  }
 }
