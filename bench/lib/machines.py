@@ -135,15 +135,19 @@ def processor_seconds(pid, children=False):
     return sum(map(int, fields[11:15 if children else 13])) / os.sysconf("SC_CLK_TCK")
 
 
-def resident_megabytes(pid):
-    """The process's resident set, and its proportional share of what it shares with others."""
-    values = {}
+def _megabytes(pid: int, field: str) -> float:
     with open("/proc/%d/smaps_rollup" % pid) as file:
-        for line in file:
-            parts = line.split()
-            if len(parts) == 3 and parts[2] == "kB":
-                values[parts[0].rstrip(":")] = int(parts[1]) / 1024.0
-    return values["Rss"]
+        return next(int(line.split()[1]) for line in file if line.startswith(field + ":")) / 1024
+
+
+def resident_megabytes(pid: int) -> float:
+    """With the mapped files, which other processes share and the kernel can drop."""
+    return _megabytes(pid, "Rss")
+
+
+def own_megabytes(pid: int) -> float:
+    """The resident memory that no file backs."""
+    return _megabytes(pid, "Anonymous")
 
 
 def machine():

@@ -5,7 +5,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 from api import Refused, service
-from machines import CannotRun, eventually, processor_seconds, resident_megabytes, say
+from machines import CannotRun, eventually, own_megabytes, processor_seconds, resident_megabytes, say
 from report import Results
 from scale import until_running
 from swarms import PEERS, Swarm, WaggleSwarm
@@ -84,16 +84,22 @@ def _idle(results: Results, swarm: Swarm, hosts: dict[str, int], goal: str = "")
         goal = ""
 
 
+def _memory(results: Results, swarm: Swarm, host: int, when: str, goal: str = "") -> None:
+    """Docker's is that of dockerd, which Waggle needs, too."""
+    pid = swarm.manager_pid(host)
+    results.add("own memory " + when, swarm.label, own_megabytes(pid), "MB", goal)
+    results.add("resident memory " + when, swarm.label, resident_megabytes(pid), "MB")
+
+
 def one_node(results: Results, swarm: Swarm) -> None:
     _restart(results, swarm, 1, "start of a member → first answer to `docker node ls`", "/nodes", 1, "< 8 s")
     swarm.until_whole()
-    pid = swarm.manager_pid(1)
-    results.add("resident memory without tasks", swarm.label, resident_megabytes(pid), "MB")
+    _memory(results, swarm, 1, "without tasks")
     service_id = swarm.create(1, "helloworld", TASKS)
     if until_running(swarm, 1, service_id, TASKS, time.monotonic()) is None:
         raise CannotRun("cannot run %d tasks on one node" % TASKS)
     _idle(results, swarm, {"idle with %d tasks" % TASKS: 1})
-    results.add("resident memory with %d tasks" % TASKS, swarm.label, resident_megabytes(pid), "MB", "< 400 MB")
+    _memory(results, swarm, 1, "with %d tasks" % TASKS, "270 MB")
 
 
 def three_managers(results: Results, swarm: Swarm) -> None:
@@ -109,6 +115,7 @@ def three_managers(results: Results, swarm: Swarm) -> None:
     leader = swarm.leader()
     follower = swarm.others(leader)[0]
     _idle(results, swarm, {"idle leader of three": leader, "idle follower": follower}, "3 times Docker's")
+    _memory(results, swarm, leader, "of the leader of 2,000 services")
     _restart(results, swarm, follower, "start of a follower → it lists 2,000 services", "/services", SERVICES,
              "3 times Docker's")
 
