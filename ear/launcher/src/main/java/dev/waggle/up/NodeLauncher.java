@@ -74,6 +74,7 @@ public final class NodeLauncher {
                 + " is full or nearly so: this run keeps its temporary files in "
                 + temporary);
       }
+      FullCollections.runWhenHeapGrows();
       NativeCrypto.installInBackground(server.resolveSibling("lib"));
       Path root = rootDirectory(server, temporary.resolve("server"));
       String[] serverArgs =

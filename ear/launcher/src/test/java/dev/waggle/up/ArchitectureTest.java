@@ -51,7 +51,7 @@ class ArchitectureTest {
         type.getDirectDependenciesFromSelf().forEach(use -> open.add(use.getTargetClass()));
       }
     }
-    needed.removeIf(name -> name.matches("(java|org\\.jspecify)\\..*"));
+    needed.removeIf(name -> name.matches("(java|javax\\.management|org\\.jspecify)\\..*"));
     return needed;
   }
 }
