@@ -327,6 +327,8 @@
                   <and>
                     <uptodate srcfile="${project.basedir}/src/node/pre.asadmin"
                               targetfile="${node.dir}/server/domain.ready"/>
+                    <uptodate srcfile="${project.basedir}/src/server/context.xml"
+                              targetfile="${node.dir}/server/domain.ready"/>
                     <resourcecontains resource="${node.dir}/server/domain.ready"
                                       substring="${payara.version}"/>
                   </and>
@@ -391,6 +393,7 @@
                     <include name="domain.xml.bak"/>
                   </fileset>
                 </delete>
+                <copy file="${project.basedir}/src/server/context.xml" todir="${node.dir}/server/config"/>
                 <!-- bin/waggle reads the version. -->
                 <echo file="${node.dir}/server/domain.ready" message="${payara.version}${line.separator}"/>
               </target>

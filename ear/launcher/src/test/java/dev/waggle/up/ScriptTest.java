@@ -198,6 +198,69 @@ class ScriptTest {
         .contains(" -Xmx" + bytes + " ");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "2g, '', InitialHeapSize, 100663296",
+    "2g, '', NewSize, 25165824",
+    "1536m, '', MaxNewSize, 268435456",
+    "96m, '', NewSize, 16777216",
+    "2g, '', MarkSweepDeadRatio, 0",
+    "2g, -Xms512m, InitialHeapSize, 536870912",
+    "2g, -Xms512m -Xmn256m, NewSize, 268435456",
+    "2g, -XX:MarkSweepDeadRatio=7, MarkSweepDeadRatio, 7",
+  })
+  void the_heap_starts_small_and_may_grow_unless_the_user_says_otherwise(
+      String heap, String options, String flag, String value) throws Exception {
+    Path data = directory.resolve("d");
+
+    Ended ended =
+        waggle(
+            List.of("node", "--data-dir", data.toString(), "--heap", heap),
+            "JAVA_HOME=" + System.getProperty("java.home"),
+            "WAGGLE_JAVA_OPTS=" + options + " -XX:+PrintFlagsFinal -version");
+
+    assertThat(ended.status()).as("%s", ended.lines()).isZero();
+    assertThat(Files.readAllLines(data.resolve("log/server.out")))
+        .filteredOn(line -> line.contains(" " + flag + " "))
+        .singleElement()
+        .asString()
+        .contains("= " + value + " ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 2", "16, 16"})
+  void malloc_has_two_arenas_unless_the_user_says_otherwise(String set, String seen)
+      throws Exception {
+    Ended ended =
+        waggle(
+            List.of("node", "--data-dir", directory + "/d"),
+            "JAVA_HOME=" + jdk("17.0.1", "echo \"arenas $MALLOC_ARENA_MAX\" >&2"),
+            "MALLOC_ARENA_MAX=" + set);
+
+    assertThat(ended.lines()).last().isEqualTo("arenas " + seen);
+  }
+
+  @Test
+  void only_a_prepared_archive_gets_a_fixed_address_and_the_user_has_the_last_word()
+      throws Exception {
+    String java =
+        "JAVA_HOME="
+            + jdk(
+                "17.0.1",
+                """
+        echo "$@" >&2
+        case $* in *ClassArchive*) for a; do case $a in archive=*) : >"${a#*=}" ;; esac; done ;; esac
+        """);
+    List<String> node = List.of("node", "--data-dir", directory + "/d");
+
+    assertThat(waggle(node, java).lines()).last().asString().doesNotContain("Relocation");
+    waggle(List.of("prepare"), java);
+    assertThat(waggle(node, java, "WAGGLE_JAVA_OPTS=-XX:ArchiveRelocationMode=1").lines())
+        .last()
+        .asString()
+        .containsSubsequence("-XX:ArchiveRelocationMode=0", "-XX:ArchiveRelocationMode=1", " -cp ");
+  }
+
   @Test
   void the_class_archive_of_this_java_is_used_once_it_is_there() throws Exception {
     Path java = recordingJava();
@@ -264,7 +327,7 @@ class ScriptTest {
     assertThat(ended.lines())
         .last()
         .asString()
-        .contains("-XX:AOTCache=")
+        .contains("-XX:AOTCache=", "-XX:ArchiveRelocationMode=0")
         .doesNotContain("SharedArchiveFile");
   }
 
