@@ -3,13 +3,13 @@ package dev.waggle.cli.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.reading.console.Ref;
 import dev.waggle.manager.core.reading.console.ServiceReport;
 import dev.waggle.manager.core.reading.console.TasksView;
 import dev.waggle.manager.core.reading.forecast.ManagersLeft;
 import dev.waggle.manager.core.reading.forecast.Outage;
-import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
 import dev.waggle.manager.core.state.ClusterState;

@@ -1,7 +1,7 @@
 package dev.waggle.sim.check;
 
 import dev.waggle.manager.core.deciders.restart.RestartRule;
-import dev.waggle.manager.core.deciders.update.LimitWait;
+import dev.waggle.manager.core.deciders.update.WaitMessage;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.Place;
@@ -100,7 +100,7 @@ final class UpdateChecks {
   private static Optional<UpdateStatus> withoutWait(Service service) {
     return service
         .updateStatus()
-        .map(status -> status.withMessage(status.message().replace(LimitWait.shown(service), "")));
+        .map(status -> status.withMessage(WaitMessage.withoutLimit(service)));
   }
 
   private static boolean isAutomaticRollback(UpdateStatus status) {

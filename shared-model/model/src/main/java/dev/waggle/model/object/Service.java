@@ -12,6 +12,7 @@ import dev.waggle.model.object.service.PolicyState;
 import dev.waggle.model.object.service.Release;
 import dev.waggle.model.object.service.ScaleStep;
 import dev.waggle.model.object.service.ServiceStatus;
+import dev.waggle.model.object.service.UpdatePhase;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
@@ -132,6 +133,13 @@ public record Service(
 
   public Optional<Hold> hold() {
     return bookkeeping.policy().flatMap(PolicyState::hold);
+  }
+
+  public UpdatePhase updatePhase() {
+    if (hold().isPresent()) {
+      return UpdatePhase.HELD;
+    }
+    return bookkeeping.updateRun().isPresent() ? UpdatePhase.RUNNING : UpdatePhase.NONE;
   }
 
   public boolean previousSpecServes() {

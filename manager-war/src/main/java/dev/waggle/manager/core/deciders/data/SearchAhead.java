@@ -9,6 +9,7 @@ import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.DataHint;
+import dev.waggle.model.object.service.UpdatePhase;
 import dev.waggle.model.policy.LocalData;
 import java.time.Instant;
 import java.util.List;
@@ -28,9 +29,7 @@ record SearchAhead(Task old, Service service, DataGroup group, List<LocalData> u
   }
 
   private static boolean isUpdating(Service service) {
-    return service.bookkeeping().updateRun().isPresent()
-        && service.hold().isEmpty()
-        && service.dataPolicy().followsPins();
+    return service.updatePhase() == UpdatePhase.RUNNING && service.dataPolicy().followsPins();
   }
 
   static List<SearchAhead> all(ClusterState state, VolumePins pins) {

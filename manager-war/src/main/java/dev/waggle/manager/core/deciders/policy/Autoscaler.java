@@ -14,6 +14,7 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.ScaleStep;
+import dev.waggle.model.object.service.UpdatePhase;
 import dev.waggle.model.policy.Autoscale;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -98,12 +99,11 @@ public final class Autoscaler implements Decider {
     if (isHalfUpdated(state, service)) {
       return Optional.of("its update is paused");
     }
-    if (service.hold().isPresent()) {
-      return Optional.of("it waits for its dependencies");
-    }
-    return service.bookkeeping().updateRun().isPresent()
-        ? Optional.of("it is being updated")
-        : Optional.empty();
+    return switch (service.updatePhase()) {
+      case HELD -> Optional.of("it waits for its dependencies");
+      case RUNNING -> Optional.of("it is being updated");
+      case NONE -> Optional.empty();
+    };
   }
 
   /** Whether a paused update left outdated tasks, and no good release is there to scale. */
@@ -123,8 +123,7 @@ public final class Autoscaler implements Decider {
 
   /** Removes unschedulable replicas in an update, or updater and autoscaler would deadlock. */
   private static void removeUnschedulable(Draft draft, Service service, DecisionContext context) {
-    if (service.bookkeeping().updateRun().isEmpty()
-        || service.hold().isPresent()
+    if (service.updatePhase() != UpdatePhase.RUNNING
         || new ServingRelease(draft.state(), service).isOld()
         || draft.hasChanged(service)) {
       return;

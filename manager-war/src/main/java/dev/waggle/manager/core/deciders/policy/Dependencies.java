@@ -5,13 +5,12 @@ import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
-import dev.waggle.manager.core.deciders.update.LimitWait;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.deciders.update.UpdateLimit;
 import dev.waggle.manager.core.deciders.update.UpdateRetry;
 import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Printable;
@@ -192,7 +191,7 @@ public record Dependencies(
       return Optional.of(new Unready(name, FrozenText.NO_SERVICE.text(name), false));
     }
     // Such an update may wait for days, and must not hold up the releases of other services.
-    boolean isStalled = LimitWait.of(state, service).filter(Unavailability::isStalled).isPresent();
+    boolean isStalled = UpdateLimit.stalled(state, service).isPresent();
     Optional<String> why =
         service.spec().isJob()
             ? whyJobUnready(service)

@@ -1,8 +1,9 @@
 package dev.waggle.manager.core.deciders.stack;
 
-import dev.waggle.manager.core.deciders.data.DataAdvice;
-import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
-import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
+import dev.waggle.manager.core.deciders.diagnosis.Diagnosis;
+import dev.waggle.manager.core.deciders.diagnosis.SpecSlots;
+import dev.waggle.manager.core.deciders.diagnosis.SpecSlots.SlotState;
+import dev.waggle.manager.core.deciders.diagnosis.Wait;
 import dev.waggle.manager.core.deciders.policy.Dependencies;
 import dev.waggle.manager.core.deciders.policy.UnschedulableSlots;
 import dev.waggle.manager.core.deciders.reap.TaskReaper;
@@ -12,17 +13,12 @@ import dev.waggle.manager.core.deciders.restart.Orphaning;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.text.TaskErrors;
 import dev.waggle.manager.core.deciders.text.Texts;
-import dev.waggle.manager.core.deciders.update.ImageWait;
-import dev.waggle.manager.core.deciders.update.LimitWait;
-import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
-import dev.waggle.manager.core.deciders.update.UpdateRetry;
 import dev.waggle.manager.core.deciders.update.UpdateRules;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.Place;
-import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.NodeId;
@@ -39,27 +35,31 @@ import dev.waggle.model.stack.StackStatus.Part;
 import dev.waggle.model.task.ExitMessages;
 import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 
-/**
- * A service's progress towards its current spec. The texts must be safe for viewers.
- *
- * @param sinceMillis only failures since this time count against a slot that is still restarting
- */
-public record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
+/** The deploy's verdict on a service's {@link Diagnosis}. The texts must be safe for viewers. */
+public final class ServiceRollout {
 
   /** The longest time that a task from before the revision is watched for a crash loop. */
   private static final long OLD_TASK_MILLIS = 10_000;
 
-  private static final Comparator<Task> BY_AGE =
-      Comparator.<Task>comparingLong(task -> task.bookkeeping().createdAtMillis())
-          .thenComparing(Task::id);
+  private final ClusterState state;
+  private final Service service;
+  private final Diagnosis diagnosis;
+  private final long sinceMillis;
+
+  /**
+   * @param sinceMillis only failures since this time count against a slot that is still restarting
+   */
+  public ServiceRollout(ClusterState state, Service service, long sinceMillis) {
+    this.state = state;
+    this.service = service;
+    this.diagnosis = new Diagnosis(state, service);
+    this.sinceMillis = sinceMillis;
+  }
 
   public Part progress() {
     if (Stopped.is(service.spec())) {
@@ -71,47 +71,29 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     if (service.isRunClosed()) {
       return progress(Rollout.CONVERGED, 0, 0, "not run by a rollback");
     }
-    Collection<List<Task>> slots = slots();
-    long wanted =
-        Place.isGlobal(service)
-            ? JobProgress.eligibleNodes(state, service).size()
-            : service.spec().modeOrDefault().wantedTasks();
-    long ready = Math.min(wanted, slots.stream().filter(this::isReady).count());
+    long wanted = slots().wanted();
+    long ready = slots().ready();
     // Paused alone is no failure: the status stays even if the task came up on a retry.
-    if (ImageWait.isBlocked(service)
+    if (diagnosis.waits().stream().anyMatch(Wait::failsRollout)
         || service.runFailure().isPresent()
         || (service.isUpdatePaused() && (ready < wanted || !isStable()))) {
-      return progress(Rollout.FAILED, ready, wanted, updateMessage());
+      return failedUpdate(ready, wanted);
     }
-    if (service.hold().isPresent() || service.bookkeeping().updateRun().isPresent()) {
-      return progress(
-          Rollout.PROGRESSING,
-          ready,
-          wanted,
-          waitReason(slots)
-              .map(why -> limitText().map(limit -> limit + ": " + why).orElse(why))
-              .or(this::limitText)
-              .or(() -> SpecProof.waitReason(state, service))
-              .or(
-                  () ->
-                      service.hold().isEmpty() && ImageWait.of(service).isEmpty()
-                          ? TaskWait.of(state, service)
-                          : Optional.empty())
-              .orElseGet(this::updateMessage));
+    if (diagnosis.hasPendingSpec()) {
+      return progress(Rollout.PROGRESSING, ready, wanted, diagnosis.rolloutText());
     }
     if (wanted == 0 && Place.isGlobal(service)) {
       return withoutNodes();
     }
-    Optional<Part> crashLoop =
-        service.spec().isJob() ? Optional.empty() : crashLoop(slots, ready, wanted);
+    Optional<Part> crashLoop = service.spec().isJob() ? Optional.empty() : crashLoop(ready, wanted);
     if (crashLoop.isPresent()) {
       return crashLoop.get();
     }
     if (ready + UnschedulableSlots.of(state, service).size() >= wanted) {
       return progress(Rollout.CONVERGED, ready, wanted, "");
     }
-    return slots.stream()
-        .filter(slot -> !isReady(slot))
+    return slots().all().stream()
+        .filter(slot -> !slot.isReady())
         .flatMap(slot -> failure(slot).stream())
         .findFirst()
         .map(
@@ -121,22 +103,14 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
                     ready,
                     wanted,
                     UpdateFailure.ofTask(state, task)
-                        + (hasFailed(task)
+                        + (slots().hasFailed(task)
                             ? ""
                             : " was stopped, and its restart policy allows no other")))
-        .orElseGet(
-            () ->
-                progress(
-                    Rollout.PROGRESSING,
-                    ready,
-                    wanted,
-                    waitReason(slots).or(() -> TaskWait.of(state, service)).orElse("")));
+        .orElseGet(() -> progress(Rollout.PROGRESSING, ready, wanted, diagnosis.rolloutText()));
   }
 
-  private Optional<String> limitText() {
-    return LimitWait.of(state, service)
-        .filter(Unavailability::isStalled)
-        .map(now -> "the update waits, because " + now.text());
+  private SpecSlots slots() {
+    return diagnosis.specSlots();
   }
 
   private Part ofStopped() {
@@ -194,10 +168,10 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
   }
 
   /** Reports a crash loop. A looping service has not converged, even while its tasks run. */
-  private Optional<Part> crashLoop(Collection<List<Task>> slots, long ready, long wanted) {
+  private Optional<Part> crashLoop(long ready, long wanted) {
     List<Task> tasks =
-        slots.stream()
-            .flatMap(List::stream)
+        slots().all().stream()
+            .flatMap(slot -> slot.tasks().stream())
             .filter(task -> CrashLoop.of(state, task).isPresent())
             .toList();
     Failing failing =
@@ -206,10 +180,10 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     if (failing == null) {
       return Optional.empty();
     }
-    Task newest = Collections.max(tasks, BY_AGE);
+    Task newest = Collections.max(tasks, SpecSlots.BY_AGE);
     String text = failing.text(wanted, Texts.inheritedError(newest));
     boolean inRollout = TaskReaper.isInRollout(state, newest);
-    if (slots.stream().anyMatch(slot -> hasFailedTooOften(slot, inRollout))) {
+    if (slots().all().stream().anyMatch(slot -> hasFailedTooOften(slot, inRollout))) {
       return Optional.of(progress(Rollout.FAILED, ready, wanted, text));
     }
     boolean allRun = ready + UnschedulableSlots.of(state, service).size() >= wanted;
@@ -224,9 +198,9 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
   }
 
   /** A rollout counts only failures since it began. Outside one, a running slot never fails. */
-  private boolean hasFailedTooOften(List<Task> slot, boolean inRollout) {
-    long count = CrashLoop.of(state, slot.get(slot.size() - 1)).map(Failures::count).orElse(0L);
-    return isReady(slot)
+  private boolean hasFailedTooOften(SlotState slot, boolean inRollout) {
+    long count = CrashLoop.of(state, slot.newest()).map(Failures::count).orElse(0L);
+    return slot.isReady()
         ? inRollout && count > 0 && failure(slot).isPresent()
         : (!inRollout && count >= Rollout.ATTEMPTS) || failure(slot).isPresent();
   }
@@ -234,7 +208,8 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
   /** Whether no task has failed since the revision, and no dependency is awaited. */
   public boolean isStable() {
     return service.hold().isEmpty()
-        && lastFailed()
+        && slots()
+            .lastFailed()
             .filter(task -> task.bookkeeping().statusAppliedAtMillis() >= sinceMillis)
             .isEmpty();
   }
@@ -271,7 +246,11 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     return progress(stoppedByDeploy ? Rollout.FAILED : Rollout.CONVERGED, 0, 0, "no node suits it");
   }
 
-  Part progress(Rollout rollout, long ready, long wanted, String text, Reason... known) {
+  Part failedUpdate(long ready, long wanted) {
+    return progress(Rollout.FAILED, ready, wanted, diagnosis.updateMessage());
+  }
+
+  private Part progress(Rollout rollout, long ready, long wanted, String text, Reason... known) {
     return Part.of(
         service.key(),
         service.name(),
@@ -280,16 +259,9 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
         wanted,
         ExitMessages.plain(text),
         rollout == Rollout.FAILED && service.hold().isEmpty()
-            ? lastFailed().map(Task::key)
+            ? slots().lastFailed().map(Task::key)
             : Optional.empty(),
         known);
-  }
-
-  String updateMessage() {
-    return service
-        .updateStatus()
-        .map(status -> TaskErrors.withoutTemplates(status.message()))
-        .orElse("");
   }
 
   /** Returns when all running tasks will have survived the monitor period. */
@@ -312,116 +284,31 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
         .orElse(0);
   }
 
-  /** Returns each slot's tasks with the current spec, oldest first. */
-  private Collection<List<Task>> slots() {
-    Set<NodeId> eligible =
-        Place.isGlobal(service) ? Set.copyOf(JobProgress.eligibleNodes(state, service)) : Set.of();
-    return Place.group(
-            service,
-            state.tasksOf(service.id()).stream()
-                .filter(
-                    task ->
-                        task.desiredState() != TaskState.REMOVE
-                            && DesiredState.isOfThisRun(service, task))
-                .filter(
-                    task -> service.spec().isJob() || !TaskStaleness.isDirty(state, service, task))
-                .filter(
-                    task ->
-                        !Place.isGlobal(service)
-                            || task.nodeId().filter(eligible::contains).isPresent())
-                .sorted(BY_AGE)
-                .toList())
-        .values();
-  }
-
-  private boolean isReady(List<Task> slot) {
-    if (service.spec().isJob()) {
-      return slot.stream().anyMatch(DesiredState::isJobDone);
-    }
-    return slot.stream()
-            .anyMatch(task -> task.status().isConfirmedRunning() && DesiredState.isWanted(task))
-        || slot.stream()
-            .filter(task -> task.state().isTerminal())
-            .max(BY_AGE)
-            .filter(this::isDone)
-            .isPresent();
-  }
-
-  private boolean isDone(Task task) {
-    return (service.isUpdatePaused()
-            ? UpdateRetry.isDone(state, task)
-            : RestartRule.hasCompletedAsIntended(state, task))
-        || (task.state() == TaskState.COMPLETE
-            && RestartRule.hasEndedByItself(task)
-            && service
-                    .spec()
-                    .taskTemplateOrEmpty()
-                    .restartOrDefault()
-                    .delayOrDefault()
-                    .compareTo(CrashLoop.PERIODIC_DELAY)
-                >= 0);
-  }
-
-  private boolean hasFailed(Task task) {
-    return RestartRule.hasEndedByItself(task) && !DesiredState.isJobDone(task) && !isDone(task);
-  }
-
   /**
    * Returns the task that fails the slot: no restart is left, or three attempts have failed. A job
    * may allow more attempts.
    */
-  private Optional<Task> failure(List<Task> slot) {
-    Task last = slot.get(slot.size() - 1);
+  private Optional<Task> failure(SlotState slot) {
+    Task last = slot.newest();
     if (!DesiredState.isWanted(last)
         && (last.state().isTerminal()
             || last.nodeId().filter(node -> NodeStanding.isLost(state, node)).isPresent())) {
       boolean isFinal =
-          hasFailed(last)
-              || !new RestartRule().mayRestart(state, last, slot, state.clusterMillis());
+          slots().hasFailed(last)
+              || !new RestartRule().mayRestart(state, last, slot.tasks(), state.clusterMillis());
       return isFinal ? Optional.of(last) : Optional.empty();
     }
     List<Task> failed =
-        slot.stream()
+        slot.tasks().stream()
             .filter(
                 task ->
-                    hasFailed(task) && task.bookkeeping().statusAppliedAtMillis() >= sinceMillis)
+                    slots().hasFailed(task)
+                        && task.bookkeeping().statusAppliedAtMillis() >= sinceMillis)
             .toList();
     boolean mayYetComplete =
         service.spec().isJob() && failed.size() <= RestartRule.maxAttempts(state, last);
     return failed.size() < Rollout.ATTEMPTS || mayYetComplete
         ? Optional.empty()
-        : failed.stream().max(BY_AGE);
-  }
-
-  private Optional<Task> lastFailed() {
-    return state.tasksOf(service.id()).stream().filter(this::hasFailed).max(BY_AGE);
-  }
-
-  /** Why the first task has no node or no data, or the failure that is being retried. */
-  private Optional<String> waitReason(Collection<List<Task>> slots) {
-    List<Task> tasks = slots.stream().filter(slot -> !isReady(slot)).flatMap(List::stream).toList();
-    return tasks.stream()
-        .filter(
-            task -> task.state().isBefore(TaskState.ASSIGNED) || DataAdvice.isBlockedByNode(task))
-        .filter(DesiredState::isWanted)
-        .flatMap(
-            task ->
-                task
-                    .status()
-                    .err()
-                    .map(
-                        err ->
-                            state
-                                .specOf(task)
-                                .map(spec -> TaskErrors.redact(task, err, spec))
-                                .orElse(err))
-                    .stream())
-        .findFirst()
-        .or(
-            () ->
-                tasks.stream()
-                    .filter(this::hasFailed)
-                    .max(BY_AGE)
-                    .map(task -> "restarting after " + UpdateFailure.ofTask(state, task)));
+        : failed.stream().max(SpecSlots.BY_AGE);
   }
 }

@@ -110,8 +110,7 @@ public final class StackReport {
     ServiceRollout rollout = rollout(stack, service);
     Part current = rollout.progress();
     return UpdateFailure.wasRolledBack(service) || service.isUpdatePaused()
-        ? rollout.progress(
-            Rollout.FAILED, current.ready(), current.wanted(), rollout.updateMessage())
+        ? rollout.failedUpdate(current.ready(), current.wanted())
         : overtaken(
             current.id(), name, current.ready(), current.wanted(), "another client changed it");
   }

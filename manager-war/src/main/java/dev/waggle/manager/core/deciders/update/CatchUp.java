@@ -25,7 +25,7 @@ final class CatchUp {
     }
     ClusterState state = draft.state();
     boolean mayBeBehind =
-        !ImageWait.of(service).isEmpty()
+        WaitMessage.namesImage(service)
             || DirtyPlaces.tasks(draft, service.id()).stream()
                 .anyMatch(task -> TaskStaleness.isDirty(state, service, task));
     if (!mayBeBehind) {
@@ -43,7 +43,7 @@ final class CatchUp {
         }
       }
     }
-    draft.put(ImageWait.with(service, reason));
+    draft.put(WaitMessage.with(service, reason));
   }
 
   /** Returns the status text, which may be "", if the slot must wait for its image. */
@@ -63,7 +63,7 @@ final class CatchUp {
         pulls
             .lastReport(node)
             .filter(report -> !report.hasImage())
-            .map(report -> ImageWait.text(slot.state(), slot.service(), node, report))
+            .map(report -> WaitMessage.forImage(slot.state(), slot.service(), node, report))
             .orElse(""));
   }
 }

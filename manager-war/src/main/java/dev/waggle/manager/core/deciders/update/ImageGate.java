@@ -77,7 +77,8 @@ final class ImageGate {
         .findFirst()
         .map(
             entry ->
-                ImageWait.text(draft.state(), trials.service(), entry.getKey(), entry.getValue()));
+                WaitMessage.forImage(
+                    draft.state(), trials.service(), entry.getKey(), entry.getValue()));
   }
 
   private List<SlotUpdate> choose(List<SlotUpdate> waiting, long room) {

@@ -253,8 +253,9 @@ public final class RollingUpdater implements Decider {
     boolean isIdle = next.isEmpty() && inFlight == 0;
     Optional<String> imageWait = isIdle ? gate.flatMap(ImageGate::waitReason) : Optional.empty();
     Service explained =
-        ImageWait.with(
-            service, imageWait.orElseGet(() -> LimitWait.text(draft.state(), service, isIdle)));
+        WaitMessage.with(
+            service,
+            imageWait.orElseGet(() -> WaitMessage.forLimit(draft.state(), service, isIdle)));
     draft.put(explained);
     boolean isOver = waiting.isEmpty() && trials.areAllDecided();
     if (isOver && trials.monitorEnd().orElse(now) <= now) {

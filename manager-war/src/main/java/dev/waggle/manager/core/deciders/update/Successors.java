@@ -16,6 +16,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.service.DataHint;
+import dev.waggle.model.object.service.UpdatePhase;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.MountKind;
 import dev.waggle.model.spec.service.TaskSpec;
@@ -170,8 +171,7 @@ public final class Successors {
       return true;
     }
     return !other.id().equals(to.id())
-        && other.bookkeeping().updateRun().isPresent()
-        && other.hold().isEmpty()
+        && other.updatePhase() == UpdatePhase.RUNNING
         && !trial
             .state()
             .specOf(task)

@@ -81,12 +81,7 @@ public final class UpdateFailure {
 
   /** The failed task's error, if the service's status has one. */
   public static Optional<String> reasonOf(Service service) {
-    String message =
-        service
-            .updateStatus()
-            .map(UpdateStatus::message)
-            .orElse("")
-            .replace(LimitWait.shown(service), "");
+    String message = WaitMessage.withoutLimit(service);
     return FrozenText.DUE_TO_DEPENDENCY
         .find(message, 1)
         .or(() -> FrozenText.DUE_TO_TASK.find(message, 2))

@@ -13,6 +13,7 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.Release;
+import dev.waggle.model.object.service.UpdatePhase;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.task.Failures;
@@ -112,9 +113,7 @@ public final class ReleaseRules {
   }
 
   private static boolean isUnproven(Service service) {
-    return service.lastGood().isPresent()
-        && service.bookkeeping().updateRun().isEmpty()
-        && service.hold().isEmpty();
+    return service.lastGood().isPresent() && service.updatePhase() == UpdatePhase.NONE;
   }
 
   private static long steadyAtMillis(Service service, Task task) {

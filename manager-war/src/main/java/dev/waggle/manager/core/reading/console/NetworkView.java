@@ -61,6 +61,7 @@ public record NetworkView(
     all.sort(Comparator.comparing(Row::name));
     for (ServiceHealth service : survey.services()) {
       service
+          .replicas()
           .attempts()
           .forEach(attempt -> task(survey, id, service, attempt.task()).ifPresent(all::add));
     }

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.reading.health.Attempt;
+import dev.waggle.manager.core.deciders.diagnosis.Attempt;
 import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Some;
@@ -28,7 +28,7 @@ public record OpenPort(
         inMesh
             ? survey.meshNodes()
             : Some.of(
-                service.attempts().stream()
+                service.replicas().attempts().stream()
                     .filter(Attempt::isRunning)
                     .flatMap(one -> one.task().nodeId().stream())
                     .distinct()
@@ -50,7 +50,7 @@ public record OpenPort(
             : "Open on "
                 + port.hostIp().map(ip -> ip + " of ").orElse("")
                 + (open.total() == 1 ? open.names().get(0) : where)
-                + (inMesh && service.running() == 0 ? ", but no task runs" : ""));
+                + (inMesh && service.replicas().running() == 0 ? ", but no task runs" : ""));
   }
 
   /** Returns a text such as "8080→80/tcp". */

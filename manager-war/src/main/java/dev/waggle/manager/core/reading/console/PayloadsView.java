@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.console;
 
+import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.PayloadUse;
 import dev.waggle.manager.core.reading.health.ServiceHealth;

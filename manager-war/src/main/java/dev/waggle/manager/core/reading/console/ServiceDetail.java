@@ -78,6 +78,7 @@ public record ServiceDetail(
         health.summary(),
         health.remedies(),
         health
+            .diagnosis()
             .lastFailed()
             .filter(task -> task.state() != TaskState.REJECTED)
             .map(task -> new Ref(task.key(), TasksView.name(survey, health, task))),

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.console;
 
+import dev.waggle.manager.core.deciders.diagnosis.Attempt;
+import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.deciders.restart.Failing;
-import dev.waggle.manager.core.reading.health.Attempt;
-import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NodeRefusals;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
@@ -48,7 +48,7 @@ public record ServiceReport(
     List<NodeAnswer> nodes =
         survey.nodes().stream().limit(MAX_NODES).map(one -> answer(one.node(), refusals)).toList();
     List<Attempt> notable =
-        service.attempts().stream()
+        service.replicas().attempts().stream()
             .filter(
                 attempt ->
                     attempt.isCurrent()
@@ -62,7 +62,7 @@ public record ServiceReport(
         service.withSites(),
         service.summary(),
         service.whyWithSites(),
-        service.failing(),
+        service.replicas().failing(),
         service.remedies(),
         nodes,
         survey.nodes().size() - nodes.size(),

@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.reading.console;
 
+import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.deciders.write.PolicyRules;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.StackHealth;
@@ -82,7 +82,8 @@ public record ServicesView(
   private static Comparator<ServiceHealth> order(String key) {
     return switch (key) {
       case "state" -> Comparator.comparing(ServiceHealth::withSites);
-      case "running" -> Comparator.comparingLong(ServiceHealth::running).reversed();
+      case "running" ->
+          Comparator.<ServiceHealth>comparingLong(one -> one.replicas().running()).reversed();
       case "image" -> Comparator.comparing(ServiceHealth::image);
       case "changed" ->
           Comparator.<ServiceHealth, Instant>comparing(one -> one.service().updatedAt()).reversed();
@@ -100,13 +101,13 @@ public record ServicesView(
         status.stack(),
         (Place.isGlobal(service) ? "global" : "replicated") + (spec.isJob() ? "-job" : ""),
         status.withSites(),
-        status.running(),
-        status.wanted(),
+        status.replicas().running(),
+        status.replicas().wanted(),
         spec.isReplicated() ? Optional.of(spec.replicas()) : Optional.empty(),
         status.countText(),
         status.image(),
         status.whyWithSites(),
-        status.failing(),
+        status.replicas().failing(),
         UpdateProgress.of(survey.state(), status),
         service.cron().flatMap(CronState::next),
         service.cron().flatMap(cron -> cron.lastEnd(CronState.Result.COMPLETED)),

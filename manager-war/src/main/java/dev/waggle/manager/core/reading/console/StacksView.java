@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.console;
 
+import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NetworkUse;
 import dev.waggle.manager.core.reading.health.PayloadUse;
@@ -73,8 +73,8 @@ public record StacksView(long index, Frame frame, SiteList sites, Window window,
         stack.name(),
         stack.health(),
         stack.text(),
-        nonJobs.stream().mapToLong(ServiceHealth::running).sum(),
-        nonJobs.stream().mapToLong(ServiceHealth::wanted).sum(),
+        nonJobs.stream().mapToLong(one -> one.replicas().running()).sum(),
+        nonJobs.stream().mapToLong(one -> one.replicas().wanted()).sum(),
         Some.of(stack.services().stream().map(ServiceHealth::name)),
         Some.of(stack.networks().stream().map(NetworkUse::name)),
         Some.of(stack.secrets().stream().map(PayloadUse::name)),

@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.reading.console;
 
+import dev.waggle.manager.core.deciders.diagnosis.Attempt;
+import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.deciders.text.Texts;
-import dev.waggle.manager.core.reading.health.Attempt;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.SlotChain;
@@ -54,7 +54,7 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
     Optional<NodeId> node = query.node().map(survey::node);
     List<HealthSurvey.Placed> all = new ArrayList<>();
     for (ServiceHealth service : services) {
-      for (Attempt attempt : service.attempts()) {
+      for (Attempt attempt : service.replicas().attempts()) {
         if (query.earlier() || attempt.isCurrent()) {
           all.add(new HealthSurvey.Placed(service, attempt));
         }

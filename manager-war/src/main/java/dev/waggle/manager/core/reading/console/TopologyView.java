@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.console;
 
+import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NodeHealth;
 import dev.waggle.manager.core.reading.health.ServiceHealth;

@@ -13,6 +13,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.UpdatePhase;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
@@ -52,8 +53,7 @@ final class ServiceTrace {
         .filter(task -> isRunning(initial, task))
         .forEach(task -> running.put(task.id(), task.nodeId().orElseThrow()));
     beganStable =
-        service.bookkeeping().updateRun().isEmpty()
-            && service.hold().isEmpty()
+        service.updatePhase() == UpdatePhase.NONE
             && tasks.stream().allMatch(ServiceTrace::isStable);
     long windowStart = beginMillis - Scheduler.FAILURE_WINDOW.toMillis();
     hasFailedLately =
@@ -156,7 +156,7 @@ final class ServiceTrace {
     if (!state.services().contains(service.id())) {
       return;
     }
-    boolean isUpdating = service.bookkeeping().updateRun().isPresent() && service.hold().isEmpty();
+    boolean isUpdating = service.updatePhase() == UpdatePhase.RUNNING;
     Set<Place> updatable =
         isUpdating ? UpdatableSlots.of(state, service, nowMillis).keySet() : Set.of();
     UpdateRules rules = UpdateRules.of(service);

@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.reading.health;
 
+import dev.waggle.manager.core.deciders.diagnosis.Attempt;
+import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.membership.cluster.Rehearsals;
 import dev.waggle.model.meta.Words;
 import java.time.Instant;
@@ -65,7 +67,10 @@ public record Frame(
         new Counts(
             survey.services().size(),
             survey.services().stream()
-                .mapToLong(one -> one.attempts().size() - one.inPhase(Attempt.Phase.OVER).size())
+                .mapToLong(
+                    one ->
+                        one.replicas().attempts().size()
+                            - one.replicas().inPhase(Attempt.Phase.OVER).size())
                 .sum(),
             survey.nodes().size(),
             survey.stacks().size(),

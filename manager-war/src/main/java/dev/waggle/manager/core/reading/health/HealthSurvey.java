@@ -1,6 +1,8 @@
 package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.deciders.diagnosis.Attempt;
+import dev.waggle.manager.core.deciders.diagnosis.Memo;
 import dev.waggle.manager.core.deciders.schedule.NodeChecks;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.state.ClusterState;
@@ -153,7 +155,7 @@ public final class HealthSurvey {
   private Map<NodeId, List<Placed>> groupByNode() {
     Map<NodeId, List<Placed>> byNode = new HashMap<>();
     for (ServiceHealth service : services()) {
-      for (Attempt attempt : service.attempts()) {
+      for (Attempt attempt : service.replicas().attempts()) {
         if (attempt.isPlaced()) {
           attempt
               .task()

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
@@ -134,7 +135,7 @@ public record NodeHealth(
           && !task.state().isTerminal()
           && task.desiredState() != TaskState.REMOVE) {
         total++;
-        elsewhere += service.get().runsInSlotOf(task) ? 1 : 0;
+        elsewhere += service.get().replicas().runsInSlotOf(task) ? 1 : 0;
       }
     }
     if (total == 0) {

@@ -1,6 +1,8 @@
 package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.diagnosis.Attempt;
+import dev.waggle.manager.core.deciders.diagnosis.Memo;
 import dev.waggle.manager.core.deciders.schedule.FreeResources;
 import dev.waggle.manager.core.deciders.schedule.NodeChecks;
 import dev.waggle.manager.core.deciders.text.Texts;
@@ -58,7 +60,7 @@ public final class PendingReasons {
     this.pin =
         pinned.stream().filter(volume -> survey.pins().holder(volume).isPresent()).findFirst();
     this.startsFirst =
-        UpdateRules.of(service.service()).isStartFirst() && service.runsInSlotOf(task);
+        UpdateRules.of(service.service()).isStartFirst() && service.replicas().runsInSlotOf(task);
     List<Node> nodesToCheck = nodesToCheck(survey, service);
     Optional<RetainedSpec> spec =
         task.state() == TaskState.PENDING ? survey.state().specOf(task) : Optional.empty();
@@ -77,7 +79,10 @@ public final class PendingReasons {
 
   private static List<Node> nodesToCheck(HealthSurvey survey, ServiceHealth service) {
     Set<NodeId> bound = new HashSet<>();
-    service.inPhase(Attempt.Phase.WAITS).forEach(one -> one.task().nodeId().ifPresent(bound::add));
+    service
+        .replicas()
+        .inPhase(Attempt.Phase.WAITS)
+        .forEach(one -> one.task().nodeId().ifPresent(bound::add));
     return survey.nodes().stream()
         .map(NodeHealth::node)
         .filter(node -> !Place.isGlobal(service.service()) || bound.contains(node.id()))

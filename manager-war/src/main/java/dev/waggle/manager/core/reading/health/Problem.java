@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.reading.health;
 
+import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.reading.data.DataLoss;
 import java.time.Instant;
@@ -63,7 +64,7 @@ public record Problem(
         service.name(),
         service.health(),
         service.why().orElse(""),
-        service.troubledSince());
+        service.diagnosis().troubledSince());
   }
 
   private static Problem of(DataLoss loss) {

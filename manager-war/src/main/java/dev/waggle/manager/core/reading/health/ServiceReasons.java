@@ -1,5 +1,8 @@
 package dev.waggle.manager.core.reading.health;
 
+import dev.waggle.manager.core.deciders.diagnosis.Attempt;
+import dev.waggle.manager.core.deciders.diagnosis.Diagnosis;
+import dev.waggle.manager.core.deciders.diagnosis.Replicas;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.model.meta.FrozenText;
@@ -19,55 +22,57 @@ final class ServiceReasons {
 
   private final HealthSurvey survey;
   private final ServiceHealth service;
+  private final Diagnosis diagnosis;
+  private final Replicas replicas;
 
-  private ServiceReasons(HealthSurvey survey, ServiceHealth service) {
+  ServiceReasons(HealthSurvey survey, ServiceHealth service) {
     this.survey = survey;
     this.service = service;
+    this.diagnosis = service.diagnosis();
+    this.replicas = service.replicas();
   }
 
-  static Optional<String> of(HealthSurvey survey, ServiceHealth service) {
+  Optional<String> text() {
     if (Stopped.isByReset(service.service().spec())) {
       return Optional.of("A reset of its data has stopped it. Restore that before you start it.");
     }
     if (service.isStopped()) {
       return Optional.of("It stays stopped until it is started or deployed.");
     }
-    ServiceReasons reasons = new ServiceReasons(survey, service);
-    Optional<String> failed = service.runFailure();
+    Optional<String> failed = diagnosis.runFailure();
     if (failed.isPresent()) {
       return Optional.of(
           Texts.sentence("The last run failed: " + ExitMessages.plain(failed.get())));
     }
     if (!service.health().isProblem()) {
-      return Stream.of(reasons.rollbackText(), reasons.dependencyText().or(reasons::progressText))
+      return Stream.of(rollbackText(), diagnosis.sentence().or(this::progressText))
           .flatMap(Optional::stream)
           .map(Texts::sentence)
           .reduce((one, other) -> one + " " + other);
     }
     return Optional.of(
         Stream.of(
-                service.lostImage().map(any -> "No manager has a copy of its image"),
-                reasons.pauseText(),
-                reasons.crashLoopText(),
-                reasons.dependencyText(),
-                reasons.tasks(
+                diagnosis.lostImage().map(any -> "No manager has a copy of its image"),
+                pauseText(),
+                crashLoopText(),
+                diagnosis.sentence(),
+                tasks(
                     Attempt.Phase.GAVE_UP,
                     "failed and is not restarted",
                     "failed and are not restarted"),
-                reasons.tasks(
+                tasks(
                     Attempt.Phase.STOPPED,
                     "was stopped, and its restart policy allows no other",
                     "were stopped, and their restart policy allows no others"),
-                reasons.tasks(Attempt.Phase.WAITS, "is pending", "are pending"),
-                reasons.tasks(
-                    Attempt.Phase.RETRIES, "failed and starts again", "failed and start again"),
-                reasons.tasks(Attempt.Phase.STUCK, "cannot start", "cannot start"),
-                reasons.tasks(
+                tasks(Attempt.Phase.WAITS, "is pending", "are pending"),
+                tasks(Attempt.Phase.RETRIES, "failed and starts again", "failed and start again"),
+                tasks(Attempt.Phase.STUCK, "cannot start", "cannot start"),
+                tasks(
                     Attempt.Phase.LOST, "is on a node that is Down", "are on nodes that are Down"),
-                service
+                diagnosis
                     .lostRun()
                     .map(run -> "A run was " + run.result().apiName() + ": " + run.why()),
-                reasons.rollbackText())
+                rollbackText())
             .flatMap(Optional::stream)
             .limit(MAX_SENTENCES)
             .map(Texts::sentence)
@@ -75,13 +80,13 @@ final class ServiceReasons {
   }
 
   private Optional<String> crashLoopText() {
-    return service
+    return replicas
         .failing()
         .map(
             failing ->
                 failing.text(
-                    service.wanted(),
-                    service.attempts().stream()
+                    replicas.wanted(),
+                    replicas.attempts().stream()
                         .filter(one -> one.crashLoop().isPresent())
                         .max(
                             Comparator.comparingLong(
@@ -89,28 +94,21 @@ final class ServiceReasons {
                         .flatMap(newest -> newest.lastError(survey.state()))));
   }
 
-  private Optional<String> dependencyText() {
-    boolean ofTasks = service.attempts().stream().anyMatch(Attempt::isWaiting);
-    return service
-        .dependency()
-        .map(wait -> (ofTasks ? "It " : "The update ") + ExitMessages.plain(wait.text()));
-  }
-
   private Optional<String> moveText() {
     long moves =
-        service.attempts().stream().filter(one -> Attempt.isMoveTarget(one.task())).count();
+        replicas.attempts().stream().filter(one -> Attempt.isMoveTarget(one.task())).count();
     return moves == 0
         ? Optional.empty()
         : Optional.of(
             Words.of(
-                moves, service.wanted(), "task", "moves to another node", "move to other nodes"));
+                moves, replicas.wanted(), "task", "moves to another node", "move to other nodes"));
   }
 
   private Optional<String> pauseText() {
-    if (service.isUpdate(UpdateState.PAUSED)) {
+    if (diagnosis.isUpdate(UpdateState.PAUSED)) {
       return Optional.of(becauseOfTask("The update is paused") + " Roll back, or update again");
     }
-    return service.isUpdate(UpdateState.ROLLBACK_PAUSED)
+    return diagnosis.isUpdate(UpdateState.ROLLBACK_PAUSED)
         ? Optional.of(becauseOfTask("The rollback is paused") + " Update again")
         : Optional.empty();
   }
@@ -142,7 +140,7 @@ final class ServiceReasons {
 
   private Optional<String> tasks(Attempt.Phase phase, String one, String many) {
     List<Attempt> matching =
-        service.inPhase(phase).stream()
+        replicas.inPhase(phase).stream()
             .filter(attempt -> phase != Attempt.Phase.RETRIES || attempt.crashLoop().isEmpty())
             .toList();
     return matching.stream()
@@ -151,7 +149,7 @@ final class ServiceReasons {
             first ->
                 Words.of(
                         matching.size(),
-                        Math.max(matching.size(), service.wanted()),
+                        Math.max(matching.size(), replicas.wanted()),
                         "task",
                         one,
                         many)
@@ -171,22 +169,22 @@ final class ServiceReasons {
     if (service.service().spec().isJob()) {
       return Optional.empty();
     }
-    if (service.isUpdating()) {
+    if (diagnosis.isUpdating()) {
       return UpdateProgress.of(survey.state(), service)
           .map(
               update ->
-                  (service.isUpdate(UpdateState.UPDATING) ? "Updating: " : "") + update.text());
+                  (diagnosis.isUpdate(UpdateState.UPDATING) ? "Updating: " : "") + update.text());
     }
-    long missing = service.wanted() - service.running() - service.completed();
+    long missing = replicas.wanted() - replicas.running() - replicas.completed();
     if (missing > 0) {
       return Optional.of(
-          Words.of(missing, service.wanted(), "task", "is starting", "are starting"));
+          Words.of(missing, replicas.wanted(), "task", "is starting", "are starting"));
     }
     if (missing < 0) {
       return Optional.of(
           Words.count(-missing, "task") + (missing == -1 ? " is" : " are") + " stopping");
     }
-    return service.wanted() == 0 && service.service().spec().isGlobal()
+    return replicas.wanted() == 0 && service.service().spec().isGlobal()
         ? Optional.of("No active node meets its placement rules")
         : tasks(
                 Attempt.Phase.DONE,

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.reading.health;
 
+import dev.waggle.manager.core.deciders.diagnosis.Attempt;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Printable;

@@ -1,9 +1,7 @@
 package dev.waggle.manager.core.reading.health;
 
+import dev.waggle.manager.core.deciders.diagnosis.Attempt;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
-import dev.waggle.manager.core.deciders.update.ImageWait;
-import dev.waggle.manager.core.deciders.update.LimitWait;
-import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.object.Service;
@@ -24,33 +22,28 @@ public record UpdateProgress(
   /** Returns the progress; empty if there is no update, or it completed successfully. */
   public static Optional<UpdateProgress> of(ClusterState state, ServiceHealth service) {
     return service
+        .diagnosis()
         .update()
         .filter(status -> status.state() != UpdateState.COMPLETED)
         .map(status -> of(state, service, status));
   }
 
   private static UpdateProgress of(ClusterState state, ServiceHealth service, UpdateStatus status) {
-    long total = service.wanted();
+    long total = service.replicas().wanted();
     long done =
         Math.min(
             total,
-            service.inPhase(Attempt.Phase.RUNS).stream()
+            service.replicas().inPhase(Attempt.Phase.RUNS).stream()
                 .filter(attempt -> isUpToDate(state, service.service(), attempt.task()))
                 .map(attempt -> Place.of(service.service(), attempt.task()))
                 .distinct()
                 .count());
-    String count =
-        done
-            + " of "
-            + total
-            + " replaced"
-            + ImageWait.of(service.service())
-            + LimitWait.shown(service.service());
+    String count = done + " of " + total + " replaced" + service.diagnosis().progressText();
     String text =
         switch (status.state()) {
-          case UPDATING, COMPLETED -> count + waitText(state, service);
+          case UPDATING, COMPLETED -> count;
           case PAUSED -> "Paused, " + count;
-          case ROLLBACK_STARTED -> "Rolling back, " + count + waitText(state, service);
+          case ROLLBACK_STARTED -> "Rolling back, " + count;
           case ROLLBACK_PAUSED -> "Rollback paused, " + count;
           case ROLLBACK_COMPLETED -> "Rolled back";
         };
@@ -60,9 +53,5 @@ public record UpdateProgress(
 
   private static boolean isUpToDate(ClusterState state, Service service, Task task) {
     return !TaskStaleness.isDirty(state, service, task);
-  }
-
-  private static String waitText(ClusterState state, ServiceHealth service) {
-    return SpecProof.waitReason(state, service.service()).map(why -> "; " + why).orElse("");
   }
 }

@@ -3,12 +3,12 @@ package dev.waggle.manager.core.reading.monitor;
 import static dev.waggle.manager.core.reading.monitor.Metric.gauge;
 
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.deciders.diagnosis.Attempt;
 import dev.waggle.manager.core.deciders.network.IngressExtensions;
 import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.reading.data.DataLoss;
-import dev.waggle.manager.core.reading.health.Attempt;
 import dev.waggle.manager.core.reading.health.Authors;
 import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NetworkUse;
@@ -128,7 +128,7 @@ final class SwarmMetrics {
     static ServiceStat of(ServiceHealth service) {
       return new ServiceStat(
           service,
-          service.attempts().stream()
+          service.replicas().attempts().stream()
               .map(Attempt::task)
               .filter(task -> Attempt.hasFailed(task) && !RestartRule.wasStoppedFromOutside(task))
               .mapToLong(task -> task.status().timestamp().getEpochSecond())
@@ -173,15 +173,17 @@ final class SwarmMetrics {
         gauge(
             "waggle_service_repeated_failures",
             "Failures in a row of the slots that keep failing; 0 once their tasks have run for a while.",
-            samples(labelled, one -> one.service().failing().map(Failing::failures).orElse(0L))),
+            samples(
+                labelled,
+                one -> one.service().replicas().failing().map(Failing::failures).orElse(0L))),
         gauge(
             "waggle_service_updating",
             "1 during a rolling update or a rollback.",
-            samples(labelled, one -> one.service().isUpdating() ? 1 : 0)),
+            samples(labelled, one -> one.service().diagnosis().isUpdating() ? 1 : 0)),
         gauge(
             "waggle_service_update_paused",
             "1 while an update or a rollback is paused because a task failed.",
-            samples(labelled, one -> one.service().isUpdatePaused() ? 1 : 0)),
+            samples(labelled, one -> one.service().diagnosis().isUpdatePaused() ? 1 : 0)),
         gauge(
             "waggle_service_update_rolled_back",
             "1 from the automatic rollback of an update until the service is changed again.",
@@ -189,20 +191,26 @@ final class SwarmMetrics {
         gauge(
             "waggle_job_unsuccessful_runs",
             "Runs in a row that failed, or were skipped, missed or replaced; 0 once a run completes.",
-            samples(jobs, one -> one.service().unsuccessfulRuns())),
+            samples(jobs, one -> one.service().diagnosis().unsuccessfulRuns())),
         gauge(
             "waggle_job_running_since_timestamp_seconds",
             "When the oldest running task of the job started; 0 if none runs.",
             samples(
-                jobs, one -> one.service().runningSince().map(Instant::getEpochSecond).orElse(0L))),
+                jobs,
+                one ->
+                    one.service()
+                        .replicas()
+                        .runningSince()
+                        .map(Instant::getEpochSecond)
+                        .orElse(0L))),
         gauge(
             "waggle_service_replicas_desired",
             "Tasks that the service should have.",
-            samples(nonJobs, one -> one.service().wanted())),
+            samples(nonJobs, one -> one.service().replicas().wanted())),
         gauge(
             "waggle_service_replicas_running",
             "Slots of the service in which a task runs.",
-            samples(nonJobs, one -> one.service().running())),
+            samples(nonJobs, one -> one.service().replicas().running())),
         gauge(
             "waggle_service_last_failure_timestamp_seconds",
             "When a task of the service last failed; 0 if no failed task is kept.",

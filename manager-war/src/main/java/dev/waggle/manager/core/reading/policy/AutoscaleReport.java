@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.UpdatePhase;
 import dev.waggle.model.policy.Autoscale;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.service.ServiceMode;
@@ -75,8 +76,7 @@ public final class AutoscaleReport {
   }
 
   private static boolean isUpdatingWithUnplacedTask(ClusterState state, Service service) {
-    return service.bookkeeping().updateRun().isPresent()
-        && service.hold().isEmpty()
+    return service.updatePhase() == UpdatePhase.RUNNING
         && state.tasksOf(service.id()).stream().anyMatch(ReplicaNeed::isUnplaced);
   }
 

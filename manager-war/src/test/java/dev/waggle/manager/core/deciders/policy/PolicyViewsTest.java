@@ -97,7 +97,10 @@ class PolicyViewsTest {
     assertThat(explain("report").help())
         .contains("Run it again: docker service update --force report");
     assertThat(
-            new HealthSurvey(world.state(), RuntimeFacts.NONE).service("report").isUpdatePaused())
+            new HealthSurvey(world.state(), RuntimeFacts.NONE)
+                .service("report")
+                .diagnosis()
+                .isUpdatePaused())
         .isFalse();
     world.force("report");
     world.pass(2);

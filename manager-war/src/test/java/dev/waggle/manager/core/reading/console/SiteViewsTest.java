@@ -7,8 +7,8 @@ import static dev.waggle.manager.core.Clusters.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Authors;
-import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.health.Problem;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.site.SteadySites;

@@ -1,4 +1,4 @@
-package dev.waggle.manager.core.reading.health;
+package dev.waggle.manager.core.deciders.diagnosis;
 
 import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
@@ -170,7 +170,7 @@ public record Attempt(Task task, Phase phase, List<Task> earlier, Optional<Failu
   }
 
   /** Whether the task replaces one that is being moved to another node. */
-  static boolean isMoveTarget(Task task) {
+  public static boolean isMoveTarget(Task task) {
     return task.bookkeeping().move().filter(TaskMove::open).isPresent();
   }
 
@@ -218,7 +218,7 @@ public record Attempt(Task task, Phase phase, List<Task> earlier, Optional<Failu
   }
 
   /** Whether the task is assigned to a node that is not Down, and has not ended. */
-  boolean isPlaced() {
+  public boolean isPlaced() {
     return isCurrent()
         && phase != Phase.LOST
         && !task.state().isBefore(TaskState.ASSIGNED)

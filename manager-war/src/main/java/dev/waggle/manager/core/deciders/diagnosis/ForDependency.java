@@ -1,4 +1,4 @@
-package dev.waggle.manager.core.reading.health;
+package dev.waggle.manager.core.deciders.diagnosis;
 
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.deciders.text.TaskErrors;
@@ -6,9 +6,9 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.task.ExitMessages;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,25 +17,42 @@ import java.util.Optional;
  * because a state rebuilt from the history has only statuses.
  *
  * @param text "waits for db: 0 of 1 tasks run"
- * @param remedy what a person must do, if the dependency will not get ready by itself
+ * @param remedies empty if the dependency will get ready by itself
  */
-record DependencyWait(String text, Optional<String> remedy) {
-  static Optional<DependencyWait> of(ClusterState state, Service service, List<Task> tasks) {
+record ForDependency(Diagnosis diagnosis, String text, List<String> remedies) implements Wait {
+  static Optional<Wait> of(Diagnosis diagnosis) {
+    ClusterState state = diagnosis.state();
+    Service service = diagnosis.service();
     return service
         .updateStatus()
         .map(UpdateStatus::message)
         .filter(FrozenText.WAITS::begins)
         .or(
             () ->
-                tasks.stream()
+                state
+                    .streamTasksOf(service.id())
                     .filter(task -> Scheduler.isHeld(task) && DesiredState.isWanted(task))
                     .findFirst()
                     .flatMap(task -> task.status().err())
                     .filter(FrozenText.WAITS::begins))
         .map(
             text ->
-                new DependencyWait(
-                    TaskErrors.withoutTemplates(text), remedy(state, service, text)));
+                new ForDependency(
+                    diagnosis,
+                    TaskErrors.withoutTemplates(text),
+                    remedy(state, service, text).stream().toList()));
+  }
+
+  @Override
+  public Optional<String> sentence() {
+    boolean ofTasks = diagnosis.replicas().attempts().stream().anyMatch(Attempt::isWaiting);
+    return Optional.of((ofTasks ? "It " : "The update ") + ExitMessages.plain(text));
+  }
+
+  /** The deploy quotes the status that this was read from. */
+  @Override
+  public Optional<String> rolloutText() {
+    return Optional.empty();
   }
 
   private static Optional<String> remedy(ClusterState state, Service service, String text) {
@@ -60,9 +77,5 @@ record DependencyWait(String text, Optional<String> remedy) {
   private static boolean wantsNoTask(ClusterState state, Service service) {
     return !service.spec().isJob()
         && state.tasksOf(service.id()).stream().noneMatch(DesiredState::isWanted);
-  }
-
-  boolean isBlocked() {
-    return remedy.isPresent();
   }
 }

@@ -1,4 +1,4 @@
-package dev.waggle.manager.core.reading.health;
+package dev.waggle.manager.core.deciders.diagnosis;
 
 import java.util.Locale;
 
