@@ -11,6 +11,7 @@ import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.UsedPayloads;
 import dev.waggle.model.object.Secret;
@@ -64,14 +65,17 @@ class StacksSimTest {
   @Test
   void a_refused_deploy_whose_first_writes_stay_is_caught() {
     PlantedBugsSimTest.find(
-        "mixed editions",
-        seed ->
-            run(
-                new Simulation(seed),
-                command ->
-                    (Command<String>)
-                        (draft, context) ->
-                            Verdict.accepted(command.decide(draft, context).toString())));
+        "mixed editions", seed -> run(new Simulation(seed), StacksSimTest::ignoringRefusal));
+  }
+
+  private static Command<String> ignoringRefusal(Command<?> command) {
+    return (draft, context) -> {
+      try {
+        return Verdict.accepted(command.decide(draft, context).toString());
+      } catch (RejectedException refused) {
+        return Verdict.accepted(refused.getMessage());
+      }
+    };
   }
 
   private static Simulation run(Simulation world, UnaryOperator<Command<?>> planted) {
