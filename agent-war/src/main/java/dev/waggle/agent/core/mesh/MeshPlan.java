@@ -8,6 +8,7 @@ import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.NetworkRow;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.function.Function;
  * @param endpoints with all addresses on other machines: nothing is flooded or learned
  * @param troubles warnings about parts of the table that cannot be implemented
  */
+@RecordBuilder
 public record MeshPlan(
     Machines machines,
     List<NetworkRow> networks,
@@ -29,7 +31,8 @@ public record MeshPlan(
     Endpoints endpoints,
     List<VirtualIp> virtuals,
     List<Published> published,
-    List<String> troubles) {
+    List<String> troubles)
+    implements MeshPlanBuilder.With {
 
   /**
    * An address on another machine.
@@ -164,13 +167,6 @@ public record MeshPlan(
 
   /** Returns a copy without the published ports that other programs have taken. */
   public MeshPlan without(Set<HostPort> taken) {
-    return new MeshPlan(
-        machines,
-        networks,
-        localMembers,
-        endpoints,
-        virtuals,
-        published.stream().filter(one -> !taken.contains(one.port())).toList(),
-        troubles);
+    return withPublished(published.stream().filter(one -> !taken.contains(one.port())).toList());
   }
 }

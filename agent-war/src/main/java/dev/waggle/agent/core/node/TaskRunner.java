@@ -85,7 +85,7 @@ final class TaskRunner {
   void withdraw(Tick now, List<Effect> effects, StatusOutbox outbox) {
     if (!task.withdrawn()) {
       outbox.forget(task.id());
-      change(task.asWithdrawn(true), true, now, effects, outbox);
+      change(task.withWithdrawn(true), true, now, effects, outbox);
     }
   }
 

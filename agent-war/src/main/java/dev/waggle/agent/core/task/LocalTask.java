@@ -4,6 +4,7 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import dev.waggle.protocol.AssignedTask;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
  * A task as its node stores it: the assignment and the observed status.
@@ -11,7 +12,9 @@ import dev.waggle.protocol.AssignedTask;
  * @param status the node's latest status, which the managers may not know yet
  * @param withdrawn whether the task is no longer assigned, and so is stopped, removed and forgotten
  */
-public record LocalTask(AssignedTask assigned, TaskStatus status, boolean withdrawn) {
+@RecordBuilder
+public record LocalTask(AssignedTask assigned, TaskStatus status, boolean withdrawn)
+    implements LocalTaskBuilder.With {
   public TaskId id() {
     return assigned.task().id();
   }
@@ -22,17 +25,5 @@ public record LocalTask(AssignedTask assigned, TaskStatus status, boolean withdr
 
   public boolean mustStop() {
     return withdrawn || !assigned.desiredState().isBefore(TaskState.SHUTDOWN);
-  }
-
-  public LocalTask withAssigned(AssignedTask assigned) {
-    return new LocalTask(assigned, status, withdrawn);
-  }
-
-  public LocalTask withStatus(TaskStatus status) {
-    return new LocalTask(assigned, status, withdrawn);
-  }
-
-  public LocalTask asWithdrawn(boolean withdrawn) {
-    return new LocalTask(assigned, status, withdrawn);
   }
 }

@@ -43,7 +43,7 @@ class LocalTaskStoreTest {
                 .status()
                 .withContainerStatus(new ContainerStatus("c1", 42, 0))
                 .withErr("engine busy"))
-        .asWithdrawn(true);
+        .withWithdrawn(true);
   }
 
   @Test

@@ -223,7 +223,7 @@ class NetworkKeeperTest {
   void after_a_leave_the_networks_go_when_the_last_task_is_gone() {
     inEffect();
 
-    coordinator.updateNode(Optional.empty(), false, List.of(web().asWithdrawn(true)), Set.of());
+    coordinator.updateNode(Optional.empty(), false, List.of(web().withWithdrawn(true)), Set.of());
     await()
         .atMost(BUDGET)
         .until(() -> inKernel.equals(Optional.of(Shop.with("web1", Duty.LEAVING))));

@@ -164,7 +164,7 @@ class TaskStepperTest {
     assertThat(Arrays.stream(TaskState.values()))
         .allMatch(
             own ->
-                TaskStepper.next(local(1, TaskState.RUNNING, own).asWithdrawn(true), FREE)
+                TaskStepper.next(local(1, TaskState.RUNNING, own).withWithdrawn(true), FREE)
                     instanceof TaskAction.Remove);
   }
 

@@ -1,6 +1,7 @@
 package dev.waggle.protocol.data;
 
 import dev.waggle.model.api.DataSize;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.Optional;
  * @param sizes by volume name or path; none from an older version, or a node that cannot read all
  *     files
  */
+@RecordBuilder
 public record DataReport(
     String storage,
     List<VolumeCopy> volumes,
@@ -35,7 +37,8 @@ public record DataReport(
     List<FormerNode> formerNodes,
     Map<String, Map<String, String>> digests,
     Optional<List<String>> oldCopies,
-    Map<String, DataSize> sizes) {
+    Map<String, DataSize> sizes)
+    implements DataReportBuilder.With {
   public DataReport(
       String storage,
       List<VolumeCopy> volumes,
@@ -54,21 +57,6 @@ public record DataReport(
         Map.of(),
         Optional.of(List.of()),
         Map.of());
-  }
-
-  public DataReport withFormerNodes(List<FormerNode> former) {
-    return new DataReport(
-        storage,
-        volumes,
-        paths,
-        containers,
-        imageVolumes,
-        remoteVolumes,
-        imagesFromRegistry,
-        former,
-        digests,
-        oldCopies,
-        sizes);
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.waggle.protocol.AgentMessage.Heartbeat;
 import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.SessionId;
 import dev.waggle.protocol.network.NetworkReport;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +38,8 @@ final class Sessions {
   private long highestEpoch;
   private long revision;
 
-  private record Session(
+  @RecordBuilder
+  record Session(
       SessionId id,
       String processId,
       long heartbeatMillis,
@@ -47,21 +49,8 @@ final class Sessions {
       Optional<String> notReady,
       Optional<String> warning,
       List<NodeId> colocated,
-      Optional<NetworkReport> network) {
-    Session withHeartbeat(long nowMillis) {
-      return new Session(
-          id,
-          processId,
-          nowMillis,
-          sequence,
-          stalls,
-          stalledMillis,
-          notReady,
-          warning,
-          colocated,
-          network);
-    }
-
+      Optional<NetworkReport> network)
+      implements SessionsSessionBuilder.With {
     Session withHeartbeat(long nowMillis, int stalls, Optional<String> notReady, Heartbeat beat) {
       return new Session(
           id,
@@ -216,7 +205,7 @@ final class Sessions {
 
   /** Restarts all session timeouts, after this process was paused. */
   void resetTimeouts(long nowMillis) {
-    byNode.replaceAll((node, session) -> session.withHeartbeat(nowMillis));
+    byNode.replaceAll((node, session) -> session.withHeartbeatMillis(nowMillis));
   }
 
   boolean has(NodeId node) {
