@@ -21,43 +21,31 @@ import java.util.stream.Stream;
 
 /**
  * How a service does in one state, and what it waits for. The deploy, {@code stack ps}, {@code
- * explain}, the console and the metrics all read this. It is derived, and never stored. Each part
- * is computed when it is first read, because the leader needs only some in its rounds. So it is
- * confined to one thread at a time.
+ * explain}, the console and the metrics all read this. It is derived, and never stored. Its larger
+ * parts are computed when they are first read, because the leader needs only some in its rounds. So
+ * it is confined to one thread at a time.
  */
 public final class Diagnosis {
   private final ClusterState state;
   private final Service service;
-  private final Memo<Optional<Wait>> dependency = new Memo<>(() -> ForDependency.of(this));
-  private final Memo<List<Wait>> waits = new Memo<>(this::findWaits);
-  private final Memo<Replicas> replicas = new Memo<>(this::findReplicas);
-  private final Memo<SpecSlots> specSlots = new Memo<>(() -> new SpecSlots(state(), service()));
+  private final Optional<DependencyWait> dependency;
+  private final Memo<List<Wait>> waits;
+  private final Memo<Replicas> replicas;
+  private final Memo<SpecSlots> specSlots;
   private final Memo<Health> health = new Memo<>(this::findHealth);
 
   public Diagnosis(ClusterState state, Service service) {
     this.state = state;
     this.service = service;
+    this.dependency = DependencyWait.of(state, service);
+    boolean isBlocked = dependency.filter(DependencyWait::isBlocked).isPresent();
+    this.waits = new Memo<>(() -> new Waits(this, state, service).all());
+    this.replicas = new Memo<>(() -> new Replicas(state, service, isBlocked));
+    this.specSlots = new Memo<>(() -> new SpecSlots(state, service));
   }
 
-  /** Every reason to wait. A reader with room for one takes the first that has a text for it. */
-  private List<Wait> findWaits() {
-    return Stream.of(
-            dependency.get(), ForLimit.of(this), ForHealthCheck.of(this), ForImage.of(this))
-        .flatMap(Optional::stream)
-        .toList();
-  }
-
-  private Replicas findReplicas() {
-    boolean isBlocked = dependency.get().filter(wait -> !wait.remedies().isEmpty()).isPresent();
-    return new Replicas(state, service, isBlocked);
-  }
-
-  ClusterState state() {
-    return state;
-  }
-
-  Service service() {
-    return service;
+  Optional<DependencyWait> dependency() {
+    return dependency;
   }
 
   public List<Wait> waits() {
@@ -190,7 +178,7 @@ public final class Diagnosis {
     if (why.isPresent()
         || !service.spec().isJob()
         || !service.isUpdatePaused()
-        || dependency.get().isPresent()) {
+        || dependency.isPresent()) {
       return why;
     }
     return service

@@ -1,44 +1,31 @@
 package dev.waggle.manager.core.deciders.diagnosis;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A reason why a service, or its update, does not go on. A new one needs {@link #sentence} and a
- * line in {@link Diagnosis}: then the deploy, {@code stack ps}, {@code explain}, the console and
- * the metrics know it. Viewers read its texts, so they hold no value of the spec.
+ * A reason why a service, or its update, does not go on, as each reader says it. {@link Waits}
+ * finds them. Viewers read the texts, so they hold no value of the spec and no time.
  *
- * <p>The wait of a single task, for a node, its data or disk space, needs no class. It is the
- * task's error, which they all quote.
+ * @param sentence for {@code explain} and the console; with one, the service is not green
+ * @param rolloutText for the deploy and {@code stack ps}
+ * @param progressText what the console adds to "1 of 3 replaced", beside the update's own message
+ * @param remedies what a person must do. With one, the wait is a problem: it does not end by itself
+ * @param precedesTasks whether the deploy names it also while a task is pending or restarts
  */
-public interface Wait {
-  /**
-   * Says it for {@code explain} and the console, where the service is then not green. Empty if only
-   * the update's progress tells of it.
-   */
-  Optional<String> sentence();
-
-  /** Says it for the deploy and {@code stack ps}. It holds no time, so that it changes rarely. */
-  default Optional<String> rolloutText() {
-    return sentence();
-  }
-
-  /** Returns what the console adds to "1 of 3 replaced", beside the update's own message. */
-  default Optional<String> progressText() {
-    return Optional.empty();
-  }
-
-  /** What a person must do. A wait with a remedy does not end by itself, so it is a problem. */
-  default List<String> remedies() {
-    return List.of();
-  }
-
-  /** Whether the deploy names it also while a task is pending or restarts, which else hides it. */
-  default boolean precedesTasks() {
-    return false;
-  }
-
-  default boolean failsRollout() {
-    return false;
+@RecordBuilder
+public record Wait(
+    Optional<String> sentence,
+    Optional<String> rolloutText,
+    Optional<String> progressText,
+    List<String> remedies,
+    boolean precedesTasks,
+    boolean failsRollout)
+    implements WaitBuilder.With {
+  /** Returns a wait that every reader names. */
+  static Wait of(String sentence) {
+    Optional<String> text = Optional.of(sentence);
+    return new Wait(text, text, Optional.empty(), List.of(), false, false);
   }
 }

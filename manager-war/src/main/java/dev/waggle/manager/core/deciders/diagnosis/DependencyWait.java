@@ -8,8 +8,6 @@ import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.policy.Label;
-import dev.waggle.model.task.ExitMessages;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,12 +15,10 @@ import java.util.Optional;
  * because a state rebuilt from the history has only statuses.
  *
  * @param text "waits for db: 0 of 1 tasks run"
- * @param remedies empty if the dependency will get ready by itself
+ * @param remedy what a person must do, if the dependency will not get ready by itself
  */
-record ForDependency(Diagnosis diagnosis, String text, List<String> remedies) implements Wait {
-  static Optional<Wait> of(Diagnosis diagnosis) {
-    ClusterState state = diagnosis.state();
-    Service service = diagnosis.service();
+record DependencyWait(String text, Optional<String> remedy) {
+  static Optional<DependencyWait> of(ClusterState state, Service service) {
     return service
         .updateStatus()
         .map(UpdateStatus::message)
@@ -37,22 +33,8 @@ record ForDependency(Diagnosis diagnosis, String text, List<String> remedies) im
                     .filter(FrozenText.WAITS::begins))
         .map(
             text ->
-                new ForDependency(
-                    diagnosis,
-                    TaskErrors.withoutTemplates(text),
-                    remedy(state, service, text).stream().toList()));
-  }
-
-  @Override
-  public Optional<String> sentence() {
-    boolean ofTasks = diagnosis.replicas().attempts().stream().anyMatch(Attempt::isWaiting);
-    return Optional.of((ofTasks ? "It " : "The update ") + ExitMessages.plain(text));
-  }
-
-  /** The deploy quotes the status that this was read from. */
-  @Override
-  public Optional<String> rolloutText() {
-    return Optional.empty();
+                new DependencyWait(
+                    TaskErrors.withoutTemplates(text), remedy(state, service, text)));
   }
 
   private static Optional<String> remedy(ClusterState state, Service service, String text) {
@@ -77,5 +59,9 @@ record ForDependency(Diagnosis diagnosis, String text, List<String> remedies) im
   private static boolean wantsNoTask(ClusterState state, Service service) {
     return !service.spec().isJob()
         && state.tasksOf(service.id()).stream().noneMatch(DesiredState::isWanted);
+  }
+
+  boolean isBlocked() {
+    return remedy.isPresent();
   }
 }
