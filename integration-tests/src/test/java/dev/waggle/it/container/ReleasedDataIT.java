@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.waggle.it.compat.Command;
 import dev.waggle.it.compat.Hosts;
@@ -76,7 +77,8 @@ class ReleasedDataIT {
     "3bd6566, 2026-12-26T01:48:30Z, true",
     "268f6a9, 2026-12-28T06:46:41Z, true",
     "1ff6247, 2026-12-31T11:23:27Z, true",
-    "2d70465, 2027-01-02T18:22:21Z, true"
+    "2d70465, 2027-01-02T18:22:21Z, true",
+    "e96d416, 2027-01-04T18:17:34Z, true"
   })
   void what_a_released_version_stored_is_all_there(String version, Instant stored, boolean networks)
       throws Exception {
@@ -124,7 +126,7 @@ class ReleasedDataIT {
 
   /** The files are those of {@code KeptBackupsTest}. */
   @ParameterizedTest
-  @ValueSource(strings = {"268f6a9", "1ff6247", "2d70465"})
+  @ValueSource(strings = {"268f6a9", "1ff6247", "2d70465", "e96d416"})
   void a_released_backup_is_restored_on_a_new_machine(String version) throws Exception {
     Hosts.assumePossible();
     Path backup = dir.resolve("swarm.bak");
@@ -148,9 +150,9 @@ class ReleasedDataIT {
     new Command(restore.command(), restore.environment()).run(TIMEOUT).required();
 
     for (String kind : List.of("services", "secrets", "configs", "networks")) {
-      assertThat(comparable(answer(api, "/" + kind), true))
+      assertThat(comparableToBackup(answer(api, "/" + kind)))
           .as(kind)
-          .isEqualTo(comparable(stored(version, kind), true));
+          .isEqualTo(comparableToBackup(stored(version, kind)));
     }
     assertThat(specs(answer(api, "/nodes"))).containsAllEntriesOf(specs(stored(version, "nodes")));
     assertThat(api.send("POST", "/configs/create", "{\"Name\":\"new\",\"Data\":\"eA==\"}").status())
@@ -158,13 +160,14 @@ class ReleasedDataIT {
     assertStacksAreKept(version, data);
   }
 
-  /** Settings and stacks came with 0.3, and a stack under the rules 2 with 0.4. */
+  /** Settings and stacks came with 0.3, a stack under the rules 2 with 0.4, and stops with 0.5. */
   private void assertStacksAreKept(String version, Path data) throws IOException {
     List<String> services = stored(version, "services").findValuesAsText("Name");
     UnixHttp api = new UnixHttp(data.resolve("waggle.sock"));
     if (services.contains("store_api")) {
-      assertThat(answer(api, "/waggle/v1/settings"))
-          .isEqualTo(((ObjectNode) stored(version, "settings")).put("Encrypt", false));
+      ObjectNode settings = (ObjectNode) stored(version, "settings");
+      settings.putIfAbsent("Encrypt", BooleanNode.FALSE); // came with 0.5
+      assertThat(answer(api, "/waggle/v1/settings")).isEqualTo(settings);
       assertThat(answer(api, "/waggle/v1/stacks/store/revisions"))
           .isEqualTo(stored(version, "revisions"));
       plan("1ff6247", "store", data).required();
@@ -177,6 +180,13 @@ class ReleasedDataIT {
       assertThat(plan("2d70465", "desk", data).output())
           .contains("~ service desk_db", "+ Labels.dev.waggle.volumes\n")
           .contains("1 to update, 2 services unchanged.", "No task starts or stops.");
+    }
+    if (services.contains("till_web")) {
+      assertThat(answer(api, "/waggle/v1/stacks/till/revisions"))
+          .isEqualTo(stored(version, "till-revisions"));
+      assertThat(plan("e96d416", "till", data).output())
+          .contains("~ service till_web\n      ~ State: stopped -> started\n\n")
+          .contains("1 to update, 1 service unchanged.", "2 tasks would be pending");
     }
   }
 
@@ -258,6 +268,16 @@ class ReleasedDataIT {
           .forEach(endpoint -> ((ObjectNode) endpoint).remove("VirtualIPs"));
     }
     return answer;
+  }
+
+  /** The backup of 0.5 was taken two seconds before the update of this service completed. */
+  private static JsonNode comparableToBackup(JsonNode objects) {
+    for (JsonNode object : objects) {
+      if (object.at("/Spec/Name").asText().equals("till_web")) {
+        ((ObjectNode) object).remove("UpdateStatus");
+      }
+    }
+    return comparable(objects, true);
   }
 
   /** Ignores expiry, since the recorded client certificates will expire one day. */
