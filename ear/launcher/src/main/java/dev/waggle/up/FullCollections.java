@@ -1,8 +1,12 @@
 package dev.waggle.up;
 
+import static java.lang.management.ManagementFactory.getGarbageCollectorMXBeans;
+import static java.lang.management.ManagementFactory.getMemoryPoolMXBeans;
+import static java.util.stream.Collectors.toMap;
+
 import java.lang.management.GarbageCollectorMXBean;
-import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import javax.management.NotificationEmitter;
 
@@ -28,24 +32,18 @@ final class FullCollections {
 
   /** Does nothing if the user has chosen another collector. */
   static void runWhenHeapGrows() {
-    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-      if (pool.getName().equals("Tenured Gen")) {
-        GarbageCollectorMXBean full = collector("MarkSweepCompact");
-        FullCollections collections =
-            new FullCollections(
-                () -> pool.getUsage().getCommitted(), full::getCollectionCount, System::gc);
-        ((NotificationEmitter) collector("Copy"))
-            .addNotificationListener(
-                (notification, unused) -> collections.afterYoungCollection(), null, null);
+    Map<String, GarbageCollectorMXBean> collectors =
+        getGarbageCollectorMXBeans().stream().collect(toMap(bean -> bean.getName(), bean -> bean));
+    GarbageCollectorMXBean full = collectors.get("MarkSweepCompact");
+    for (MemoryPoolMXBean old : getMemoryPoolMXBeans()) {
+      if (old.getName().equals("Tenured Gen")
+          && full != null
+          && collectors.get("Copy") instanceof NotificationEmitter young) {
+        LongSupplier size = () -> old.getUsage().getCommitted();
+        FullCollections rule = new FullCollections(size, full::getCollectionCount, System::gc);
+        young.addNotificationListener((event, unused) -> rule.afterYoungCollection(), null, null);
       }
     }
-  }
-
-  private static GarbageCollectorMXBean collector(String name) {
-    return ManagementFactory.getGarbageCollectorMXBeans().stream()
-        .filter(collector -> collector.getName().equals(name))
-        .findFirst()
-        .orElseThrow();
   }
 
   synchronized void afterYoungCollection() {
