@@ -62,9 +62,9 @@ final class PlayedAgent {
     private final String path;
     private Runnable hangUp = () -> {};
     private final HeartbeatCodec codec = new HeartbeatCodec();
-    private Runnable closeBeats = () -> {};
-    private @Nullable Consumer<byte[]> beats;
-    private boolean dialsBeats;
+    private Runnable closeHeartbeats = () -> {};
+    private @Nullable Consumer<byte[]> heartbeatStream;
+    private boolean dialsHeartbeats;
     private long sequence;
     private int silentSeconds;
     private boolean hasTable;
@@ -74,7 +74,7 @@ final class PlayedAgent {
 
     Session(LeaderRoute route, ManagerMessage.SessionStarted started) {
       this.route = route;
-      this.dialsBeats = started.heartbeatStream() && !route.relay();
+      this.dialsHeartbeats = started.heartbeatStream() && !route.relay();
       this.path = Paths.SESSION + "/" + started.sessionId() + "/";
     }
   }
@@ -104,7 +104,7 @@ final class PlayedAgent {
 
   private void measure() {
     hasSample = true;
-    stepper.requestEarlyBeat();
+    stepper.requestEarlyHeartbeat();
     step();
   }
 
@@ -152,8 +152,8 @@ final class PlayedAgent {
     SessionAction next = stepper.next(nowMillis());
     if (next instanceof SessionAction.Connect) {
       connect(stepper.pick(managers, node.grant().nodeId()).orElseThrow());
-    } else if (next instanceof SessionAction.Beat && session != null) {
-      beat(session);
+    } else if (next instanceof SessionAction.SendHeartbeat && session != null) {
+      sendHeartbeat(session);
     } else if (next instanceof SessionAction.Await await && await.millis() < Long.MAX_VALUE) {
       alarm = loop.schedule(this::step, await.millis(), TimeUnit.MILLISECONDS);
     }
@@ -207,7 +207,7 @@ final class PlayedAgent {
     if (session == ended) {
       session = null;
       ended.hangUp.run();
-      ended.closeBeats.run();
+      ended.closeHeartbeats.run();
       stepper.setSwarmSize(swarmSize());
       stepper.onEnded(how, nowMillis());
       step();
@@ -237,7 +237,7 @@ final class PlayedAgent {
           pulls.orders().stream()
               .map(order -> new PullReport(order.id(), PullReport.State.PRESENT, ""))
               .toList();
-      stepper.requestUrgentBeat();
+      stepper.requestUrgentHeartbeat();
       loop.execute(this::step);
     }
     tasks.step(table);
@@ -247,65 +247,67 @@ final class PlayedAgent {
   private void applied(ManagerMessage.Networks networks) {
     List<MemberRow> members = networks.put().members();
     // The leader sends drained members in a separate message.
-    if (!members.isEmpty() && members.get(0).duty() == MemberRow.Duty.DRAINED) {
+    if (!members.isEmpty() && members.get(0).trafficState() == MemberRow.TrafficState.DRAINED) {
       members.forEach(row -> tasks.drained(row.id()));
     }
     if (applied != networks.fence().index() && !networks.unhurried()) {
-      stepper.requestUrgentBeat();
+      stepper.requestUrgentHeartbeat();
       loop.execute(this::step);
     }
     applied = networks.fence().index();
   }
 
-  private void beat(Session in) {
-    if (session == in && in.dialsBeats && stepper.mayStream(nowMillis())) {
-      dialBeats(in);
+  private void sendHeartbeat(Session in) {
+    if (session == in && in.dialsHeartbeats && stepper.mayStream(nowMillis())) {
+      dialHeartbeats(in);
       return;
     }
     if (session == in) {
       tally.heartbeats++;
-      Heartbeat beat =
+      Heartbeat heartbeat =
           node.heartbeat(in.sequence, applied)
               .withPulls(in.pulls)
               .withTimeout(SessionStepper.timeout(swarmSize()))
               .withUsage(hasSample ? Optional.of(tasks.sample()) : Optional.empty());
       hasSample = false;
-      if (in.beats == null) {
-        request(in, beat);
+      if (in.heartbeatStream == null) {
+        request(in, heartbeat);
         return;
       }
-      in.beats.accept(in.codec.write(beat));
+      in.heartbeatStream.accept(in.codec.write(heartbeat));
     }
     stepper.heartbeatDone(nowMillis());
     loop.execute(this::step);
   }
 
-  /** Opens the heartbeat stream, then beats. Unlike a real agent, tries once per session. */
-  private void dialBeats(Session in) {
-    in.dialsBeats = false;
-    in.closeBeats =
+  /**
+   * Opens the heartbeat stream, then sends heartbeats. Unlike a real agent, tries once per session.
+   */
+  private void dialHeartbeats(Session in) {
+    in.dialsHeartbeats = false;
+    in.closeHeartbeats =
         connections.upgrade(
             in.route,
             in.path + Paths.HEARTBEAT,
             writer -> {
-              in.beats = writer;
-              beat(in);
+              in.heartbeatStream = writer;
+              sendHeartbeat(in);
             },
             () -> {
-              boolean waits = in.beats == null;
-              in.beats = null;
+              boolean waits = in.heartbeatStream == null;
+              in.heartbeatStream = null;
               if (waits) {
-                beat(in);
+                sendHeartbeat(in);
               }
             });
   }
 
-  private void request(Session in, Heartbeat beat) {
+  private void request(Session in, Heartbeat heartbeat) {
     post(
         in.route,
         in.path + Paths.HEARTBEAT,
-        beat,
-        SessionStepper.BEAT_TIMEOUT.plus(SessionStepper.leeway(swarmSize())),
+        heartbeat,
+        SessionStepper.HEARTBEAT_TIMEOUT.plus(SessionStepper.leeway(swarmSize())),
         (status, body) -> {
           stepper.heartbeatDone(nowMillis());
           endIfOver(in, status);

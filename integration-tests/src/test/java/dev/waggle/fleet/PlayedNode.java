@@ -17,7 +17,7 @@ import dev.waggle.protocol.AgentMessage.Heartbeat;
 import dev.waggle.protocol.AgentMessage.Hello;
 import dev.waggle.protocol.JoinGrant;
 import dev.waggle.protocol.JoinRequest;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import dev.waggle.protocol.network.NetworkReport;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -91,7 +91,7 @@ record PlayedNode(String address, JoinGrant grant, SSLContext tls, Hello hello) 
   Heartbeat heartbeat(long sequence, long applied) {
     NetworkReport report =
         new NetworkReport(
-            Optional.of(NetworkForm.MESH),
+            Optional.of(NetworkMode.MESH),
             Optional.empty(),
             address,
             1_500,

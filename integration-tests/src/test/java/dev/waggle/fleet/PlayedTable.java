@@ -2,7 +2,7 @@ package dev.waggle.fleet;
 
 import dev.waggle.protocol.ManagerMessage.Networks;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.protocol.network.NodeRow;
 import dev.waggle.protocol.network.TableDigest;
@@ -69,8 +69,11 @@ final class PlayedTable {
 
   /** Stores DRAINED as LEAVING. Only one node receives DRAINED, which would prevent sharing. */
   private static Row member(MemberRow row) {
-    MemberRow common = row.duty() == Duty.DRAINED ? row.withDuty(Duty.LEAVING) : row;
-    return new Row(TableDigest.hash(common), row.duty() == Duty.SERVING, common);
+    MemberRow common =
+        row.trafficState() == TrafficState.DRAINED
+            ? row.withTrafficState(TrafficState.LEAVING)
+            : row;
+    return new Row(TableDigest.hash(common), row.trafficState() == TrafficState.SERVING, common);
   }
 
   private void set(String id, @Nullable Row row) {
@@ -94,7 +97,7 @@ final class PlayedTable {
     }
   }
 
-  /** The rows that a lean message may refer to, in any order. */
+  /** The rows that a compact message may refer to, in any order. */
   NetworkTable referable() {
     List<NodeRow> nodeRows = new ArrayList<>();
     List<MemberRow> members = new ArrayList<>();

@@ -49,7 +49,7 @@ class ReleasedSchemaTest {
           "protocol.ManagerMessage",
           "protocol.data.DataQuery",
           "protocol.data.DataReport",
-          "protocol.lean.LeanTable",
+          "protocol.compact.CompactTable",
           "protocol.NodeIdentity",
           "protocol.JoinRequest",
           "protocol.JoinGrant",
@@ -59,7 +59,7 @@ class ReleasedSchemaTest {
           "protocol.EpochStatus",
           "protocol.AddressChange",
           "protocol.ProbeAnswer",
-          "protocol.RaftSeat",
+          "protocol.RaftMembership",
           "protocol.exec.ExecFrame$Open",
           "protocol.exec.ExecFrame$Ready",
           "protocol.exec.ExecFrame$Refusal",
@@ -69,6 +69,10 @@ class ReleasedSchemaTest {
   /** Maps class names of released versions to their current names. */
   private static final Map<String, String> RENAMED =
       Map.of(
+          "protocol.RaftSeat",
+          "protocol.RaftMembership",
+          "protocol.lean.LeanTable",
+          "protocol.compact.CompactTable",
           "manager.core.logs.LogOrder",
           "manager.core.agents.logs.LogQuery",
           "manager.core.lifecycle.PendingJoin",

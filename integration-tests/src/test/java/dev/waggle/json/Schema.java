@@ -88,7 +88,7 @@ final class Schema {
     }
     types.put(name, new Type("begun", Map.of()));
     if (type.isEnum()) {
-      EnumForm words = new EnumForm(type);
+      EnumCodec words = new EnumCodec(type);
       put(name, "words", Stream.of(type.getEnumConstants()), words::nameOf, word -> "word");
     } else if (type.isSealed()) {
       put(name, "kinds", kinds(type), Class::getSimpleName, this::define);

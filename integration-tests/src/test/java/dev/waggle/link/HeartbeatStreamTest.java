@@ -73,7 +73,7 @@ class HeartbeatStreamTest {
     QUIET
   }
 
-  private record Taken(NodeId node, SessionId session, Heartbeat beat, Way way) {}
+  private record Taken(NodeId node, SessionId session, Heartbeat heartbeat, Way way) {}
 
   private final CertificateAuthority authority =
       CertificateAuthority.create(InstantSource.system());
@@ -160,8 +160,8 @@ class HeartbeatStreamTest {
     assertThat(taken.take().way()).isEqualTo(Way.NEWS);
     renewed.release(session);
 
-    beatUntil(Way.REQUEST);
-    beatUntil(Way.NEWS);
+    heartbeatUntil(Way.REQUEST);
+    heartbeatUntil(Way.NEWS);
 
     assertThat(taken).filteredOn(one -> one.way() == Way.REQUEST).hasSizeGreaterThanOrEqualTo(30);
   }
@@ -171,7 +171,8 @@ class HeartbeatStreamTest {
     sent(session, FIRST);
     leads = false;
 
-    assertThatThrownBy(() -> beatUntil(Way.QUIET)).isInstanceOf(ManagerFailure.NoSession.class);
+    assertThatThrownBy(() -> heartbeatUntil(Way.QUIET))
+        .isInstanceOf(ManagerFailure.NoSession.class);
   }
 
   @Test
@@ -179,18 +180,18 @@ class HeartbeatStreamTest {
     sent(session, FIRST);
     listing = Listing.OTHER_KEY;
 
-    assertThatThrownBy(() -> beatUntil(Way.QUIET)).isInstanceOf(ManagerFailure.class);
+    assertThatThrownBy(() -> heartbeatUntil(Way.QUIET)).isInstanceOf(ManagerFailure.class);
     assertThat(taken).isEmpty();
   }
 
-  private Way sent(Session in, Heartbeat beat) throws InterruptedException {
-    agent.heartbeat(in, beat);
+  private Way sent(Session in, Heartbeat heartbeat) throws InterruptedException {
+    agent.heartbeat(in, heartbeat);
     Taken one = taken.take();
-    assertThat(one).isEqualTo(new Taken(NODE, ID, beat, one.way()));
+    assertThat(one).isEqualTo(new Taken(NODE, ID, heartbeat, one.way()));
     return one.way();
   }
 
-  private void beatUntil(Way way) {
+  private void heartbeatUntil(Way way) {
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(5))
@@ -217,14 +218,14 @@ class HeartbeatStreamTest {
   private final class Manager implements LeaderView, HeartbeatReceiver, Certificates {
     @Override
     public void receive(
-        NodeId node, SessionId id, Heartbeat beat, Consumer<HeartbeatResult> answer) {
-      taken.add(new Taken(node, id, beat, Way.REQUEST));
+        NodeId node, SessionId id, Heartbeat heartbeat, Consumer<HeartbeatResult> answer) {
+      taken.add(new Taken(node, id, heartbeat, Way.REQUEST));
       answer.accept(leads ? HeartbeatResult.ACCEPTED : HeartbeatResult.NO_SESSION);
     }
 
     @Override
-    public boolean receiveOneWay(NodeId node, SessionId id, Heartbeat beat, boolean hasNews) {
-      return leads && taken.add(new Taken(node, id, beat, hasNews ? Way.NEWS : Way.QUIET));
+    public boolean receiveOneWay(NodeId node, SessionId id, Heartbeat heartbeat, boolean hasNews) {
+      return leads && taken.add(new Taken(node, id, heartbeat, hasNews ? Way.NEWS : Way.QUIET));
     }
 
     @Override

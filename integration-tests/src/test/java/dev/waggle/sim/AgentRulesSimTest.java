@@ -9,7 +9,7 @@ import static dev.waggle.sim.Scenarios.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.node.NodeTasks;
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Task;
@@ -36,7 +36,7 @@ class AgentRulesSimTest {
   private static final long LONG = 60_000;
   private static final long GRACE = Cluster.Settings.DEFAULT.grace().toMillis();
 
-  private static Optional<ShownStatus> shown(Simulation world, SimHost host) {
+  private static Optional<LiveStatus> liveStatus(Simulation world, SimHost host) {
     return world
         .leader()
         .map(l -> l.dispatcher().liveStatuses(l.state()))
@@ -135,7 +135,7 @@ class AgentRulesSimTest {
           world.pass(20_000);
           assertThat(copy.containers().running()).isEmpty();
           assertThat(original.containers().running()).isEqualTo(before);
-          assertThat(shown(world, original))
+          assertThat(liveStatus(world, original))
               .hasValueSatisfying(
                   status -> {
                     assertThat(status.state()).isEqualTo(NodeState.READY);
@@ -171,7 +171,7 @@ class AgentRulesSimTest {
           world.pass(Budgets.SESSION);
 
           assertThat(running(workers)).as("what runs where no manager was").isEqualTo(before);
-          assertThat(shown(world, workers.get(0)))
+          assertThat(liveStatus(world, workers.get(0)))
               .hasValueSatisfying(
                   status ->
                       assertThat(status.message()).contains("seen a newer state of the swarm"));
@@ -221,7 +221,7 @@ class AgentRulesSimTest {
           work.operator().awaitSessions(reborn);
           world.pass(2 * NodeTasks.LIST_MILLIS);
           assertThat(reborn.containers().running()).containsAll(before);
-          assertThat(shown(world, reborn))
+          assertThat(liveStatus(world, reborn))
               .hasValueSatisfying(
                   status -> {
                     assertThat(status.state()).isEqualTo(NodeState.READY);

@@ -16,7 +16,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
@@ -177,7 +177,7 @@ class ForecastSimTest {
       if (loses) {
         workers.remove(lost);
         world.trouble().powerOff(lost);
-        await("loss", witness, () -> NodeStanding.isLost(world.state(), lost.id()));
+        await("loss", witness, () -> NodeConditions.isLost(world.state(), lost.id()));
       } else {
         SimHost added = world.swarm().join("added" + number, Role.WORKER);
         witness.addAlias(added.name(), "new-1");
@@ -206,7 +206,7 @@ class ForecastSimTest {
     private static boolean isQuiet(ClusterState state) {
       return state.tasks().stream()
           .filter(task -> !task.state().isBefore(TaskState.ASSIGNED) && !task.state().isTerminal())
-          .filter(task -> !NodeStanding.isLost(state, task.nodeId().orElseThrow()))
+          .filter(task -> !NodeConditions.isLost(state, task.nodeId().orElseThrow()))
           .allMatch(task -> task.state() == task.desiredState());
     }
 

@@ -20,7 +20,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
-import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.object.service.MonitorPeriod;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
@@ -127,18 +127,18 @@ class InvariantsTest {
 
   @Test
   void two_wanted_tasks_in_one_slot() {
-    breaks(twin(running()), "2 tasks are wanted in slot");
+    breaks(duplicate(running()), "2 tasks are wanted in slot");
   }
 
-  private Task twin(Task task) {
-    return twin(task, "0123456789012345678901234");
+  private Task duplicate(Task task) {
+    return duplicate(task, "0123456789012345678901234");
   }
 
   private static Task inSlot(Task task, long slot) {
     return copy(task, task.id(), slot);
   }
 
-  private static Task twin(Task task, String id) {
+  private static Task duplicate(Task task, String id) {
     return copy(task, new TaskId(id), task.slot());
   }
 
@@ -184,17 +184,18 @@ class InvariantsTest {
     return new UpdateStatus(state, Optional.empty(), Optional.empty(), message);
   }
 
-  private static Task onTrial(Task task, long run) {
+  private static Task monitored(Task task, long run) {
     Task waiting = task.withStatus(task.status().withState(TaskState.READY));
-    return waiting.withBookkeeping(waiting.bookkeeping().withTrial(Optional.of(Trial.of(run))));
+    return waiting.withBookkeeping(
+        waiting.bookkeeping().withMonitorPeriod(Optional.of(MonitorPeriod.of(run))));
   }
 
   @Test
   void an_update_of_more_slots_at_a_time_than_it_may() {
     Service service = updating("stop-first");
     long run = service.bookkeeping().updateRun().orElseThrow().number();
-    Task first = onTrial(twin(running()), run);
-    Task second = onTrial(twin(running(), "1123456789012345678901234"), run);
+    Task first = monitored(duplicate(running()), run);
+    Task second = monitored(duplicate(running(), "1123456789012345678901234"), run);
     List<StoredObject> objects = new ArrayList<>(List.of(service));
     // Empty both slots first, so that only the update's parallelism limit is violated.
     manager.state().tasksOf(service.id()).stream()
@@ -213,7 +214,7 @@ class InvariantsTest {
   @Test
   void two_wanted_tasks_in_one_slot_of_the_same_spec_although_the_new_one_starts_first() {
     ClusterState state = manager.state();
-    List<StoredObject> objects = List.of(updating("start-first"), twin(running()));
+    List<StoredObject> objects = List.of(updating("start-first"), duplicate(running()));
 
     assertThatThrownBy(() -> plant(state, objects, state.clusterMillis()))
         .hasMessageContaining("2 tasks are wanted in slot");
@@ -299,7 +300,7 @@ class InvariantsTest {
     List<Task> made = manager.state().tasksOf(Operator.service(manager.state(), "flaky").id());
     assertThat(made).hasSize(2);
 
-    assertThatThrownBy(() -> plant(twin(made.get(0))))
+    assertThatThrownBy(() -> plant(duplicate(made.get(0))))
         .hasMessageContaining("3 attempts, not 1 + 1");
   }
 
@@ -343,11 +344,12 @@ class InvariantsTest {
             .filter(host -> !task.nodeId().equals(Optional.of(host.id())))
             .findFirst()
             .orElseThrow();
-    Task twin = twin(task).withSpec(manager.state().specOf(task).orElseThrow().taskTemplate());
+    Task duplicate =
+        duplicate(task).withSpec(manager.state().specOf(task).orElseThrow().taskTemplate());
     LocalTask local =
         new LocalTask(
-            new AssignedTask(twin, Workload.SERVICE, List.of(), Optional.empty()),
-            twin.status(),
+            new AssignedTask(duplicate, Workload.SERVICE, List.of(), Optional.empty()),
+            duplicate.status(),
             false);
     other.engine().begin(local, new TaskAction.Prepare(), outcome -> {});
     world.pass(2_000);

@@ -6,7 +6,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
-import dev.waggle.sim.lifecycle.SimHome;
+import dev.waggle.sim.lifecycle.SimDataDirectory;
 import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.manager.SimRoles;
 import dev.waggle.sim.world.Budgets;
@@ -78,7 +78,10 @@ final class MembershipWorkload {
       case 0 -> restart(host, () -> {});
       case 1 -> restart(host, () -> damageLog(host));
       case 2 -> restart(host, () -> loseLog(host));
-      case 3 -> restart(host, () -> host.home().raftId().ifPresent(any -> host.home().lock()));
+      case 3 ->
+          restart(
+              host,
+              () -> host.dataDirectory().raftId().ifPresent(any -> host.dataDirectory().lock()));
       case 4 -> host.pause(dice.between(100, 10_000));
       case 5 -> powerOff(host, dice.between(500, 20_000));
       default -> {
@@ -133,7 +136,7 @@ final class MembershipWorkload {
   private void submit(SimHost host, String what, BiFunction<SimManager, Node, Command<?>> change) {
     List<SimManager> leaders =
         world.leaders().stream().filter(one -> one.state().nodes().contains(host.id())).toList();
-    if (!leaders.isEmpty() && host.home().identity().isPresent()) {
+    if (!leaders.isEmpty() && host.dataDirectory().identity().isPresent()) {
       SimManager leader = dice.oneOf(leaders);
       world.trace().line("operator", what + " " + host + " at " + leader.host());
       leader.submit(
@@ -161,12 +164,12 @@ final class MembershipWorkload {
 
   private void damageLog(SimHost host) {
     world.faults().happened(Fault.LOG_DAMAGED);
-    host.home().log().ifPresent(SimHome.StoredLog::damage);
+    host.dataDirectory().log().ifPresent(SimDataDirectory.StoredLog::damage);
   }
 
   private void loseLog(SimHost host) {
     world.faults().happened(Fault.LOG_LOST);
-    host.home().loseLog();
+    host.dataDirectory().loseLog();
   }
 
   private void powerOff(SimHost host, long millis) {
@@ -188,7 +191,7 @@ final class MembershipWorkload {
     world.hosts().forEach(world.trouble()::plugIn);
     world.passPauses();
     world.pass(SimHost.RESTART_TAKES);
-    world.hosts().stream().filter(host -> host.home().isLocked()).forEach(SimHost::unlock);
+    world.hosts().stream().filter(host -> host.dataDirectory().isLocked()).forEach(SimHost::unlock);
     world.pass(Budgets.SESSION);
     long end = world.now() + HEALS_WITHIN;
     while (world.lifecycle().unexplained().isPresent() && world.now() < end) {

@@ -78,7 +78,7 @@ class ModesSimTest {
     Service service = Operator.service(world.state(), job);
     return world.state().tasksOf(service.id()).stream()
         .filter(task -> DesiredState.isOfThisRun(service, task) && DesiredState.isJobDone(task))
-        .map(task -> world.invariants().placeOf(task).toString())
+        .map(task -> world.invariants().taskSlotOf(task).toString())
         .collect(Collectors.toSet());
   }
 

@@ -7,7 +7,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.sim.PolicySpecs.Policy;
 import dev.waggle.sim.check.PolicyChecks;
-import dev.waggle.sim.check.PolicyChecks.Met;
+import dev.waggle.sim.check.PolicyChecks.Situation;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.Operator;
 import dev.waggle.sim.world.Seeds;
@@ -31,11 +31,12 @@ class PoliciesSimTest {
   @Test
   @Tag(SeedShare.TAG)
   void policies_keep_their_invariants_and_come_to_rest() {
-    Set<Met> met = EnumSet.noneOf(Met.class);
+    Set<Situation> reached = EnumSet.noneOf(Situation.class);
     Seeds.tryShare(
-        RUNS, seed -> met.addAll(new PolicyWorkload(new Simulation(seed), policies(seed)).run()));
+        RUNS,
+        seed -> reached.addAll(new PolicyWorkload(new Simulation(seed), policies(seed)).run()));
     if (Seeds.areMany()) {
-      assertThat(met).containsExactly(Met.values());
+      assertThat(reached).containsExactly(Situation.values());
     }
   }
 

@@ -122,7 +122,9 @@ record PolicySpecs(Dice dice) {
         task.withContainerSpec(task.containerOrEmpty().withMounts(List.of(mount))));
   }
 
-  /** With the database's image and command a service on its volume would be its twin, and wait. */
+  /**
+   * With the database's image and command a service on its volume would be its duplicate, and wait.
+   */
   static ServiceSpec withOwnCommand(ServiceSpec spec) {
     TaskSpec task = spec.taskTemplateOrEmpty();
     return spec.withTaskTemplate(

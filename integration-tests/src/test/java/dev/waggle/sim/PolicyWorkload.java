@@ -64,7 +64,7 @@ final class PolicyWorkload {
     this.specs = new PolicySpecs(dice).of(policies).stream().map(adapt).toList();
   }
 
-  Set<PolicyChecks.Met> run() {
+  Set<PolicyChecks.Situation> run() {
     work.begin(2, 2);
     work.managers()
         .forEach(
@@ -109,7 +109,7 @@ final class PolicyWorkload {
     if (specs.stream().anyMatch(PolicyWorkload::isLimited)) {
       drainTwoNodes();
     }
-    return checks.met();
+    return checks.reached();
   }
 
   private void steps(int count) {

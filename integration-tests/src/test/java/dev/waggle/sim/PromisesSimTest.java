@@ -27,7 +27,7 @@ class PromisesSimTest {
   private static final long MOVED = 10_000;
   private static final long GRACE = 30_000;
   private static final long SILENT = 5_000;
-  private static final long BEAT = 1_000;
+  private static final long HEARTBEAT = 1_000;
 
   private static Workload quiet(long seed) {
     Workload work = new Workload(new Simulation(seed));
@@ -107,7 +107,7 @@ class PromisesSimTest {
           world.trouble().powerOff(dead);
           world.await(
               "Down",
-              SILENT + BEAT,
+              SILENT + HEARTBEAT,
               () -> world.leader().isPresent() && stateOf(world, dead) == NodeState.DOWN);
         });
   }
@@ -175,7 +175,7 @@ class PromisesSimTest {
           Map<String, List<TaskId>> before = running(world);
           for (SimHost host : List.of(world.leader().orElseThrow().host(), work.workers().get(0))) {
             world.trouble().stopProcess(host, 9 * GRACE);
-            staysUp(world, 9 * GRACE + SimHost.FAREWELL_TAKES);
+            staysUp(world, 9 * GRACE + SimHost.STOP_NOTICE_TAKES);
             work.operator().awaitSessions(host);
           }
           assertThat(running(world)).isEqualTo(before);
@@ -213,15 +213,15 @@ class PromisesSimTest {
       world.trouble().startSlowly(host, 5_000, 2 * GRACE);
       staysUp(world, GRACE);
     }
-    world.trouble().startSlowly(host, BEAT, 2 * GRACE);
+    world.trouble().startSlowly(host, HEARTBEAT, 2 * GRACE);
 
     world.await("Down", MOVED, () -> stateOf(world, host) == NodeState.DOWN);
     world.await("replacements", MOVED, () -> runningWithout(work, host) == 12);
   }
 
-  /** The leader may not have stored the farewell, so the agent resends it to the next one. */
+  /** The leader may not have stored the stop notice, so the agent resends it to the next one. */
   @Test
-  void a_leader_that_dies_of_a_farewell_costs_the_node_nothing() {
+  void a_leader_that_dies_of_a_stop_notice_costs_the_node_nothing() {
     Seeds.tryAll(
         RUNS,
         seed -> {
@@ -234,7 +234,7 @@ class PromisesSimTest {
           leader.killProcess();
           world.await(
               "written",
-              SimHost.FAREWELL_TAKES + Budgets.LEADER,
+              SimHost.STOP_NOTICE_TAKES + Budgets.LEADER,
               () -> world.leader().isPresent() && stateOf(world, host) == NodeState.DISCONNECTED);
           long end = world.now() + 2 * GRACE;
           while (world.now() < end) {
@@ -254,7 +254,7 @@ class PromisesSimTest {
           Simulation world = world(work);
           SimHost host = busiest(work.workers());
           host.request(new NodeRequest.Leave(false));
-          world.await("Down", BEAT, () -> stateOf(world, host) == NodeState.DOWN);
+          world.await("Down", HEARTBEAT, () -> stateOf(world, host) == NodeState.DOWN);
           long grace = ContainerSpec.DEFAULT_STOP_GRACE_PERIOD.toMillis();
           world.await(
               "replacements", grace + MOVED - SHOWN_DOWN, () -> runningWithout(work, host) == 12);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.agent.core.session.Handover;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.service.RestartPolicy;
@@ -134,7 +134,7 @@ class ShutdownSimTest {
     SimHost host = shutDownDuringJob(9_999);
     awaitOff(host, Handover.LIMIT_MILLIS + 1_000);
     world.await(
-        host + " is Down", 2 * Budgets.DOWN, () -> NodeStanding.isLost(world.state(), host.id()));
+        host + " is Down", 2 * Budgets.DOWN, () -> NodeConditions.isLost(world.state(), host.id()));
     world.pass(Budgets.ATTEMPTS);
 
     assertThat(hostOf("mail")).isNotSameAs(host);
@@ -175,7 +175,7 @@ class ShutdownSimTest {
     work.managers().forEach(SimHost::restartProcess);
     world.pass(30_000);
 
-    assertThat(NodeStanding.isShuttingDown(world.state(), host.id())).isTrue();
+    assertThat(NodeConditions.isShuttingDown(world.state(), host.id())).isTrue();
     awaitOff(host, Handover.LIMIT_MILLIS - 30_000);
   }
 

@@ -193,7 +193,7 @@ public final class Workload {
           world.trouble().setClock(victim, RATES.get((int) dice.between(0, 3)), anyTime(dice));
       case 12 -> {
         world.trouble().stopProcess(victim, lasts);
-        world.pass(SimHost.FAREWELL_TAKES + lasts);
+        world.pass(SimHost.STOP_NOTICE_TAKES + lasts);
       }
       default -> scaleOrDrain(victim);
     }

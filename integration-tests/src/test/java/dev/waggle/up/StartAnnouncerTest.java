@@ -47,7 +47,7 @@ class StartAnnouncerTest {
               Optional.empty(),
               Optional.empty(),
               false),
-          NodeIdentity.Place.NONE);
+          NodeIdentity.DiskIdentity.NONE);
 
   @TempDir private Path data;
 

@@ -1,6 +1,6 @@
 package dev.waggle.agent.app;
 
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ record AgentConfig(
     Path dataDir,
     URI engine,
     Runtime runtime,
-    NetworkForm networks,
+    NetworkMode networks,
     Optional<String> hostname,
     Optional<Long> nanoCpus,
     Optional<Long> memoryBytes,
@@ -31,7 +31,7 @@ record AgentConfig(
     boolean exitOnFailure) {
 
   AgentConfig {
-    if (runtime == Runtime.PROCESS && networks == NetworkForm.LOCAL) {
+    if (runtime == Runtime.PROCESS && networks == NetworkMode.LOCAL) {
       throw new IllegalArgumentException(
           "--networks local needs a Docker Engine: leave it out with --runtime process");
     }
@@ -85,10 +85,10 @@ record AgentConfig(
     return config.getOptionalValue(key, String.class).filter(value -> !value.isBlank());
   }
 
-  private static NetworkForm networks(String setting) {
+  private static NetworkMode networks(String setting) {
     return switch (setting) {
-      case "mesh" -> NetworkForm.MESH;
-      case "local" -> NetworkForm.LOCAL;
+      case "mesh" -> NetworkMode.MESH;
+      case "local" -> NetworkMode.LOCAL;
       default ->
           throw new IllegalArgumentException("waggle.networks is mesh or local, not " + setting);
     };

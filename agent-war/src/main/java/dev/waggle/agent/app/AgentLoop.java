@@ -58,7 +58,7 @@ final class AgentLoop
   /** The interval between steps while there are no events and no deadlines. */
   private static final long IDLE_MILLIS = 1_000;
 
-  /** Longer than the timeout of the farewell, the last report that says that the node stops. */
+  /** Longer than the timeout of the stop notice, the last report that says that the node stops. */
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(12);
 
   /** How long the node's status reports that the previous loop has failed. */
@@ -168,7 +168,7 @@ final class AgentLoop
       fault = closed ? Optional.empty() : Optional.of(e);
     }
     boolean cleanStop = fault.isEmpty();
-    // Clear any interrupt from close(), or it would abort the farewell.
+    // Clear any interrupt from close(), or it would abort the stop notice.
     synchronized (this) {
       if (Thread.interrupted()) {
         LOG.log(Level.DEBUG, "interrupted while busy; still telling the managers that it stops");
@@ -318,7 +318,7 @@ final class AgentLoop
 
   /** Performs the queued effects as one batch, because each fsync is expensive. */
   private void flush() {
-    runner.use(self.supply(engine.facts(), tasks.work()));
+    runner.use(self.taskInputs(engine.facts(), tasks.work()));
     runner.use(volumes.core().mounts());
     effects.perform(
         List.copyOf(queuedEffects), member.map(m -> m.identity().nodeId()), nowMillis());
@@ -331,7 +331,7 @@ final class AgentLoop
     Optional<String> notReady =
         effects.trouble().or(engine::trouble).or(runner::trouble).or(ports.condition()::deadThread);
     NodeFaults faults = engine.outage().faults(ports.networks().brokenNetworks(), nowMillis());
-    ports.networks().blind(faults.engineAway() || shutdown.hasBegun());
+    ports.networks().engineUnreachable(faults.engineAway() || shutdown.hasBegun());
     if (knowsMembership) {
       ports
           .networks()

@@ -18,7 +18,7 @@ import dev.waggle.agent.adapter.managerlink.ImageDownloads;
 import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.managerlink.NodeTls;
 import dev.waggle.agent.adapter.managerlink.PullSpace;
-import dev.waggle.agent.adapter.mesh.HostSurvey;
+import dev.waggle.agent.adapter.mesh.HostScanner;
 import dev.waggle.agent.adapter.mesh.MeshPlane;
 import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
@@ -27,9 +27,9 @@ import dev.waggle.agent.app.exec.ContainerCalls;
 import dev.waggle.agent.app.exec.MoveCalls;
 import dev.waggle.agent.app.logs.LogSender;
 import dev.waggle.agent.app.network.GateRequests;
-import dev.waggle.agent.app.network.LeaseKeeper;
+import dev.waggle.agent.app.network.LeaseReconciler;
 import dev.waggle.agent.app.network.NetworkCoordinator;
-import dev.waggle.agent.app.network.NetworkKeeper;
+import dev.waggle.agent.app.network.NetworkReconciler;
 import dev.waggle.agent.app.network.NetworkedEngine;
 import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.lease.StandaloneAddresses;
@@ -51,7 +51,7 @@ import dev.waggle.protocol.data.DataFrame;
 import dev.waggle.protocol.data.MoveStep;
 import dev.waggle.protocol.exec.ExecFrame;
 import dev.waggle.protocol.logs.LogQuestion;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
@@ -82,9 +82,9 @@ public class AgentWiring {
   private final GuardedManagers managers;
   private final AgentCondition condition;
   private Optional<ServerStart> start = Optional.empty();
-  private volatile Optional<AgentKeeper> agent = Optional.empty();
-  private volatile Optional<NetworkKeeper> networks = Optional.empty();
-  private volatile Optional<LeaseKeeper> leases = Optional.empty();
+  private volatile Optional<AgentSupervisor> agent = Optional.empty();
+  private volatile Optional<NetworkReconciler> networks = Optional.empty();
+  private volatile Optional<LeaseReconciler> leases = Optional.empty();
   private volatile Optional<UsageMeter> usage = Optional.empty();
   private volatile Optional<GateSocket> socket = Optional.empty();
   private volatile Optional<DockerEngine> dockerEngine = Optional.empty();
@@ -151,23 +151,24 @@ public class AgentWiring {
     NetworkCoordinator coordinator = new NetworkCoordinator();
     engine.use(new NetworkedEngine(runtime, coordinator, config.networks()));
     NetworkFile file = new NetworkFile(config.dataDir());
-    NetworkKeeper wiring =
-        new NetworkKeeper(coordinator, planeOf(config, runtime, file), file, HostSurvey::scan);
-    networks = Optional.of(wiring);
-    wiring.start();
-    condition.watchThread("networks", wiring::isAlive);
-    LeaseKeeper keeper =
-        new LeaseKeeper(
+    NetworkReconciler networkReconciler =
+        new NetworkReconciler(coordinator, planeOf(config, runtime, file), file, HostScanner::scan);
+    networks = Optional.of(networkReconciler);
+    networkReconciler.start();
+    condition.watchThread("networks", networkReconciler::isAlive);
+    LeaseReconciler leaseReconciler =
+        new LeaseReconciler(
             coordinator,
             runtime instanceof DockerEngine docker
                 ? docker.standaloneAddresses()
                 : StandaloneAddresses.NONE);
-    leases = Optional.of(keeper);
-    keeper.start();
-    condition.watchThread("leases", keeper::isAlive);
+    leases = Optional.of(leaseReconciler);
+    leaseReconciler.start();
+    condition.watchThread("leases", leaseReconciler::isAlive);
     Consumer<Network> provider =
         runtime instanceof DockerEngine docker ? docker::provide : network -> {};
-    listen(AgentSocket.in(config.dataDir()), new GateRequests(coordinator, keeper, provider));
+    listen(
+        AgentSocket.in(config.dataDir()), new GateRequests(coordinator, leaseReconciler, provider));
     LogSender logs = new LogSender((TaskOutput.Source) runtime, config.dataDir().resolve("agent"));
     ContainerCalls containers =
         new ContainerCalls(
@@ -200,8 +201,8 @@ public class AgentWiring {
     if (config.reportsUsage()) {
       meter.start();
     }
-    AgentKeeper started =
-        new AgentKeeper(
+    AgentSupervisor started =
+        new AgentSupervisor(
             config,
             new AgentPorts(
                 guarded(Engine.class, engine),
@@ -266,16 +267,16 @@ public class AgentWiring {
   @PreDestroy
   void stop() {
     start.ifPresent(ServerStart::close);
-    Optional<AgentKeeper> running = agent;
+    Optional<AgentSupervisor> running = agent;
     agent = Optional.empty();
-    running.ifPresent(AgentKeeper::close);
+    running.ifPresent(AgentSupervisor::close);
     usage.ifPresent(UsageMeter::close);
     usage = Optional.empty();
     socket.ifPresent(GateSocket::close);
     socket = Optional.empty();
-    leases.ifPresent(LeaseKeeper::close);
+    leases.ifPresent(LeaseReconciler::close);
     leases = Optional.empty();
-    networks.ifPresent(NetworkKeeper::close);
+    networks.ifPresent(NetworkReconciler::close);
     networks = Optional.empty();
     managers.dropClient();
     dockerEngine.ifPresent(AgentWiring::close);
@@ -307,7 +308,7 @@ public class AgentWiring {
 
   private static DataPlane planeOf(AgentConfig config, Engine runtime, NetworkFile file) {
     if (runtime instanceof DockerEngine docker) {
-      return config.networks() == NetworkForm.LOCAL
+      return config.networks() == NetworkMode.LOCAL
           ? new LocalPlane(docker.bridges(), docker.aliases())
           : new MeshPlane(docker.bridges(), file.tunnelKey());
     }

@@ -2,7 +2,7 @@ package dev.waggle.agent.app;
 
 import dev.waggle.agent.core.content.ContentFault;
 import dev.waggle.agent.core.content.DriverSecrets;
-import dev.waggle.agent.core.content.NodeSupply;
+import dev.waggle.agent.core.content.TaskInputs;
 import dev.waggle.model.object.Secret;
 import dev.waggle.node.CallCounts;
 import dev.waggle.protocol.AssignedTask;
@@ -27,13 +27,13 @@ final class DriverValues {
   }
 
   /**
-   * Returns {@code supply} with the fetched values added, for one start of the task. Blocks.
+   * Returns {@code taskInputs} with the fetched values added, for one start of the task. Blocks.
    *
    * @throws ContentFault if a driver gives no value
    */
-  NodeSupply addedTo(NodeSupply supply, AssignedTask task) {
-    NodeSupply filled = supply;
-    for (Secret secret : DriverSecrets.of(task, supply)) {
+  TaskInputs addedTo(TaskInputs taskInputs, AssignedTask task) {
+    TaskInputs filled = taskInputs;
+    for (Secret secret : DriverSecrets.of(task, taskInputs)) {
       filled = DriverSecrets.withValue(filled, secret, fetch(task, secret));
     }
     return filled;

@@ -8,8 +8,8 @@ import dev.waggle.agent.adapter.engine.host.HostFacts;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.content.ContentFault;
 import dev.waggle.agent.core.content.DriverSecrets;
-import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.agent.core.content.TaskContent;
+import dev.waggle.agent.core.content.TaskInputs;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.StepOutcome;
@@ -65,7 +65,7 @@ final class EngineRunner implements AutoCloseable {
   private final StartLimiter startLimiter;
   private final EngineCalls calls;
   private final Map<TaskId, Operation> operations = new ConcurrentHashMap<>();
-  private volatile NodeSupply supply = NodeSupply.NOTHING;
+  private volatile TaskInputs taskInputs = TaskInputs.NOTHING;
   private volatile DriverValues drivers = new DriverValues(wanted -> SecretValue.NO_LEADER);
   private volatile TaskMounts mounts = TaskMounts.NONE;
 
@@ -93,8 +93,8 @@ final class EngineRunner implements AutoCloseable {
   }
 
   /** Sets the node facts, secrets and configs for later actions. */
-  void use(NodeSupply inputs) {
-    supply = inputs;
+  void use(TaskInputs inputs) {
+    taskInputs = inputs;
   }
 
   /** Where the values of secrets with a driver come from. */
@@ -117,7 +117,7 @@ final class EngineRunner implements AutoCloseable {
     operations.put(task.id(), operation);
     EngineLink.restoreContainerIds(engine, task);
     AssignedTask assigned = mounts.withBindMounts(task.assigned());
-    NodeSupply inputs = supply;
+    TaskInputs inputs = taskInputs;
     Optional<String> waitReason = mounts.waitReason(assigned, action);
     if (waitReason.isPresent()) {
       operation.run(blockingPool, () -> StepOutcome.temporary(waitReason.get()), operation::end);
@@ -169,7 +169,7 @@ final class EngineRunner implements AutoCloseable {
     return StepOutcome.done();
   }
 
-  private void prepare(AssignedTask task, NodeSupply inputs, Operation operation) {
+  private void prepare(AssignedTask task, TaskInputs inputs, Operation operation) {
     runWithPermit(
         operation,
         () -> {
@@ -179,13 +179,13 @@ final class EngineRunner implements AutoCloseable {
   }
 
   /** Fetches secrets first, so that a slow driver holds no {@link StartLimiter} permit. */
-  private void start(AssignedTask task, NodeSupply inputs, Operation operation) {
-    AtomicReference<NodeSupply> taskSupply = new AtomicReference<>(inputs);
+  private void start(AssignedTask task, TaskInputs inputs, Operation operation) {
+    AtomicReference<TaskInputs> inputsOfTask = new AtomicReference<>(inputs);
     Runnable start =
         () ->
             runWithPermit(
                 operation,
-                () -> startContainer(task, Objects.requireNonNull(taskSupply.get()), operation));
+                () -> startContainer(task, Objects.requireNonNull(inputsOfTask.get()), operation));
     if (DriverSecrets.of(task, inputs).isEmpty()) {
       start.run();
       return;
@@ -193,13 +193,13 @@ final class EngineRunner implements AutoCloseable {
     operation.run(
         blockingPool,
         () -> {
-          taskSupply.set(drivers.addedTo(inputs, task));
+          inputsOfTask.set(drivers.addedTo(inputs, task));
           return StepOutcome.done();
         },
         start);
   }
 
-  private StepOutcome startContainer(AssignedTask task, NodeSupply inputs, Operation operation) {
+  private StepOutcome startContainer(AssignedTask task, TaskInputs inputs, Operation operation) {
     AssignedTask expanded = TaskContent.expanded(task, inputs);
     List<ContainerFile> files;
     try {
@@ -225,7 +225,7 @@ final class EngineRunner implements AutoCloseable {
     return new StepOutcome.Done(engine.stop(TaskRef.of(task), StopRule.of(task)));
   }
 
-  private StepOutcome acceptOrInspect(AssignedTask task, TaskAction action, NodeSupply inputs) {
+  private StepOutcome acceptOrInspect(AssignedTask task, TaskAction action, TaskInputs inputs) {
     if (action instanceof TaskAction.Accept) {
       engine.accept(TaskContent.expanded(task, inputs));
       return StepOutcome.done();

@@ -1,7 +1,7 @@
 package dev.waggle.agent.app;
 
 import dev.waggle.agent.core.node.Effect;
-import dev.waggle.agent.core.node.EpochSteering;
+import dev.waggle.agent.core.node.EpochFollower;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.node.Tick;
 import dev.waggle.model.id.NodeId;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Connects {@link EpochSteering} to the disk and the session. A new epoch begins when the swarm is
+ * Connects {@link EpochFollower} to the disk and the session. A new epoch begins when the swarm is
  * restored or recreated. Confined to the loop's thread.
  */
 final class EpochChoice {
@@ -29,26 +29,26 @@ final class EpochChoice {
   private final Path dataDir;
   private final NodeTasks tasks;
   private final SwarmLink swarm;
-  private final EpochSteering steering;
+  private final EpochFollower follower;
 
   EpochChoice(Path dataDir, NodeTasks tasks, SwarmLink swarm) {
     this.dataDir = dataDir;
     this.tasks = tasks;
     this.swarm = swarm;
-    this.steering = new EpochSteering(tasks);
+    this.follower = new EpochFollower(tasks);
   }
 
   void onLaterEpoch(long epoch, ManagerAddress by, Tick now) {
-    steering.onLaterEpoch(epoch, by, now);
+    follower.onLaterEpoch(epoch, by, now);
   }
 
   /** Whether the message comes from a swarm that this node has refused. */
   boolean rejects(ManagerMessage message, NodeId self) {
-    return steering.rejects(message, () -> RestoreFiles.refused(dataDir, self));
+    return follower.rejects(message, () -> RestoreFiles.refused(dataDir, self));
   }
 
   void onLeaderMessage(NodeId self, Tick now) {
-    OptionalLong epoch = steering.onLeaderMessage(now);
+    OptionalLong epoch = follower.onLeaderMessage(now);
     if (epoch.isPresent()) {
       try {
         LastLeader.file(dataDir).write(LastLeader.now(self, epoch.getAsLong()));
@@ -60,15 +60,15 @@ final class EpochChoice {
 
   /** Picks the managers to follow. Returns the effects of going back to an earlier epoch. */
   List<Effect> chooseManagers(Optional<NodeIdentity> self, Tick now) {
-    if (steering.isReadDue(self.isPresent(), now)) {
-      steering.setRestores(
+    if (follower.isReadDue(self.isPresent(), now)) {
+      follower.setRestores(
           self.map(node -> RestoreFiles.refused(dataDir, node.nodeId())),
           self.flatMap(
               node -> RestoreFiles.pending(dataDir, node.nodeId(), tasks.work().highest())),
           now);
     }
-    EpochSteering.Choice choice =
-        steering.chooseManagers(self.map(node -> node.epoch().count()), now);
+    EpochFollower.Choice choice =
+        follower.chooseManagers(self.map(node -> node.epoch().count()), now);
     swarm.follows(choice.follows());
 
     choice.switchTo().ifPresent(this::switchTo);
@@ -82,6 +82,6 @@ final class EpochChoice {
 
   /** Returns the status note that tells the leader of a refused restore. */
   Optional<String> remark() {
-    return steering.remark(Instant.now());
+    return follower.remark(Instant.now());
   }
 }

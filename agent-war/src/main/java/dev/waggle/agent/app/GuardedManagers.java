@@ -26,7 +26,7 @@ import org.eclipse.microprofile.faulttolerance.Timeout;
 @ApplicationScoped
 public class GuardedManagers implements ManagerClient {
   private static final long OPEN_MILLIS = 8_000 + SessionStepper.LONGEST_LEEWAY_MILLIS;
-  private static final long BEAT_MILLIS = 5_000;
+  private static final long HEARTBEAT_MILLIS = 5_000;
   private static final long REPORT_MILLIS = 12_000 + SessionStepper.LONGEST_LEEWAY_MILLIS;
 
   /** Room for the current report, the last one at a stop, and hung ones of earlier sessions. */
@@ -93,9 +93,9 @@ public class GuardedManagers implements ManagerClient {
       delay = 50,
       jitter = 0,
       retryOn = ManagerFailure.Unreachable.class,
-      maxDuration = BEAT_MILLIS)
-  public void heartbeat(Session session, AgentMessage.Heartbeat beat) {
-    managers().heartbeat(session, beat);
+      maxDuration = HEARTBEAT_MILLIS)
+  public void heartbeat(Session session, AgentMessage.Heartbeat heartbeat) {
+    managers().heartbeat(session, heartbeat);
   }
 
   @Override

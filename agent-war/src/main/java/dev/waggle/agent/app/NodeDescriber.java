@@ -1,7 +1,7 @@
 package dev.waggle.agent.app;
 
 import dev.waggle.agent.adapter.engine.EngineFacts;
-import dev.waggle.agent.core.content.NodeSupply;
+import dev.waggle.agent.core.content.TaskInputs;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.object.node.TlsInfo;
@@ -24,8 +24,8 @@ final class NodeDescriber {
   }
 
   /** Returns the node's values for task templates. */
-  static NodeSupply.Facts facts(EngineFacts facts, AgentConfig config) {
-    return new NodeSupply.Facts(
+  static TaskInputs.Facts facts(EngineFacts facts, AgentConfig config) {
+    return new TaskInputs.Facts(
         hostname(facts, config),
         facts.platform().os().orElse(""),
         facts.platform().architecture().orElse(""));

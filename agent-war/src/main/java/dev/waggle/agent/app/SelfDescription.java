@@ -4,7 +4,7 @@ import dev.waggle.agent.adapter.engine.EngineFacts;
 import dev.waggle.agent.app.AgentPorts.Link;
 import dev.waggle.agent.app.Membership.Member;
 import dev.waggle.agent.core.assign.AssignedWork;
-import dev.waggle.agent.core.content.NodeSupply;
+import dev.waggle.agent.core.content.TaskInputs;
 import dev.waggle.node.host.BootId;
 import dev.waggle.protocol.AgentMessage;
 import dev.waggle.protocol.NodeCredentials;
@@ -22,7 +22,7 @@ final class SelfDescription implements AutoCloseable {
   private final String processId = UUID.randomUUID().toString();
   private final ProbePort probe = new ProbePort();
   private final Memoized<Optional<AgentMessage.Hello>> hello = new Memoized<>();
-  private final Memoized<NodeSupply> supply = new Memoized<>();
+  private final Memoized<TaskInputs> taskInputs = new Memoized<>();
 
   SelfDescription(AgentConfig config) {
     this.config = config;
@@ -48,11 +48,11 @@ final class SelfDescription implements AutoCloseable {
   }
 
   /** Returns the node facts, secrets and configs that tasks may use. */
-  NodeSupply supply(Optional<EngineFacts> facts, AssignedWork work) {
-    return supply.from(
+  TaskInputs taskInputs(Optional<EngineFacts> facts, AssignedWork work) {
+    return taskInputs.from(
         List.of(facts, work),
         () ->
-            new NodeSupply(
+            new TaskInputs(
                 facts.map(found -> NodeDescriber.facts(found, config)),
                 work.secrets(),
                 work.configs()));

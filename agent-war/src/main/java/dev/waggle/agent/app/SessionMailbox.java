@@ -2,7 +2,7 @@ package dev.waggle.agent.app;
 
 import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.managerlink.SessionEvents;
-import dev.waggle.agent.core.node.EpochSteering;
+import dev.waggle.agent.core.node.EpochFollower;
 import dev.waggle.protocol.AgentMessage.Heartbeat;
 import dev.waggle.protocol.AgentMessage.Hello;
 import dev.waggle.protocol.Fence;
@@ -27,7 +27,7 @@ final class SessionMailbox implements SessionEvents, AutoCloseable {
 
   private record FrozenState(
       Optional<Hello> hello,
-      EpochSteering.EpochFilter follows,
+      EpochFollower.EpochFilter follows,
       Heartbeat heartbeat,
       List<ManagerAddress> managers) {}
 

@@ -6,7 +6,7 @@ import dev.waggle.agent.adapter.managerlink.ManagerSession;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.app.Membership.Member;
 import dev.waggle.agent.core.assign.AssignmentReducer;
-import dev.waggle.agent.core.node.EpochSteering;
+import dev.waggle.agent.core.node.EpochFollower;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.session.StatusReporter;
 import dev.waggle.model.id.NodeId;
@@ -16,12 +16,12 @@ import dev.waggle.node.Threads;
 import dev.waggle.protocol.AgentMessage.Heartbeat;
 import dev.waggle.protocol.AgentMessage.Hello;
 import dev.waggle.protocol.AgentMessage.Statuses;
-import dev.waggle.protocol.Farewell;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.SecretValue;
+import dev.waggle.protocol.StopNotice;
 import dev.waggle.protocol.TaskStatusUpdate;
 import dev.waggle.protocol.network.NetworkReport;
 import dev.waggle.protocol.network.NetworkTable;
@@ -47,10 +47,10 @@ import java.util.stream.Stream;
 final class SwarmLink implements AutoCloseable {
   private static final Logger LOG = System.getLogger(SwarmLink.class.getName());
 
-  /** The timeout of the farewell, the node's last report. It allows for a leader election. */
+  /** The timeout of the stop notice, the node's last report. It allows for a leader election. */
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(8);
 
-  /** How long the farewell of a leaving node may delay stopping its tasks. */
+  /** How long the stop notice of a leaving node may delay stopping its tasks. */
   private static final Duration FIRST_LEAVE_WAIT = Duration.ofSeconds(1);
 
   private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(30);
@@ -78,7 +78,7 @@ final class SwarmLink implements AutoCloseable {
   private StatusReporter reporter = new StatusReporter();
   private boolean lazyConfirms;
   private volatile Optional<Hello> hello = Optional.empty();
-  private volatile EpochSteering.EpochFilter follows = EpochSteering.EpochFilter.ANY;
+  private volatile EpochFollower.EpochFilter follows = EpochFollower.EpochFilter.ANY;
   private volatile Heartbeat heartbeat =
       new Heartbeat(0, Optional.empty(), Optional.empty(), List.of());
   private volatile List<ManagerAddress> managerList = List.of();
@@ -191,7 +191,7 @@ final class SwarmLink implements AutoCloseable {
     Optional<ManagerSession> oldSession = detach();
     if (notifies
         && oldSession
-            .filter(s -> !s.sendFarewell(Farewell.LEAVING, FIRST_LEAVE_WAIT))
+            .filter(s -> !s.sendStopNotice(StopNotice.LEAVING, FIRST_LEAVE_WAIT))
             .isPresent()) {
       leavingSession = oldSession;
       oldSession.ifPresent(SwarmLink::leaveInBackground);
@@ -211,7 +211,7 @@ final class SwarmLink implements AutoCloseable {
     Threads.daemon(
             "waggle-agent-farewell",
             () -> {
-              oldSession.sendFarewell(Farewell.LEAVING, LEAVE_TIMEOUT);
+              oldSession.sendStopNotice(StopNotice.LEAVING, LEAVE_TIMEOUT);
               oldSession.close();
             })
         .start();
@@ -222,7 +222,7 @@ final class SwarmLink implements AutoCloseable {
     boolean notifies = hasOtherManager();
     Optional<ManagerSession> ended = detach();
     if (notifies) {
-      ended.ifPresent(s -> s.sendFarewell(Farewell.STOPPING, STOP_TIMEOUT));
+      ended.ifPresent(s -> s.sendStopNotice(StopNotice.STOPPING, STOP_TIMEOUT));
     }
     ended.ifPresent(ManagerSession::close);
   }
@@ -232,7 +232,7 @@ final class SwarmLink implements AutoCloseable {
     return managerList.stream().anyMatch(manager -> !self.equals(Optional.of(manager.nodeId())));
   }
 
-  /** Ends the session without a farewell. The managers notice the missing heartbeats. */
+  /** Ends the session without a stop notice. The managers notice the missing heartbeats. */
   @Override
   public void close() {
     detach().ifPresent(ManagerSession::close);
@@ -267,17 +267,17 @@ final class SwarmLink implements AutoCloseable {
   }
 
   /** Sets the hello and heartbeat that the session's threads send from now on. */
-  void publish(Optional<Hello> newHello, Heartbeat beat) {
+  void publish(Optional<Hello> newHello, Heartbeat next) {
     hello = newHello;
     boolean isUrgent =
-        !urgentPart(beat).equals(urgentPart(heartbeat))
-            || !beat.faults().equals(heartbeat.faults())
-            || beat.pulls().isPresent() && !beat.pulls().equals(heartbeat.pulls())
-            || beat.volumes().isPresent() && !beat.volumes().equals(heartbeat.volumes());
-    boolean confirms = !appliedIndex(beat).equals(appliedIndex(heartbeat));
+        !urgentPart(next).equals(urgentPart(heartbeat))
+            || !next.faults().equals(heartbeat.faults())
+            || next.pulls().isPresent() && !next.pulls().equals(heartbeat.pulls())
+            || next.volumes().isPresent() && !next.volumes().equals(heartbeat.volumes());
+    boolean confirms = !appliedIndex(next).equals(appliedIndex(heartbeat));
     // Send an image query early, because it may expire before a long heartbeat period ends.
-    boolean hasImageQuery = beat.images().isPresent() && !beat.images().equals(heartbeat.images());
-    heartbeat = beat;
+    boolean hasImageQuery = next.images().isPresent() && !next.images().equals(heartbeat.images());
+    heartbeat = next;
     if (isUrgent) {
       session.ifPresent(
           ManagerSession::heartbeatEarly); // stopping a task elsewhere may depend on it
@@ -290,20 +290,20 @@ final class SwarmLink implements AutoCloseable {
   }
 
   /** Omits the applied index in a large swarm, so that a new table causes no heartbeat storm. */
-  private Optional<NetworkReport> urgentPart(Heartbeat beat) {
-    return beat.network().map(report -> lazyConfirms ? report.withApplied(0) : report);
+  private Optional<NetworkReport> urgentPart(Heartbeat next) {
+    return next.network().map(report -> lazyConfirms ? report.withApplied(0) : report);
   }
 
-  private static Optional<Long> appliedIndex(Heartbeat beat) {
-    return beat.network().map(NetworkReport::applied);
+  private static Optional<Long> appliedIndex(Heartbeat next) {
+    return next.network().map(NetworkReport::applied);
   }
 
-  void follows(EpochSteering.EpochFilter from) {
+  void follows(EpochFollower.EpochFilter from) {
     follows = from;
   }
 
   /** Callable from any thread. */
-  EpochSteering.EpochFilter follows() {
+  EpochFollower.EpochFilter follows() {
     return follows;
   }
 

@@ -44,12 +44,12 @@ import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.AssignmentChange;
 import dev.waggle.protocol.AssignmentSet;
 import dev.waggle.protocol.Epoch;
-import dev.waggle.protocol.Farewell;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.RefusedRestores.Refusal;
 import dev.waggle.protocol.RefusedRestores.WayBack;
+import dev.waggle.protocol.StopNotice;
 import dev.waggle.protocol.TaskStatusUpdate;
 import dev.waggle.protocol.network.NetworkTable;
 import java.io.IOException;
@@ -94,7 +94,7 @@ class AgentLoopTest {
   private volatile Runnable whileDialing = () -> {};
   private TestManager manager;
   private Engine engine;
-  private AgentKeeper loop;
+  private AgentSupervisor loop;
 
   @BeforeEach
   void start() throws IOException {
@@ -114,9 +114,9 @@ class AgentLoopTest {
     manager.close();
   }
 
-  private AgentKeeper agent() {
-    AgentKeeper started =
-        new AgentKeeper(
+  private AgentSupervisor agent() {
+    AgentSupervisor started =
+        new AgentSupervisor(
             AgentConfigTest.from(
                 Map.of(
                     "waggle.data.dir", data.toString(),
@@ -227,7 +227,9 @@ class AgentLoopTest {
         .atMost(BUDGET)
         .untilAsserted(
             () ->
-                assertThat(manager.heartbeats.stream().flatMap(beat -> beat.usage().stream()))
+                assertThat(
+                        manager.heartbeats.stream()
+                            .flatMap(heartbeat -> heartbeat.usage().stream()))
                     .anySatisfy(sample -> assertThat(sample.tasks()).containsOnlyKeys(id(1))));
   }
 
@@ -274,7 +276,7 @@ class AgentLoopTest {
             () -> assertThat(engine.tasksOf(NODE)).containsExactlyInAnyOrder(id(1), id(3)));
     await()
         .atMost(BUDGET)
-        .until(() -> manager.heartbeats.stream().anyMatch(beat -> beat.sequence() == 2));
+        .until(() -> manager.heartbeats.stream().anyMatch(heartbeat -> heartbeat.sequence() == 2));
   }
 
   @Test
@@ -327,7 +329,7 @@ class AgentLoopTest {
       assertThat(ProcessHandle.of(pid)).isPresent();
       assertThat(new AgentDirectory(data).fence().orElseThrow().epoch()).isEqualTo(1);
       assertThat(original.heartbeats)
-          .anyMatch(beat -> beat.remark().orElse("").contains("restore at drill:2377"));
+          .anyMatch(heartbeat -> heartbeat.remark().orElse("").contains("restore at drill:2377"));
     }
   }
 
@@ -347,7 +349,9 @@ class AgentLoopTest {
     say(task(1, TaskState.RUNNING, "while :; do sleep 1; done"));
     awaitReport(id(1), TaskState.RUNNING);
     assertThat(manager.heartbeats)
-        .anySatisfy(beat -> assertThat(beat.remark()).get().asString().contains("zip file closed"));
+        .anySatisfy(
+            heartbeat ->
+                assertThat(heartbeat.remark()).get().asString().contains("zip file closed"));
   }
 
   @Test
@@ -362,7 +366,10 @@ class AgentLoopTest {
     await().atMost(BUDGET).until(() -> condition.current().notReady().equals(why));
     await()
         .atMost(BUDGET)
-        .until(() -> manager.heartbeats.stream().anyMatch(beat -> beat.notReady().equals(why)));
+        .until(
+            () ->
+                manager.heartbeats.stream()
+                    .anyMatch(heartbeat -> heartbeat.notReady().equals(why)));
   }
 
   @Test
@@ -417,8 +424,8 @@ class AgentLoopTest {
         .anyMatch(thread -> thread.getName().equals("waggle-process-watch"));
   }
 
-  private List<Farewell> farewells() {
-    return manager.reports.stream().flatMap(report -> report.farewell().stream()).toList();
+  private List<StopNotice> stopNotices() {
+    return manager.reports.stream().flatMap(report -> report.stopNotice().stream()).toList();
   }
 
   @Test
@@ -426,13 +433,13 @@ class AgentLoopTest {
     join();
     awaitSession(1);
     loop.close();
-    assertThat(farewells()).containsExactly(Farewell.STOPPING);
+    assertThat(stopNotices()).containsExactly(StopNotice.STOPPING);
     await("end of its watch").atMost(BUDGET).until(() -> !isWatched());
     loop = agent();
     awaitSession(2);
     leave();
-    await().atMost(BUDGET).until(() -> farewells().size() == 2);
-    assertThat(farewells()).endsWith(Farewell.LEAVING);
+    await().atMost(BUDGET).until(() -> stopNotices().size() == 2);
+    assertThat(stopNotices()).endsWith(StopNotice.LEAVING);
   }
 
   @Test
@@ -472,7 +479,7 @@ class AgentLoopTest {
 
     loop.close();
 
-    assertThat(farewells()).containsExactly(Farewell.STOPPING);
+    assertThat(stopNotices()).containsExactly(StopNotice.STOPPING);
   }
 
   @Test
@@ -569,7 +576,7 @@ class AgentLoopTest {
         .until(
             () -> {
               manager.heartbeats.stream()
-                  .flatMap(beat -> beat.images().stream())
+                  .flatMap(heartbeat -> heartbeat.images().stream())
                   .reduce((older, newer) -> newer)
                   .ifPresent(open -> manager.send(Answers.all(open, Duration.ofMinutes(1))));
               return file.read().images().isEmpty();
@@ -643,7 +650,7 @@ class AgentLoopTest {
         .until(
             () ->
                 manager.heartbeats.stream()
-                    .anyMatch(beat -> beat.refused().equals(Optional.of(fence(1, 5)))));
+                    .anyMatch(heartbeat -> heartbeat.refused().equals(Optional.of(fence(1, 5)))));
     assertThat(engine.tasksOf(NODE)).containsExactly(id(1));
   }
 

@@ -9,7 +9,7 @@ import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.content.ContainerFile;
-import dev.waggle.agent.core.content.NodeSupply;
+import dev.waggle.agent.core.content.TaskInputs;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.StepOutcome;
@@ -358,7 +358,7 @@ class EngineRunnerTest {
         .withAssigned(TestTasks.assigned(number, TaskState.RUNNING, container));
   }
 
-  private static NodeSupply holding(String text) {
+  private static TaskInputs holding(String text) {
     SecretSpec spec =
         new SecretSpec(
             Optional.of("pw"),
@@ -368,7 +368,7 @@ class EngineRunnerTest {
             Optional.empty(),
             Extra.NONE);
     Secret secret = new Secret(PW, Version.NONE, TestTasks.THEN, TestTasks.THEN, spec);
-    return new NodeSupply(Optional.empty(), Map.of(PW, secret), Map.of());
+    return new TaskInputs(Optional.empty(), Map.of(PW, secret), Map.of());
   }
 
   @Test
@@ -393,10 +393,10 @@ class EngineRunnerTest {
     assertThat(engine.started).isEmpty();
   }
 
-  private static NodeSupply driven() {
+  private static TaskInputs driven() {
     Secret plain = holding("ignored").secrets().values().iterator().next();
     Driver vault = new Driver(Optional.of("vault"), Optional.empty(), Extra.NONE);
-    return new NodeSupply(
+    return new TaskInputs(
         Optional.empty(),
         Map.of(PW, plain.withSpec(plain.spec().withDriver(Optional.of(vault)))),
         Map.of());

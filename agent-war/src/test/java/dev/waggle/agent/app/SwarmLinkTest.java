@@ -28,7 +28,7 @@ import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.NodeCredentials;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import dev.waggle.protocol.RefusedRestores;
 import dev.waggle.protocol.RestoredManager;
 import dev.waggle.protocol.SecretValue;
@@ -148,7 +148,7 @@ class SwarmLinkTest {
   @Test
   void an_unhurried_table_is_not_confirmed_at_once_but_before_a_long_period_is_over()
       throws InterruptedException {
-    BlockingQueue<Long> beats = new LinkedBlockingQueue<>();
+    BlockingQueue<Long> heartbeats = new LinkedBlockingQueue<>();
     SwarmLink following =
         following(
             new OneSession() {
@@ -173,13 +173,13 @@ class SwarmLinkTest {
               }
 
               @Override
-              public void heartbeat(Session session, Heartbeat beat) {
-                beats.add(System.nanoTime());
+              public void heartbeat(Session session, Heartbeat heartbeat) {
+                heartbeats.add(System.nanoTime());
               }
             });
     onItsWay().run();
     onItsWay().run();
-    beats.take();
+    heartbeats.take();
     Consumer<NetworkReport> reports =
         report ->
             following.publish(
@@ -193,10 +193,10 @@ class SwarmLinkTest {
                     Optional.of(report)));
 
     reports.accept(NetworkFixtures.report("n1"));
-    Long hurried = beats.poll(60, TimeUnit.SECONDS);
+    Long hurried = heartbeats.poll(60, TimeUnit.SECONDS);
     assertThat(hurried).isNotNull();
     reports.accept(NetworkFixtures.report("n1").withApplied(9));
-    assertThat(beats.poll(60, TimeUnit.SECONDS))
+    assertThat(heartbeats.poll(60, TimeUnit.SECONDS))
         .isGreaterThan(hurried + TimeUnit.MILLISECONDS.toNanos(500));
   }
 
@@ -208,7 +208,7 @@ class SwarmLinkTest {
 
     following.connect(
         new Membership.Member(
-            TestTasks.worker(told).withRaftMember(new RaftSeat(NODE + ".1", List.of())),
+            TestTasks.worker(told).withRaftMember(new RaftMembership(NODE + ".1", List.of())),
             Optional.of(new NodeCredentials("cert", "key", "ca"))),
         managers);
 
@@ -426,8 +426,8 @@ class SwarmLinkTest {
               }
 
               @Override
-              public void heartbeat(Session session, Heartbeat beat) {
-                sent.add(beat.usage());
+              public void heartbeat(Session session, Heartbeat heartbeat) {
+                sent.add(heartbeat.usage());
               }
             });
     assertThat(sent.take()).isEmpty();
@@ -493,7 +493,7 @@ class SwarmLinkTest {
     }
 
     @Override
-    public void heartbeat(Session session, AgentMessage.Heartbeat beat) {}
+    public void heartbeat(Session session, AgentMessage.Heartbeat heartbeat) {}
 
     final BlockingQueue<AgentMessage.Statuses> reports = new LinkedBlockingQueue<>();
 

@@ -51,7 +51,7 @@ public final class TestTasks {
         Optional.empty(),
         new NodeIdentity.Listeners(
             "127.0.0.1:1", "127.0.0.1:1", "127.0.0.1:2", Optional.empty(), Optional.empty(), false),
-        NodeIdentity.Place.NONE);
+        NodeIdentity.DiskIdentity.NONE);
   }
 
   public static Fence fence(long term, long index) {

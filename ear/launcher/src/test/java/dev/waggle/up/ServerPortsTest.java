@@ -2,7 +2,7 @@ package dev.waggle.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.json.SummedJson;
+import dev.waggle.json.ChecksummedJson;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.network.MeshPort;
 import java.io.ByteArrayOutputStream;
@@ -21,7 +21,7 @@ class ServerPortsTest {
   private void publish(IntStream ports) throws IOException {
     List<MeshPort> all = ports.mapToObj(port -> new MeshPort(PortProtocol.TCP, port, 80)).toList();
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    all.forEach(port -> text.writeBytes(SummedJson.toBytes(port)));
+    all.forEach(port -> text.writeBytes(ChecksummedJson.toBytes(port)));
     Files.write(
         Files.createDirectories(data.resolve("agent")).resolve("network.json"), text.toByteArray());
   }

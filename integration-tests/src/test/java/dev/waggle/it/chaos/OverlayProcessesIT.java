@@ -43,7 +43,7 @@ class OverlayProcessesIT {
                           swarm.faults().nodes().end(2, "KILL");
                           swarm.faults().nodes().launch(2);
                           swarm.faults().nodes().awaitAnswer(2);
-                          swarm.faults().awaitHealthy(); // until then its tasks are doubted
+                          swarm.faults().awaitHealthy(); // until then its tasks are suspect
                           askByName("again", tasks);
                         })));
     removeAll(ALL);

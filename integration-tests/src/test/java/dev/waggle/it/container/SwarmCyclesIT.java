@@ -44,7 +44,7 @@ class SwarmCyclesIT {
           "jdk.internal.net.http.HttpClientImpl",
           "java.lang.Thread");
 
-  /** NetworkKeeper deletes these files asynchronously. */
+  /** NetworkReconciler deletes these files asynchronously. */
   private static final List<String> OF_A_MEMBER = List.of("agent/tunnel.key", "agent/network.json");
 
   @Test
@@ -57,7 +57,7 @@ class SwarmCyclesIT {
     Set<Integer> ports = settled(() -> ports(node));
     assertThat(ports).isNotEmpty();
     Set<String> files = settled(() -> files(node));
-    OF_A_MEMBER.forEach(files::remove); // a lagging NetworkKeeper may recreate them
+    OF_A_MEMBER.forEach(files::remove); // a lagging NetworkReconciler may recreate them
     Heap heap = Heap.of(node);
     int threads = threads(node);
     int stackTraces = node.stackTraces().size();

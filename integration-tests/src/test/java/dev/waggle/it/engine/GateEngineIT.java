@@ -67,7 +67,7 @@ class GateEngineIT {
                 () -> Optional.of(engine.socket()),
                 new Alone(),
                 id -> true,
-                (node, session, beat, answer) -> {},
+                (node, session, heartbeat, answer) -> {},
                 (node, session, stream, answer) -> {},
                 new EventSources(new EventJournal(InstantSource.system()), (wanted, answer) -> {}),
                 Optional::empty,

@@ -5,7 +5,7 @@ import dev.waggle.agent.core.assign.AssignmentReducer;
 import dev.waggle.agent.core.image.OrderedPulls;
 import dev.waggle.agent.core.node.Effect;
 import dev.waggle.agent.core.node.EngineOutage;
-import dev.waggle.agent.core.node.EpochSteering;
+import dev.waggle.agent.core.node.EpochFollower;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.node.Tick;
 import dev.waggle.agent.core.session.Handover;
@@ -18,13 +18,13 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.AssignmentSet;
-import dev.waggle.protocol.Farewell;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.NodeFaults;
 import dev.waggle.protocol.PullOrder;
 import dev.waggle.protocol.RefusedRestores;
+import dev.waggle.protocol.StopNotice;
 import dev.waggle.sim.check.SecretReach;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.Fault;
@@ -56,7 +56,7 @@ public final class SimAgent {
   private final SimVolumes volumes;
   private final OrderedPulls pulls = new OrderedPulls(this::pullAhead);
   private final EngineOutage absence = new EngineOutage();
-  private final EpochSteering steering;
+  private final EpochFollower follower;
   private boolean left;
   private boolean shutsDown;
 
@@ -69,7 +69,7 @@ public final class SimAgent {
     this.tasks =
         new NodeTasks(forgets ? Optional.empty() : host.disk().fence(), host.disk().tasks());
     this.volumes = new SimVolumes(world, host, tasks);
-    this.steering = new EpochSteering(tasks);
+    this.follower = new EpochFollower(tasks);
     this.nextTick = new SimAlarm(world, host, () -> run(tasks.tick(tick())));
     this.session = new SimSession(world, host, this, tasks);
   }
@@ -118,7 +118,7 @@ public final class SimAgent {
             cancelled::get,
             report -> {
               pulls.onReport(order, report);
-              session.beatNow();
+              session.heartbeatNow();
             });
     return () -> cancelled.set(true);
   }
@@ -193,12 +193,12 @@ public final class SimAgent {
   }
 
   /** Returns which managers and epochs the next session may use. */
-  EpochSteering.Choice steer() {
-    if (steering.isReadDue(true, tick())) {
-      steering.setRestores(Optional.of(refusals()), host.rejoin().called(), tick());
+  EpochFollower.Choice steer() {
+    if (follower.isReadDue(true, tick())) {
+      follower.setRestores(Optional.of(refusals()), host.rejoin().called(), tick());
     }
-    return steering.chooseManagers(
-        host.home().identity().map(self -> self.epoch().count()), tick());
+    return follower.chooseManagers(
+        host.dataDirectory().identity().map(self -> self.epoch().count()), tick());
   }
 
   private RefusedRestores refusals() {
@@ -251,7 +251,7 @@ public final class SimAgent {
 
   /** Announces that the process stops. Runs {@code known} once the managers have recorded it. */
   public void stop(Runnable known) {
-    session.farewell(Farewell.STOPPING, known);
+    session.stopNotice(StopNotice.STOPPING, known);
   }
 
   /** Hands tasks over for a machine shutdown. Runs {@code over} when the process may end. */
@@ -286,18 +286,18 @@ public final class SimAgent {
     left = true;
     world.trace().line(host.name(), "leaves the swarm");
     host.troubled();
-    session.farewell(Farewell.LEAVING, session::close);
+    session.stopNotice(StopNotice.LEAVING, session::close);
     volumes.core().onSwarmLeft();
     pulls.onSwarmLeft();
     run(tasks.onSwarmLeft(tick()));
   }
 
   void refusedByLaterEpoch(long epoch, ManagerAddress by) {
-    steering.onLaterEpoch(epoch, by, tick());
+    follower.onLaterEpoch(epoch, by, tick());
   }
 
   private void receive(ManagerMessage message) {
-    if (steering.rejects(message, this::refusals)) {
+    if (follower.rejects(message, this::refusals)) {
       session.reject();
       return;
     }
@@ -312,7 +312,7 @@ public final class SimAgent {
     }
     if (message instanceof ManagerMessage.Networks news) {
       if (AssignmentReducer.isAdmitted(tasks.work(), news.fence())
-          && !table.receive(news, session::beatNow)) {
+          && !table.receive(news, session::heartbeatNow)) {
         session.resync();
       }
       return;
@@ -331,7 +331,7 @@ public final class SimAgent {
       run(tasks.onMessage(message, tick()));
     }
     volumes.core().onMessage(message, tasks.work(), host.millis());
-    steering.onLeaderMessage(tick()).ifPresent(host.rejoin()::heardLeader);
+    follower.onLeaderMessage(tick()).ifPresent(host.rejoin()::heardLeader);
     reach.checkAssigned(host, tasks.work());
     world
         .invariants()

@@ -2,7 +2,7 @@ package dev.waggle.sim.agent;
 
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
@@ -25,7 +25,7 @@ public final class SimContainers {
   private final Set<TaskId> jobs = new TreeSet<>();
 
   /** The service and slot that a container belongs to. */
-  public record Slot(ServiceId service, Place place) {}
+  public record Slot(ServiceId service, TaskSlot taskSlot) {}
 
   /** Starts without containers. New containers are labelled with this node. */
   SimContainers(NodeId node) {

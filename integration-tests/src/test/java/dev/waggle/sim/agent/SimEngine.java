@@ -366,7 +366,7 @@ public final class SimEngine {
             task.id(),
             "c" + host.name() + made++,
             new SimContainers.Slot(
-                task.serviceId().orElseThrow(), world.invariants().placeOf(task)),
+                task.serviceId().orElseThrow(), world.invariants().taskSlotOf(task)),
             task.jobIteration().isPresent()
                 && !imageOf(local).startsWith(LASTING)
                 && Flaw.of(imageOf(local)) == Flaw.NONE));
@@ -391,7 +391,8 @@ public final class SimEngine {
     }
     List<TaskId> foreign =
         containers.running().stream().filter(it -> !containers.isOwn(it)).toList();
-    if (host.volumes().hasTwin(task.assigned(), foreign) && !world.has(Bug.TWIN_NOT_AWAITED)) {
+    if (host.volumes().hasDuplicate(task.assigned(), foreign)
+        && !world.has(Bug.DUPLICATE_NOT_AWAITED)) {
       return StepOutcome.temporary("a former node's container still writes the data");
     }
     if (world.faults().strikes(Fault.START_FAILED)) {

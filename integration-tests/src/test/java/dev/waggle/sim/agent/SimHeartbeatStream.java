@@ -38,9 +38,9 @@ final class SimHeartbeatStream {
   }
 
   /** Returns false if the stream is reset, so the heartbeat must be sent as a request. */
-  boolean send(Heartbeat beat) {
+  boolean send(Heartbeat heartbeat) {
     if (!reset) {
-      unsent.add(writer.write(beat));
+      unsent.add(writer.write(heartbeat));
       if (unsent.size() == 1) {
         world.queue().after(world.network().delay(), () -> transmit(FIRST_RETRY));
       }

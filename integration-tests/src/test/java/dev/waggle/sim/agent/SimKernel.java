@@ -62,12 +62,13 @@ public final class SimKernel {
   }
 
   /** Corrects and plans the table as the real agent does. */
-  public void apply(DesiredNetworks told, Set<String> ended, boolean blind) {
+  public void apply(DesiredNetworks told, Set<String> ended, boolean engineUnreachable) {
     onDisk = Optional.of(told);
     if (told.table().nodes().stream().noneMatch(node -> node.id().equals(told.self()))) {
       return;
     }
-    NetworkTable table = TableCorrections.withBestMembers(told, ended, blind, PeerProbes.UNKNOWN);
+    NetworkTable table =
+        TableCorrections.withBestMembers(told, ended, engineUnreachable, PeerProbes.UNKNOWN);
     MeshPlan plan = MeshPlan.of(told.with(table));
     leads = new HashMap<>();
     balanced = new HashMap<>();
@@ -82,7 +83,7 @@ public final class SimKernel {
       Set<String> targets = new TreeSet<>();
       for (ServiceRow.Presence on : service.networks()) {
         on.vip().ifPresent(vip -> lead(vnis, on.network(), vip, service.id()));
-        plan.virtuals().stream()
+        plan.virtualIps().stream()
             .filter(one -> one.network().equals(on.network()))
             .filter(one -> on.vip().equals(Optional.of(one.ip())))
             .forEach(one -> targets.addAll(one.targets()));

@@ -69,10 +69,11 @@ public final class SimLocalVolumes {
     }
     for (LocalData data : LocalData.of(task.serviceName(), task.spec(), task.task().slot())) {
       if (!has(data.source()) && guard.expected().contains(data.key())) {
-        return Optional.of(FrozenText.PINNED.text(data.shown()) + FrozenText.DATA_GONE.text());
+        return Optional.of(
+            FrozenText.PINNED.text(data.kindAndName()) + FrozenText.DATA_GONE.text());
       }
       if (guard.pinned().contains(data.key()) && isOldCopy(data.source())) {
-        return Optional.of(FrozenText.PINNED.text(data.shown()) + FrozenText.OLD_COPY.text());
+        return Optional.of(FrozenText.PINNED.text(data.kindAndName()) + FrozenText.OLD_COPY.text());
       }
     }
     return Optional.empty();
@@ -168,7 +169,7 @@ public final class SimLocalVolumes {
   }
 
   /** Whether the agent's guard lets the task wait for one of these containers of other nodes. */
-  boolean hasTwin(AssignedTask task, List<TaskId> foreign) {
+  boolean hasDuplicate(AssignedTask task, List<TaskId> foreign) {
     List<String> pinned =
         task.data().filter(guard -> !guard.mayShare()).map(DataGuard::pinned).orElse(List.of());
     for (UsedMount mount : written(task.id())) {
@@ -180,7 +181,7 @@ public final class SimLocalVolumes {
                       written(other).stream()
                           .filter(its -> its.source().equals(mount.source()))
                           .map(its -> identity(other, its.target())))
-              .anyMatch(other -> own.isTwinOf(other) || own.mayBeRenamed(other))) {
+              .anyMatch(other -> own.isDuplicateOf(other) || own.mayBeRenamed(other))) {
         return true;
       }
     }

@@ -1,6 +1,6 @@
 package dev.waggle.sim.agent;
 
-import dev.waggle.agent.core.node.EpochSteering;
+import dev.waggle.agent.core.node.EpochFollower;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.session.SessionAction;
 import dev.waggle.agent.core.session.SessionStepper;
@@ -12,12 +12,12 @@ import dev.waggle.model.usage.UsageReport;
 import dev.waggle.protocol.AgentMessage.Heartbeat;
 import dev.waggle.protocol.AgentMessage.Hello;
 import dev.waggle.protocol.AgentMessage.Statuses;
-import dev.waggle.protocol.Farewell;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.RestoredManager;
 import dev.waggle.protocol.SessionId;
+import dev.waggle.protocol.StopNotice;
 import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.Descriptions;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /** Runs an agent's {@link SessionStepper} and {@link StatusReporter} in virtual time. */
 final class SimSession {
   private static final String PORT = ":2377";
-  private static final long BEAT_AGAIN = 50;
+  private static final long HEARTBEAT_AGAIN = 50;
 
   private final Simulation world;
   private final SimHost host;
@@ -52,7 +52,7 @@ final class SimSession {
   private Optional<NodeIdentity> knownAs = Optional.empty();
   private List<ManagerAddress> known = List.of();
   private List<ManagerAddress> knownBeforeSession = List.of();
-  private Optional<SimHeartbeatStream> beats = Optional.empty();
+  private Optional<SimHeartbeatStream> heartbeats = Optional.empty();
   private int attempt;
   private long nextSample = Long.MIN_VALUE;
   private Set<TaskId> sampled = Set.of();
@@ -89,11 +89,11 @@ final class SimSession {
   /** Runs all due actions and sets a timer for the next. */
   private void step() {
     SessionAction next = stepper.next(host.millis());
-    while (next instanceof SessionAction.Connect || next instanceof SessionAction.Beat) {
+    while (next instanceof SessionAction.Connect || next instanceof SessionAction.SendHeartbeat) {
       if (next instanceof SessionAction.Connect) {
         connect();
       } else {
-        beat(session.orElseThrow(), true);
+        heartbeat(session.orElseThrow(), true);
       }
       next = stepper.next(host.millis());
     }
@@ -104,7 +104,7 @@ final class SimSession {
 
   private void connect() {
     int mine = ++attempt;
-    EpochSteering.Choice choice = agent.steer();
+    EpochFollower.Choice choice = agent.steer();
     List<ManagerAddress> candidates =
         Stream.concat(
                 known().stream(), host.rejoin().called().map(RestoredManager::manager).stream())
@@ -166,8 +166,8 @@ final class SimSession {
 
   /** Returns the known managers. A changed identity adds its own to the leader's list. */
   private List<ManagerAddress> known() {
-    if (!host.home().identity().equals(knownAs)) {
-      knownAs = host.home().identity();
+    if (!host.dataDirectory().identity().equals(knownAs)) {
+      knownAs = host.dataDirectory().identity();
       known = host.knownManagers();
     }
     return known;
@@ -200,7 +200,7 @@ final class SimSession {
   private void opened(Session open, ManagerMessage.SessionStarted started) {
     session = Optional.of(open);
     // Every third session sends requests, as a relayed one or that of an older agent does.
-    beats =
+    heartbeats =
         Optional.of(new SimHeartbeatStream(world, host, open.manager(), open.id()))
             .filter(any -> started.heartbeatStream() && open.id().toString().hashCode() % 3 != 0);
     stepper.onOpened(started.heartbeatPeriod(), host.millis());
@@ -288,8 +288,8 @@ final class SimSession {
   }
 
   /** Sends a heartbeat. With {@code again} it retries once, as the real agent does. */
-  private void beat(Session open, boolean again) {
-    Heartbeat beat =
+  private void heartbeat(Session open, boolean again) {
+    Heartbeat heartbeat =
         new Heartbeat(
                 tasks.sequence(),
                 tasks.refusingFence(),
@@ -303,7 +303,8 @@ final class SimSession {
             .withImages(host.engine().images().question())
             .withTimeout(SessionStepper.timeout(agent.table().nodes()))
             .withUsage(sample());
-    if (attempt == open.attempt() && beats.filter(stream -> stream.send(beat)).isPresent()) {
+    if (attempt == open.attempt()
+        && heartbeats.filter(stream -> stream.send(heartbeat)).isPresent()) {
       stepper.heartbeatDone(host.millis());
       return;
     }
@@ -314,14 +315,14 @@ final class SimSession {
             return;
           }
           if (!answered && again) {
-            host.later(BEAT_AGAIN, () -> beat(open, false));
+            host.later(HEARTBEAT_AGAIN, () -> heartbeat(open, false));
           } else {
             stepper.heartbeatDone(host.millis());
             step();
           }
         };
-    host.later(withLeeway(SessionStepper.BEAT_TIMEOUT), () -> beaten.accept(false));
-    byte[] bytes = Wire.of(beat);
+    host.later(withLeeway(SessionStepper.HEARTBEAT_TIMEOUT), () -> beaten.accept(false));
+    byte[] bytes = Wire.of(heartbeat);
     world
         .network()
         .request(
@@ -358,8 +359,8 @@ final class SimSession {
   }
 
   /** Sends an extra heartbeat at once. */
-  void beatNow() {
-    session.ifPresent(open -> beat(open, false));
+  void heartbeatNow() {
+    session.ifPresent(open -> heartbeat(open, false));
   }
 
   private Optional<String> notReady() {
@@ -416,9 +417,9 @@ final class SimSession {
   }
 
   /** Announces a stop or leave. Retries until it is committed or no manager is left. */
-  void farewell(Farewell why, Runnable done) {
+  void stopNotice(StopNotice why, Runnable done) {
     Runnable again =
-        () -> host.later(SessionStepper.FAREWELL_RETRY_MILLIS, () -> farewell(why, done));
+        () -> host.later(SessionStepper.STOP_NOTICE_RETRY_MILLIS, () -> stopNotice(why, done));
     if (stepper.isClosed() || stepper.managersAreGone()) {
       done.run();
     } else if (session.isEmpty()) {

@@ -2,7 +2,7 @@ package dev.waggle.sim.agent;
 
 import dev.waggle.agent.core.lease.AddressUse;
 import dev.waggle.agent.core.lease.AttachAnswer;
-import dev.waggle.agent.core.lease.LeaseBook;
+import dev.waggle.agent.core.lease.LeaseTracker;
 import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.IdleNetworks;
 import dev.waggle.model.id.NetworkId;
@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** An agent's {@link LeaseBook}, with a client that creates standalone containers. */
+/** An agent's {@link LeaseTracker}, with a client that creates standalone containers. */
 public final class SimStandaloneContainers {
   private static final long POLL = 250;
   private static final long CREATE_TAKES = 1_500;
@@ -26,7 +26,7 @@ public final class SimStandaloneContainers {
   private final Simulation world;
   private final SimHost host;
   private final Supplier<Optional<DesiredNetworks>> desired;
-  private final LeaseBook book = new LeaseBook();
+  private final LeaseTracker tracker = new LeaseTracker();
 
   SimStandaloneContainers(
       Simulation world, SimHost host, Supplier<Optional<DesiredNetworks>> desired) {
@@ -37,12 +37,12 @@ public final class SimStandaloneContainers {
 
   /** Creates a container on the network. {@code ticket} must be unique in the simulation. */
   public void create(String ticket, NetworkId network) {
-    book.open(ticket, new Attach(network.value(), Optional.empty(), Step.CREATE), world.now());
+    tracker.open(ticket, new Attach(network.value(), Optional.empty(), Step.CREATE), world.now());
     await(ticket, network);
   }
 
   private void await(String ticket, NetworkId network) {
-    AttachAnswer admission = book.decide(ticket, desired.get(), true, world.now());
+    AttachAnswer admission = tracker.decide(ticket, desired.get(), true, world.now());
     if (admission instanceof AttachAnswer.Granted granted) {
       host.later(
           CREATE_TAKES,
@@ -50,7 +50,7 @@ public final class SimStandaloneContainers {
             granted
                 .ip()
                 .ifPresent(ip -> host.standaloneAddresses().add(MemberRow.Address.of(network, ip)));
-            book.complete(ticket);
+            tracker.complete(ticket);
           });
     } else if (admission instanceof AttachAnswer.Waiting) {
       host.later(POLL, () -> await(ticket, network));
@@ -63,10 +63,10 @@ public final class SimStandaloneContainers {
         .flatMap(
             told -> {
               Map<NetworkId, AddressUse> found = new HashMap<>();
-              LeaseBook.networksOf(told).forEach(row -> found.put(row.id(), tenancy(row)));
-              book.onListed(found, book.finishedTickets(world.now()));
-              return book.claims(
-                  IdleNetworks.marked(told, book.awaitedNetworks()), Optional.of(told));
+              LeaseTracker.networksOf(told).forEach(row -> found.put(row.id(), tenancy(row)));
+              tracker.onListed(found, tracker.finishedTickets(world.now()));
+              return tracker.claims(
+                  IdleNetworks.marked(told, tracker.awaitedNetworks()), Optional.of(told));
             });
   }
 

@@ -32,7 +32,7 @@ public final class SimTable {
   private long applied;
   private Optional<DesiredNetworks> desired = Optional.empty();
   private Set<String> ended = Set.of();
-  private boolean blind;
+  private boolean engineUnreachable;
 
   SimTable(Simulation world, SimHost host) {
     this.world = world;
@@ -58,17 +58,17 @@ public final class SimTable {
   }
 
   /** Corrects the table with local facts: ended tasks, and whether the engine is unusable. */
-  void correct(Set<String> nowEnded, boolean nowBlind) {
-    if (!nowEnded.equals(ended) || nowBlind != blind) {
+  void correct(Set<String> nowEnded, boolean nowUnreachable) {
+    if (!nowEnded.equals(ended) || nowUnreachable != engineUnreachable) {
       ended = nowEnded;
-      blind = nowBlind;
+      engineUnreachable = nowUnreachable;
       apply(desired);
     }
   }
 
   private void apply(Optional<DesiredNetworks> told) {
     desired = told;
-    desired.ifPresent(one -> host.kernel().apply(one, ended, blind));
+    desired.ifPresent(one -> host.kernel().apply(one, ended, engineUnreachable));
   }
 
   /** The digest for a session. Unlike a real agent it offers a small table, too. */

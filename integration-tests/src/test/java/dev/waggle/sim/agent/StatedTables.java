@@ -37,7 +37,8 @@ public final class StatedTables {
 
   /** Compares a table with the state. All tasks are on ingress, so each node has them all. */
   private static boolean fits(NetworkTable table, ClusterState state, NodeId node) {
-    Set<NetworkId> networks = new TreeSet<>(state.holdings().onAllNodes().keys().toList());
+    Set<NetworkId> networks =
+        new TreeSet<>(state.allocations().overlaysOnAllNodes().keys().toList());
     state
         .tasksOn(node)
         .forEach(task -> task.attachmentsOrEmpty().forEach(on -> networks.add(on.network().id())));
@@ -48,7 +49,7 @@ public final class StatedTables {
                 task ->
                     task.key()
                         + addresses(task).stream().map(Ipv4::withoutLength).toList()
-                        + MemberRow.Duty.SERVING)
+                        + MemberRow.TrafficState.SERVING)
             .toList();
     return table.networks().stream().map(NetworkRow::id).toList().equals(List.copyOf(networks))
         && table.nodes().stream()
@@ -69,7 +70,7 @@ public final class StatedTables {
                 row ->
                     row.id()
                         + row.addresses().stream().map(MemberRow.Address::ip).toList()
-                        + row.duty())
+                        + row.trafficState())
             .toList()
             .equals(members);
   }

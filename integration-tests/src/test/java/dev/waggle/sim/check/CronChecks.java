@@ -7,7 +7,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.object.service.JobStatus;
-import dev.waggle.sim.check.PolicyChecks.Met;
+import dev.waggle.sim.check.PolicyChecks.Situation;
 import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.world.Operator;
 import dev.waggle.sim.world.Simulation;
@@ -25,7 +25,7 @@ final class CronChecks implements PolicyCheck {
   private static final long NOTICED_WITHIN = 62_000;
 
   private final Simulation world;
-  private final Set<Met> met;
+  private final Set<Situation> reached;
   private final Map<ServiceId, Set<Instant>> begun = new HashMap<>();
 
   /** Instants up to this one have run, were skipped, or are older than the schedule. */
@@ -34,9 +34,9 @@ final class CronChecks implements PolicyCheck {
   /** Each job's iteration in the backup. The lost swarm may have finished that run. */
   private final Map<ServiceId, Long> restored = new HashMap<>();
 
-  CronChecks(Simulation world, Set<Met> met) {
+  CronChecks(Simulation world, Set<Situation> reached) {
     this.world = world;
-    this.met = met;
+    this.reached = reached;
   }
 
   private static String schedule(Service job) {
@@ -83,7 +83,7 @@ final class CronChecks implements PolicyCheck {
                             && !old.previousSpec().equals(Optional.of(job.spec())))
                 .isPresent();
     if (forced) {
-      met.add(Met.RUN_FORCED);
+      reached.add(Situation.RUN_FORCED);
     }
     if (runs > (forced ? 1 : 0)) {
       begins(step, job);
@@ -98,7 +98,7 @@ final class CronChecks implements PolicyCheck {
             job,
             "skips a run without a reason");
         settle(job, past.due());
-        met.add(Met.RUN_SKIPPED);
+        reached.add(Situation.RUN_SKIPPED);
       }
     }
   }
@@ -121,7 +121,7 @@ final class CronChecks implements PolicyCheck {
             .anyMatch(task -> !task.state().isTerminal());
     require(!(overlaps && skips(job)), job, "begins a run before the last has ended");
     settle(job, due);
-    met.add(Met.RUN_BEGUN);
+    reached.add(Situation.RUN_BEGUN);
   }
 
   private static boolean skips(Service job) {

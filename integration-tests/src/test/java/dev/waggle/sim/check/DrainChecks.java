@@ -9,7 +9,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.TaskMove;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.sim.check.PolicyChecks.Met;
+import dev.waggle.sim.check.PolicyChecks.Situation;
 import dev.waggle.sim.manager.SimManager;
 import java.time.Instant;
 import java.util.HashMap;
@@ -24,15 +24,15 @@ final class DrainChecks implements PolicyCheck {
   private static final long LIMIT = MoveSupervisor.DRAIN_TIMEOUT.toMillis();
 
   private final Invariants invariants;
-  private final Set<Met> met;
+  private final Set<Situation> reached;
   private final Map<NodeId, Long> drainedSince = new TreeMap<>();
 
   /** When a task's move began anew, for another spec or because its target was gone. */
   private final Map<TaskId, Long> renewed = new HashMap<>();
 
-  DrainChecks(Invariants invariants, Set<Met> met) {
+  DrainChecks(Invariants invariants, Set<Situation> reached) {
     this.invariants = invariants;
-    this.met = met;
+    this.reached = reached;
   }
 
   @Override
@@ -89,11 +89,11 @@ final class DrainChecks implements PolicyCheck {
     Optional<Task> next =
         beside.stream().findFirst().flatMap(was -> step.after().tasks().get(was.id()));
     if (next.filter(Step::serves).isPresent()) {
-      met.add(Met.DRAIN_FINISHED);
+      reached.add(Situation.DRAIN_FINISHED);
     } else if (step.now() - drainedSince.getOrDefault(old.nodeId().orElseThrow(), 0L) >= LIMIT
         || next.filter(task -> step.now() - task.bookkeeping().createdAtMillis() >= LIMIT)
             .isPresent()) {
-      met.add(Met.DRAIN_OVERDUE);
+      reached.add(Situation.DRAIN_OVERDUE);
     } else {
       invariants.require(
           next.filter(task -> task.state().isTerminal()).isPresent()

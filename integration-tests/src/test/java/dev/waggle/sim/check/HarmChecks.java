@@ -3,7 +3,7 @@ package dev.waggle.sim.check;
 import static dev.waggle.sim.check.ReleaseFacts.image;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.FailureAction;
@@ -69,11 +69,12 @@ public final class HarmChecks implements PolicyCheck {
   }
 
   static SimContainers.Slot slotOf(Service service, Task task) {
-    return new SimContainers.Slot(service.id(), Place.of(service, task));
+    return new SimContainers.Slot(service.id(), TaskSlot.of(service, task));
   }
 
   private static Stream<Task> inPlaceOf(ClusterState state, Service service, Task task) {
-    return Place.of(service, task).tasks(state, service.id()).stream().filter(Invariants::wanted);
+    return TaskSlot.of(service, task).tasks(state, service.id()).stream()
+        .filter(Invariants::wanted);
   }
 
   private void replaced(Step step, Service service, Task old, Task next) {

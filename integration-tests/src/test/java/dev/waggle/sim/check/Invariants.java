@@ -7,7 +7,7 @@ import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Table;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Node;
@@ -224,9 +224,9 @@ public final class Invariants {
             + " "
             + task.jobIteration()
             + " "
-            + placeOf(task);
+            + taskSlotOf(task);
     Set<TaskId> made = attempts.computeIfAbsent(slot, key -> new TreeSet<>());
-    if (task.bookkeeping().trial().isPresent()) {
+    if (task.bookkeeping().monitorPeriod().isPresent()) {
       made.clear(); // each update tries the slot anew
     }
     made.add(task.id());
@@ -267,10 +267,10 @@ public final class Invariants {
       return;
     }
     Optional<Service> service = task.serviceId().flatMap(newest.services()::get);
-    Place place = placeOf(task);
+    TaskSlot taskSlot = taskSlotOf(task);
     List<Task> live =
         newest.tasksOf(task.serviceId().orElseThrow()).stream()
-            .filter(other -> placeOf(other).equals(place) && wanted(other))
+            .filter(other -> taskSlotOf(other).equals(taskSlot) && wanted(other))
             // The next run of a migration waits without a node while the last one finishes.
             .filter(
                 other ->
@@ -288,7 +288,7 @@ public final class Invariants {
             || oneFollowsTheOther
             || isMove(live)
             || isMove(live.stream().filter(t -> !Step.isUnplacedUpdate(t)).toList()),
-        () -> live.size() + " tasks are wanted in slot " + place);
+        () -> live.size() + " tasks are wanted in slot " + taskSlot);
   }
 
   private static boolean isMove(List<Task> live) {
@@ -305,11 +305,11 @@ public final class Invariants {
   }
 
   /** Returns the task's slot or node. Assumes a slot if its service no longer exists. */
-  public Place placeOf(Task task) {
+  public TaskSlot taskSlotOf(Task task) {
     return task.serviceId()
         .flatMap(newest.services()::get)
-        .map(service -> Place.of(service, task))
-        .orElseGet(() -> Place.inSlot(task.slot()));
+        .map(service -> TaskSlot.of(service, task))
+        .orElseGet(() -> TaskSlot.inSlot(task.slot()));
   }
 
   /** Returns whether the task is neither told to stop nor a completed job task. */
@@ -321,7 +321,7 @@ public final class Invariants {
     long wanted =
         newest.tasksOf(service.id()).stream()
             .filter(Invariants::wanted)
-            .map(this::placeOf)
+            .map(this::taskSlotOf)
             .distinct()
             .count();
     long allowed = allowed(service.spec().modeOrDefault());

@@ -83,7 +83,8 @@ public final class LifecycleChecks {
   /** A member must never show "inactive": scripts would init, and the gate hide the swarm. */
   public void showsMembership(SimHost host, SimNode node) {
     require(
-        host.home().identity().isEmpty() || node.shown().state() != LocalSwarm.State.INACTIVE,
+        host.dataDirectory().identity().isEmpty()
+            || node.swarmInfo().state() != LocalSwarm.State.INACTIVE,
         host + " is a member and looks inactive");
   }
 
@@ -124,7 +125,7 @@ public final class LifecycleChecks {
 
   private Optional<String> unexplained(SimHost host) {
     SimNode node = host.node().orElseThrow();
-    LocalSwarm shown = node.shown();
+    LocalSwarm shown = node.swarmInfo();
     String state = node.state().getClass().getSimpleName();
     if (node.state() instanceof LocalNodeState.Transient
         || (shown.state() == LocalSwarm.State.PENDING && shown.warnings().isEmpty())) {
@@ -138,7 +139,7 @@ public final class LifecycleChecks {
 
   /** Checks that a node that knows a working manager of its epoch has its listed role. */
   private boolean isAsListed(SimHost host, SimNode node) {
-    Optional<SimLog> log = host.home().identity().map(self -> world.logOf(self.epoch()));
+    Optional<SimLog> log = host.dataDirectory().identity().map(self -> world.logOf(self.epoch()));
     Optional<Node> listed =
         log.filter(own -> knowsAVoter(host, own))
             .filter(
@@ -155,7 +156,7 @@ public final class LifecycleChecks {
         ? node.state() instanceof Worker
         : claim.isEmpty()
             || (node.state() instanceof Manager
-                && claim.equals(host.home().raftId())
+                && claim.equals(host.dataDirectory().raftId())
                 && log.get().group().votesNow(host));
   }
 

@@ -1,6 +1,6 @@
 package dev.waggle.sim.check;
 
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import java.util.Set;
@@ -31,6 +31,6 @@ record LimitChecks(Invariants invariants) implements PolicyCheck {
   }
 
   private static boolean isShuttingDown(Step step, Task task) {
-    return NodeStanding.isShuttingDown(step.after(), task.nodeId().orElseThrow());
+    return NodeConditions.isShuttingDown(step.after(), task.nodeId().orElseThrow());
   }
 }

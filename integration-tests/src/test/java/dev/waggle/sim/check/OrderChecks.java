@@ -8,7 +8,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
-import dev.waggle.sim.check.PolicyChecks.Met;
+import dev.waggle.sim.check.PolicyChecks.Situation;
 import dev.waggle.sim.manager.SimManager;
 import java.time.Instant;
 import java.util.Arrays;
@@ -30,7 +30,7 @@ final class OrderChecks implements PolicyCheck {
   private static final long LATER = 60_000;
 
   private final Invariants invariants;
-  private final Set<Met> met;
+  private final Set<Situation> reached;
   private final Set<Release> known = new HashSet<>();
   private final Set<Release> cleared = new HashSet<>();
 
@@ -62,9 +62,9 @@ final class OrderChecks implements PolicyCheck {
     }
   }
 
-  OrderChecks(Invariants invariants, Set<Met> met) {
+  OrderChecks(Invariants invariants, Set<Situation> reached) {
     this.invariants = invariants;
-    this.met = met;
+    this.reached = reached;
   }
 
   private static String image(TaskSpec task) {
@@ -211,7 +211,7 @@ final class OrderChecks implements PolicyCheck {
                               .startsWith("waits for " + stack(service) + "_"))
               .toList();
       if (service.hold().isPresent() || !waiting.isEmpty()) {
-        met.add(Met.SPEC_HELD);
+        reached.add(Situation.SPEC_HELD);
         long waited = idle.merge(service.id(), 1L, Long::sum) * PolicyChecks.POLL;
         // A lost proposal restarts the quiet period.
         invariants.require(

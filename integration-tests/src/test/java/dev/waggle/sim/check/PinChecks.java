@@ -7,7 +7,7 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.volume.Mount;
-import dev.waggle.sim.check.PolicyChecks.Met;
+import dev.waggle.sim.check.PolicyChecks.Situation;
 import dev.waggle.sim.world.SimHost;
 import java.time.Instant;
 import java.util.HashMap;
@@ -20,7 +20,7 @@ public final class PinChecks implements PolicyCheck {
   public static final String PIN = "dev.waggle.volume.";
 
   private final Invariants invariants;
-  private final Set<Met> met;
+  private final Set<Situation> reached;
 
   /** The node on which each volume has been written. */
   private final Map<String, NodeId> data = new HashMap<>();
@@ -30,9 +30,9 @@ public final class PinChecks implements PolicyCheck {
   /** A pinned task has one volume. */
   private record Use(String volume, NodeId node) {}
 
-  PinChecks(Invariants invariants, Set<Met> met) {
+  PinChecks(Invariants invariants, Set<Situation> reached) {
     this.invariants = invariants;
-    this.met = met;
+    this.reached = reached;
   }
 
   @Override
@@ -40,7 +40,7 @@ public final class PinChecks implements PolicyCheck {
     ClusterState state = step.after();
     uses.values().removeIf(use -> !state.nodes().contains(use.node()));
     if (data.values().removeIf(node -> !state.nodes().contains(node))) {
-      met.add(Met.PIN_GIVEN_UP);
+      reached.add(Situation.PIN_GIVEN_UP);
     }
     for (Task task : step.assigned()) {
       if (Step.label(step.serviceOf(task).orElseThrow(), "volumes").equals("pinned")) {
@@ -65,7 +65,7 @@ public final class PinChecks implements PolicyCheck {
             () -> "a task runs, and its node is not the one with the label: " + use);
       }
       if (task.status().err().orElse("").contains(" has volume ")) {
-        met.add(Met.PIN_AWAITED);
+        reached.add(Situation.PIN_AWAITED);
       }
     }
   }

@@ -16,7 +16,7 @@ public final class PolicyChecks {
   static final long POLL = 1_000;
 
   private final Simulation world;
-  private final Set<Met> met = EnumSet.noneOf(Met.class);
+  private final Set<Situation> reached = EnumSet.noneOf(Situation.class);
   private final RebalanceChecks rebalance;
   private final PinChecks pins;
   private final List<PolicyCheck> all;
@@ -24,7 +24,7 @@ public final class PolicyChecks {
   private long worksSince;
 
   /** Cases that must each occur in some run, or their invariants are untested. */
-  public enum Met {
+  public enum Situation {
     MOVE_FINISHED,
     MOVE_FAILED,
     DRAIN_FINISHED,
@@ -38,27 +38,27 @@ public final class PolicyChecks {
   }
 
   public PolicyChecks(Simulation world) {
-    this(world, met -> Stream.of(new OrderChecks(world.invariants(), met)));
+    this(world, reached -> Stream.of(new OrderChecks(world.invariants(), reached)));
   }
 
   /** For atomic deploys, which {@link OrderChecks} cannot judge: these checks take its place. */
   public static PolicyChecks with(Simulation world, PolicyCheck... own) {
-    return new PolicyChecks(world, met -> Stream.of(own));
+    return new PolicyChecks(world, reached -> Stream.of(own));
   }
 
-  private PolicyChecks(Simulation world, Function<Set<Met>, Stream<PolicyCheck>> own) {
+  private PolicyChecks(Simulation world, Function<Set<Situation>, Stream<PolicyCheck>> own) {
     this.world = world;
     Invariants invariants = world.invariants();
-    rebalance = new RebalanceChecks(invariants, met);
-    pins = new PinChecks(invariants, met);
+    rebalance = new RebalanceChecks(invariants, reached);
+    pins = new PinChecks(invariants, reached);
     all =
         Stream.concat(
-                own.apply(met),
+                own.apply(reached),
                 Stream.of(
                     rebalance,
-                    new DrainChecks(invariants, met),
+                    new DrainChecks(invariants, reached),
                     new LimitChecks(invariants),
-                    new CronChecks(world, met),
+                    new CronChecks(world, reached),
                     pins))
             .toList();
     all.forEach(invariants::add);
@@ -94,7 +94,7 @@ public final class PolicyChecks {
     return pins;
   }
 
-  public Set<Met> met() {
-    return met;
+  public Set<Situation> reached() {
+    return reached;
   }
 }

@@ -14,7 +14,7 @@ import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.UpdateOrder;
 import dev.waggle.model.task.TaskState;
-import dev.waggle.sim.check.PolicyChecks.Met;
+import dev.waggle.sim.check.PolicyChecks.Situation;
 import dev.waggle.sim.manager.SimManager;
 import java.time.Instant;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ public final class RebalanceChecks implements PolicyCheck {
   private static final long REST = 1_800_000;
 
   private final Invariants invariants;
-  private final Set<Met> met;
+  private final Set<Situation> reached;
   private final Map<NodeId, Long> steadySince = new HashMap<>();
   private final Map<TaskId, Long> runsSince = new HashMap<>();
   private final Map<ServiceId, Long> lastEnd = new HashMap<>();
@@ -50,9 +50,9 @@ public final class RebalanceChecks implements PolicyCheck {
     }
   }
 
-  RebalanceChecks(Invariants invariants, Set<Met> met) {
+  RebalanceChecks(Invariants invariants, Set<Situation> reached) {
     this.invariants = invariants;
-    this.met = met;
+    this.reached = reached;
   }
 
   @Override
@@ -131,7 +131,7 @@ public final class RebalanceChecks implements PolicyCheck {
           step.now() - runsSince.getOrDefault(was.id(), step.now()) >= monitor,
           "ends within the monitor period",
           was);
-      met.add(Met.MOVE_FINISHED);
+      reached.add(Situation.MOVE_FINISHED);
     }
     if (next.filter(RebalanceChecks::isMove).isEmpty()) {
       lastEnd.put(service.id(), step.now());
@@ -142,7 +142,7 @@ public final class RebalanceChecks implements PolicyCheck {
     // The entry that learns of a failure may remove the task, too.
     if (next.map(Step::hasFailed).orElse(!was.state().isBefore(TaskState.ASSIGNED))) {
       restsUntil.put(Spot.of(was), step.now() + REST);
-      met.add(Met.MOVE_FAILED);
+      reached.add(Situation.MOVE_FAILED);
     }
   }
 

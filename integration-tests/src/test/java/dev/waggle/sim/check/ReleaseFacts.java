@@ -106,7 +106,7 @@ public final class ReleaseFacts implements PolicyCheck {
 
   /**
    * Notes the slots that go to a new release without an update stopping a healthy task: those that
-   * did not serve when it began, and those whose old task is lost while the new one is on trial.
+   * did not serve when it began, and those whose old task is lost while the new one is monitored.
    */
   private void noteExposed(Step step) {
     for (Task task : step.put(Task.class)) {
@@ -132,7 +132,8 @@ public final class ReleaseFacts implements PolicyCheck {
               && before.stream()
                   .anyMatch(
                       other ->
-                          other.nodeId().isPresent() && other.bookkeeping().trial().isPresent()))) {
+                          other.nodeId().isPresent()
+                              && other.bookkeeping().monitorPeriod().isPresent()))) {
         if (Stream.concat(Stream.of(task), Step.beside(step.after(), task).stream())
             .anyMatch(one -> !Flaw.of(image(step.after(), one)).works())) {
           exposed.add(HarmChecks.slotOf(service, task));
@@ -221,7 +222,7 @@ public final class ReleaseFacts implements PolicyCheck {
   public long serving(String service) {
     return running(service).stream()
         .filter(Container::works)
-        .map(one -> world.invariants().placeOf(one.task()))
+        .map(one -> world.invariants().taskSlotOf(one.task()))
         .distinct()
         .count();
   }

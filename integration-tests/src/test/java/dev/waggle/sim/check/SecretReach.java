@@ -2,8 +2,8 @@ package dev.waggle.sim.check;
 
 import dev.waggle.agent.core.assign.AssignedWork;
 import dev.waggle.agent.core.content.ContentFault;
-import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.agent.core.content.TaskContent;
+import dev.waggle.agent.core.content.TaskInputs;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.TaskAction;
 import dev.waggle.model.api.RegistryAuth;
@@ -106,13 +106,13 @@ public final class SecretReach {
     if (!(action instanceof TaskAction.Start)) {
       return;
     }
-    NodeSupply supply =
-        new NodeSupply(
-            Optional.of(new NodeSupply.Facts(host.name(), "linux", "x86_64")),
+    TaskInputs taskInputs =
+        new TaskInputs(
+            Optional.of(new TaskInputs.Facts(host.name(), "linux", "x86_64")),
             work.secrets(),
             work.configs());
     try {
-      TaskContent.files(task.assigned(), supply);
+      TaskContent.files(task.assigned(), taskInputs);
     } catch (ContentFault fault) {
       world.invariants().require(false, host + " starts " + task.id() + ": " + fault.text());
     }

@@ -104,14 +104,14 @@ final class StartChecks {
     for (SimHost other : world.isLarge() ? hostsOfSlot(id) : world.hosts()) {
       boolean mayDiffer =
           wasDownSince(id, other) || wasDownSince(id, host) || isDown(other) || isGivenUp(host, id);
-      List<TaskId> twins =
+      List<TaskId> duplicates =
           other.containers().running().stream()
               .filter(task -> !task.equals(id) && other.containers().slotOf(task).equals(slot))
               .filter(task -> !overdue.contains(task) && other.containers().isOwn(task))
               .filter(task -> !isGivenUp(other, task) && !task.equals(movedFrom.get(id)))
               .toList();
       invariants.require(
-          twins.isEmpty() || mayDiffer || startsFirst(id),
+          duplicates.isEmpty() || mayDiffer || startsFirst(id),
           () ->
               "two containers of "
                   + slot
@@ -120,7 +120,7 @@ final class StartChecks {
                   + " on "
                   + host
                   + ", "
-                  + twins
+                  + duplicates
                   + " on "
                   + other);
     }

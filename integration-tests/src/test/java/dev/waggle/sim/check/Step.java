@@ -96,7 +96,7 @@ public record Step(ClusterState before, ClusterState after, List<ClusterEvent> e
 
   /** Whether an update has created the task, and found no node. A drain's move may pass it. */
   static boolean isUnplacedUpdate(Task task) {
-    return task.bookkeeping().trial().isPresent() && task.nodeId().isEmpty();
+    return task.bookkeeping().monitorPeriod().isPresent() && task.nodeId().isEmpty();
   }
 
   static boolean serves(Task task) {

@@ -3,8 +3,8 @@ package dev.waggle.sim.check;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.update.WaitMessage;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.NodeConditions;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -40,7 +40,11 @@ final class UpdateChecks {
             .filter(Invariants::wanted)
             .filter(task -> task.state().isBefore(TaskState.RUNNING))
             .filter(
-                task -> task.bookkeeping().trial().filter(t -> t.run() == run.number()).isPresent())
+                task ->
+                    task.bookkeeping()
+                        .monitorPeriod()
+                        .filter(t -> t.run() == run.number())
+                        .isPresent())
             .toList();
     starting.stream()
         .filter(task -> task.status().err().isPresent() && !replacesStoppedTask(task))
@@ -67,7 +71,7 @@ final class UpdateChecks {
   }
 
   private static String placeIn(UpdateRun run, Service service, Task task) {
-    return service.id() + "." + run.number() + "." + Place.of(service, task);
+    return service.id() + "." + run.number() + "." + TaskSlot.of(service, task);
   }
 
   /** Returns whether this task replaces one that could have stayed on its node. */
@@ -81,7 +85,7 @@ final class UpdateChecks {
                 old ->
                     RestartRule.wasEvicted(old)
                         || old.nodeId()
-                            .filter(node -> NodeStanding.losesTasks(state, node))
+                            .filter(node -> NodeConditions.losesTasks(state, node))
                             .isPresent())
             .isEmpty();
   }

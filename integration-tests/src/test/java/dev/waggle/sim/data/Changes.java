@@ -6,7 +6,7 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.VolumeMovePlan;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.sim.data.Machine.Standing;
+import dev.waggle.sim.data.Machine.Membership;
 import dev.waggle.sim.data.Project.Release;
 import dev.waggle.sim.world.Dice;
 import dev.waggle.sim.world.Operator;
@@ -26,7 +26,7 @@ final class Changes {
   private final Dice dice;
   private final Fleet fleet;
   private final RowChecks rows;
-  private final Set<Met> met;
+  private final Set<Situation> reached;
   private final Clients clients;
   private final SuccessorChecks successors;
   private final Project shop;
@@ -37,15 +37,15 @@ final class Changes {
   /** A move that has left an old copy. */
   record Move(String source, Machine from) {}
 
-  Changes(Operator operator, Fleet fleet, RowChecks rows, Set<Met> met) {
+  Changes(Operator operator, Fleet fleet, RowChecks rows, Set<Situation> reached) {
     this.world = operator.world();
     this.operator = operator;
     this.dice = world.workDice();
     this.fleet = fleet;
     this.rows = rows;
-    this.met = met;
-    clients = new Clients(operator, fleet, met);
-    successors = new SuccessorChecks(world, fleet.machines(), met);
+    this.reached = reached;
+    clients = new Clients(operator, fleet, reached);
+    successors = new SuccessorChecks(world, fleet.machines(), reached);
     shop = new Project("shop", dice);
     staging = shop.as("staging", dice);
     dice.oneOf(fleet.machines()).disk().fill(SETTINGS);
@@ -69,15 +69,15 @@ final class Changes {
 
   void deployStaging() {
     perhapsWatched(
-        () -> count(Met.SECOND_STACK, clients.deploy(staging, release(staging.db(), true))));
+        () -> count(Situation.SECOND_STACK, clients.deploy(staging, release(staging.db(), true))));
   }
 
-  /** Both clients survey the nodes before either deploys. */
+  /** Both clients scan the nodes for data before either deploys. */
   void deployAtOnce() {
     BooleanSupplier one = clients.prepare(shop, release(shop.db(), true));
     BooleanSupplier other = clients.prepare(staging, release(staging.db(), true));
     boolean first = one.getAsBoolean();
-    count(Met.DEPLOYED_AT_ONCE, other.getAsBoolean() && first);
+    count(Situation.DEPLOYED_AT_ONCE, other.getAsBoolean() && first);
   }
 
   void rename() {
@@ -87,7 +87,7 @@ final class Changes {
         () -> {
           if (clients.deploy(project, release(next, dice.chance(0.6)))) {
             project.rename(next);
-            met.add(Met.RENAMED);
+            reached.add(Situation.RENAMED);
           }
         });
   }
@@ -103,7 +103,7 @@ final class Changes {
   private void remove(Project project) {
     for (Service service : new Stack(world.state(), project.name()).services()) {
       operator.remove(service.name());
-      met.add(Met.STACK_REMOVED);
+      reached.add(Situation.STACK_REMOVED);
     }
   }
 
@@ -112,27 +112,27 @@ final class Changes {
     String host = dice.chance(0.2) ? "gone" : dice.oneOf(fleet.machines()).toString();
     Release release = new Release(shop.db(), ++releases, false, "node.hostname==" + host, "");
     watch(
-        Met.SPARED_FOR_CONSTRAINT,
-        () -> count(Met.CONSTRAINT_CHANGED, clients.deploy(shop, release)));
+        Situation.SPARED_FOR_CONSTRAINT,
+        () -> count(Situation.CONSTRAINT_CHANGED, clients.deploy(shop, release)));
   }
 
   /** Deploys what the nodes cannot start: they lack a directory, cannot pull, or are paused. */
   void deployInVain() {
-    List<SimHost> hosts = fleet.all(Standing.IN).stream().map(Machine::host).toList();
+    List<SimHost> hosts = fleet.all(Membership.IN).stream().map(Machine::host).toList();
     Release plain = release(shop.db(), false);
     switch ((int) dice.between(0, 2)) {
       case 0 -> {
         Release release = new Release(shop.db(), plain.number(), false, "", SETTINGS);
-        watch(Met.SPARED_FOR_DIRECTORY, () -> clients.deploy(shop, release));
+        watch(Situation.SPARED_FOR_DIRECTORY, () -> clients.deploy(shop, release));
       }
       case 1 -> {
         hosts.forEach(host -> host.engine().failPulls(true));
-        watch(Met.SPARED_FOR_IMAGE, () -> clients.deploy(shop, plain));
+        watch(Situation.SPARED_FOR_IMAGE, () -> clients.deploy(shop, plain));
         hosts.forEach(host -> host.engine().failPulls(false));
       }
       default -> {
         hosts.forEach(host -> operator.availability(host, Availability.PAUSE));
-        watch(Met.SPARED_ON_PAUSED_NODE, () -> clients.deploy(shop, plain));
+        watch(Situation.SPARED_ON_PAUSED_NODE, () -> clients.deploy(shop, plain));
         hosts.forEach(host -> operator.availability(host, Availability.ACTIVE));
       }
     }
@@ -145,13 +145,13 @@ final class Changes {
     }
     String source = dice.oneOf(rows.sources());
     List<Machine> targets =
-        fleet.all(Standing.IN).stream().filter(one -> !rows.hasNewest(one, source)).toList();
-    SimHost target = dice.oneOf(targets.isEmpty() ? fleet.all(Standing.IN) : targets).host();
+        fleet.all(Membership.IN).stream().filter(one -> !rows.hasNewest(one, source)).toList();
+    SimHost target = dice.oneOf(targets.isEmpty() ? fleet.all(Membership.IN) : targets).host();
     if (dice.chance(0.7)) {
       perhapsWatched(() -> move(source, target));
     } else {
       target.engine().failPulls(true);
-      watch(Met.SPARED_BY_MOVE, () -> move(source, target));
+      watch(Situation.SPARED_BY_MOVE, () -> move(source, target));
       target.engine().failPulls(false);
     }
   }
@@ -174,7 +174,7 @@ final class Changes {
           new SimulatedMove(operator, fleet, new Copier(world, fleet)).run(source, target.id());
 
       if (!done.items().isEmpty()) {
-        met.add(source.startsWith("/") ? Met.MOVED_BIND : Met.MOVED_VOLUME);
+        reached.add(source.startsWith("/") ? Situation.MOVED_BIND : Situation.MOVED_VOLUME);
         Machine from = fleet.named(done.from());
         done.items().forEach(item -> rows.moved(item, from, fleet.named(done.to())));
         moves.add(new Move(source, from));
@@ -184,7 +184,7 @@ final class Changes {
     }
   }
 
-  private void watch(Met ifSpared, Runnable change) {
+  private void watch(Situation ifSpared, Runnable change) {
     count(ifSpared, successors.spares(Project.DB_TARGET, change));
   }
 
@@ -197,9 +197,9 @@ final class Changes {
     }
   }
 
-  private void count(Met what, boolean happened) {
+  private void count(Situation what, boolean happened) {
     if (happened) {
-      met.add(what);
+      reached.add(what);
     }
   }
 }

@@ -33,14 +33,14 @@ final class Clients {
   private final Simulation world;
   private final Operator operator;
   private final Fleet fleet;
-  private final Set<Met> met;
+  private final Set<Situation> reached;
   private long builds;
 
-  Clients(Operator operator, Fleet fleet, Set<Met> met) {
+  Clients(Operator operator, Fleet fleet, Set<Situation> reached) {
     this.world = operator.world();
     this.operator = operator;
     this.fleet = fleet;
-    this.met = met;
+    this.reached = reached;
   }
 
   /** Returns whether the deploy was accepted. */
@@ -48,7 +48,7 @@ final class Clients {
     return prepare(project, release).getAsBoolean();
   }
 
-  /** Builds the images and surveys the nodes. The result submits the deploy. */
+  /** Builds the images and scans the nodes for data. The result submits the deploy. */
   BooleanSupplier prepare(Project project, Project.Release release) {
     boolean isOnNode = world.workDice().chance(0.5);
     String directory = isOnNode ? ON_NODE : IN_CI;
@@ -73,8 +73,8 @@ final class Clients {
       if (operator.call(what, command).refusal().isPresent()) {
         return false;
       }
-      met.add(isOnNode ? Met.DEPLOYED_FROM_NODE : Met.DEPLOYED_FROM_CI);
-      met.add(project.buildsDb() ? Met.BUILT_IMAGE : Met.PULLED_IMAGE);
+      reached.add(isOnNode ? Situation.DEPLOYED_FROM_NODE : Situation.DEPLOYED_FROM_CI);
+      reached.add(project.buildsDb() ? Situation.BUILT_IMAGE : Situation.PULLED_IMAGE);
       return true;
     };
   }

@@ -23,23 +23,23 @@ class DataLifeSimTest {
   private static final List<Map.Entry<Bug, String>> PLANTED =
       List.of(
           Map.entry(Bug.FAILED_PULL_CONFIRMED, SuccessorChecks.NO_SUCCESSOR),
-          Map.entry(Bug.TWIN_NOT_AWAITED, TwinChecks.TWINS),
+          Map.entry(Bug.DUPLICATE_NOT_AWAITED, DuplicateChecks.DUPLICATES),
           Map.entry(Bug.PINS_NOT_KEPT, RowChecks.OLDER_DATA),
           Map.entry(Bug.OLD_COPY_NOT_MARKED, RowChecks.OLD_COPY),
           Map.entry(Bug.FORMER_NODES_FORGOTTEN, DataLifeWorkload.DOES_NOT_RUN));
 
   @Test
   void no_sequence_of_procedures_loses_rows() {
-    Map<Met, Integer> runs = new EnumMap<>(Met.class);
+    Map<Situation, Integer> runs = new EnumMap<>(Situation.class);
     Seeds.tryShare(
         RUNS,
         seed ->
             new DataLifeWorkload(new Simulation(seed))
                 .run()
-                .forEach(met -> runs.merge(met, 1, Integer::sum)));
+                .forEach(reached -> runs.merge(reached, 1, Integer::sum)));
     System.out.println("runs by situation: " + runs);
     if (Seeds.areMany()) {
-      assertThat(runs).containsOnlyKeys(Met.values());
+      assertThat(runs).containsOnlyKeys(Situation.values());
     }
   }
 

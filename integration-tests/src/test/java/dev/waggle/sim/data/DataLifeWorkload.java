@@ -9,7 +9,7 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.sim.Workload;
 import dev.waggle.sim.agent.SimContainers;
 import dev.waggle.sim.agent.SimEngine;
-import dev.waggle.sim.data.Machine.Standing;
+import dev.waggle.sim.data.Machine.Membership;
 import dev.waggle.sim.world.Budgets;
 import dev.waggle.sim.world.Dice;
 import dev.waggle.sim.world.Operator;
@@ -31,7 +31,7 @@ final class DataLifeWorkload {
   private final Simulation world;
   private final Operator operator;
   private final Dice dice;
-  private final Set<Met> met = EnumSet.noneOf(Met.class);
+  private final Set<Situation> reached = EnumSet.noneOf(Situation.class);
   private final Fleet fleet;
   private final RowChecks rows;
   private final Changes changes;
@@ -43,14 +43,14 @@ final class DataLifeWorkload {
     this.world = world;
     this.dice = world.workDice();
     operator = new Operator(world);
-    fleet = new Fleet(operator, met);
-    rows = new RowChecks(world, fleet.machines(), met);
-    world.invariants().add(new TwinChecks(world, met));
-    changes = new Changes(operator, fleet, rows, met);
-    remedies = new Remedies(operator, fleet, rows, met);
+    fleet = new Fleet(operator, reached);
+    rows = new RowChecks(world, fleet.machines(), reached);
+    world.invariants().add(new DuplicateChecks(world, reached));
+    changes = new Changes(operator, fleet, rows, reached);
+    remedies = new Remedies(operator, fleet, rows, reached);
   }
 
-  Set<Met> run() {
+  Set<Situation> run() {
     changes.deployShop();
     linger();
     backUp();
@@ -64,7 +64,7 @@ final class DataLifeWorkload {
       linger();
     }
     settle();
-    return met;
+    return reached;
   }
 
   /** A step that is listed twice is drawn twice as often. */
@@ -98,7 +98,7 @@ final class DataLifeWorkload {
 
   /** Prefers a machine with data. */
   private void lose() {
-    List<Machine> workers = new ArrayList<>(fleet.all(Standing.IN));
+    List<Machine> workers = new ArrayList<>(fleet.all(Membership.IN));
     rows.sources().stream()
         .flatMap(rows::holders)
         .filter(List.copyOf(workers)::contains)
@@ -111,49 +111,50 @@ final class DataLifeWorkload {
     switch ((int) dice.between(0, 3)) {
       case 0 -> {
         fleet.wipe(machine);
-        met.add(Met.WIPED);
+        reached.add(Situation.WIPED);
       }
       case 1 -> {
         fleet.makeUnreachable(machine);
-        met.add(Met.UNREACHABLE);
+        reached.add(Situation.UNREACHABLE);
       }
       default -> {
         fleet.leave(machine);
-        met.add(Met.LEFT);
+        reached.add(Situation.LEFT);
       }
     }
   }
 
   private void bringBack() {
     if (dice.chance(0.2)) {
-      any(fleet.all(Standing.OUT)).ifPresent(fleet::reuseName);
+      any(fleet.all(Membership.OUT)).ifPresent(fleet::reuseName);
     } else {
       any(absentMachines()).ifPresent(fleet::bringBack);
     }
   }
 
   private List<Machine> absentMachines() {
-    return fleet.machines().stream().filter(machine -> !machine.is(Standing.IN)).toList();
+    return fleet.machines().stream().filter(machine -> !machine.is(Membership.IN)).toList();
   }
 
   private void remove(NodeId node) {
     fleet
         .remove(node, false)
         .ifPresentOrElse(
-            refusal -> met.add(Met.NODE_REMOVAL_REFUSED), () -> met.add(Met.NODE_REMOVED));
+            refusal -> reached.add(Situation.NODE_REMOVAL_REFUSED),
+            () -> reached.add(Situation.NODE_REMOVED));
   }
 
   private void giveUp(NodeId node) {
     rows.forces(node);
     fleet.remove(node, true);
-    met.add(Met.FORCED);
+    reached.add(Situation.FORCED);
   }
 
   /** Prefers data whose machine is absent. */
   private void reset() {
     List<String> lost =
         rows.sources().stream()
-            .filter(source -> rows.holders(source).noneMatch(one -> one.is(Standing.IN)))
+            .filter(source -> rows.holders(source).noneMatch(one -> one.is(Membership.IN)))
             .toList();
     any(lost.isEmpty() ? rows.sources() : lost).ifPresent(remedies::reset);
   }

@@ -16,7 +16,7 @@ import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
 import dev.waggle.sim.agent.SimAgent;
 import dev.waggle.sim.agent.SimEngine;
-import dev.waggle.sim.data.Machine.Standing;
+import dev.waggle.sim.data.Machine.Membership;
 import dev.waggle.sim.world.Budgets;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.Dice;
@@ -40,21 +40,21 @@ final class Fleet implements NodeDisks {
   private final Simulation world;
   private final Operator operator;
   private final Dice dice;
-  private final Set<Met> met;
+  private final Set<Situation> reached;
   private final List<Machine> machines = new ArrayList<>();
   private Machine manager;
   private int names;
   private boolean hasGoneBack;
 
-  Fleet(Operator operator, Set<Met> met) {
+  Fleet(Operator operator, Set<Situation> reached) {
     this.world = operator.world();
     this.operator = operator;
     this.dice = world.workDice();
-    this.met = met;
+    this.reached = reached;
     manager = add(world.swarm().init(nextName()));
-    manager.set(Standing.IN);
+    manager.set(Membership.IN);
     for (int i = 0; i < 2; i++) {
-      add(world.swarm().join(nextName(), Role.WORKER)).set(Standing.IN);
+      add(world.swarm().join(nextName(), Role.WORKER)).set(Membership.IN);
     }
     awaitSessions();
   }
@@ -72,8 +72,8 @@ final class Fleet implements NodeDisks {
     return machines;
   }
 
-  List<Machine> all(Standing standing) {
-    return machines.stream().filter(machine -> machine.is(standing)).toList();
+  List<Machine> all(Membership membership) {
+    return machines.stream().filter(machine -> machine.is(membership)).toList();
   }
 
   Machine named(String name) {
@@ -119,11 +119,11 @@ final class Fleet implements NodeDisks {
   /** {@code docker swarm leave --force}. */
   void leave(Machine machine) {
     SimHost host = machine.host();
-    machine.set(Standing.OUT);
+    machine.set(Membership.OUT);
     world.passUntil(
         Budgets.SESSION + 2 * SimEngine.SLOW_STOP_TAKES,
         () -> {
-          if (host.home().identity().isEmpty()) {
+          if (host.dataDirectory().identity().isEmpty()) {
             return host.containers().running().stream().noneMatch(host.containers()::isOwn);
           }
           if (host.node().filter(node -> node.unanswered().isEmpty()).isPresent()) {
@@ -145,7 +145,7 @@ final class Fleet implements NodeDisks {
   }
 
   void makeUnreachable(Machine machine) {
-    machine.set(Standing.UNREACHABLE);
+    machine.set(Membership.UNREACHABLE);
     if (dice.chance(0.5)) {
       world.trouble().powerOff(machine.host());
     } else {
@@ -155,22 +155,22 @@ final class Fleet implements NodeDisks {
 
   /** Brings the machine back as the node that it was, if possible, and else lets it join. */
   void bringBack(Machine machine) {
-    if (machine.is(Standing.UNREACHABLE)) {
+    if (machine.is(Membership.UNREACHABLE)) {
       world.trouble().plugIn(machine.host());
       if (!machine.host().isPowered()) {
         machine.host().powerOn();
       }
       if (machine.isNodeOf(world.state())) {
-        machine.set(Standing.IN);
-        met.add(Met.CAME_BACK);
+        machine.set(Membership.IN);
+        reached.add(Situation.CAME_BACK);
         return;
       }
       leave(machine);
     }
     world.trace().line("operator", "lets " + machine + " join");
     world.swarm().admit(machine.host(), Role.WORKER);
-    machine.set(Standing.IN);
-    met.add(Met.JOINED);
+    machine.set(Membership.IN);
+    reached.add(Situation.JOINED);
   }
 
   /** A machine with an empty disk joins under the host name of one that is out. */
@@ -179,7 +179,7 @@ final class Fleet implements NodeDisks {
       String name = former.host().name();
       wipe(former, nextName());
       bringBack(add(world.swarm().machine(name)));
-      met.add(Met.HOST_NAME_REUSED);
+      reached.add(Situation.HOST_NAME_REUSED);
     }
   }
 
@@ -189,7 +189,7 @@ final class Fleet implements NodeDisks {
         .state()
         .nodes()
         .keys()
-        .filter(id -> all(Standing.IN).stream().noneMatch(one -> one.host().id().equals(id)))
+        .filter(id -> all(Membership.IN).stream().noneMatch(one -> one.host().id().equals(id)))
         .toList();
   }
 
@@ -219,17 +219,17 @@ final class Fleet implements NodeDisks {
   /** The manager loses its data. The backup is restored on the same machine, or on another. */
   void restore(ClusterState backup, Runnable opened) {
     hasGoneBack = true;
-    if (dice.chance(0.5) && (!all(Standing.OUT).isEmpty() || machines.size() < MAX_MACHINES)) {
+    if (dice.chance(0.5) && (!all(Membership.OUT).isEmpty() || machines.size() < MAX_MACHINES)) {
       Machine lost = manager;
       manager =
-          all(Standing.OUT).stream()
+          all(Membership.OUT).stream()
               .findFirst()
               .orElseGet(() -> add(world.swarm().machine(nextName())));
       wipe(lost);
-      met.add(Met.RESTORED_ELSEWHERE);
+      reached.add(Situation.RESTORED_ELSEWHERE);
     } else {
       manager.become(world.swarm().reinstall(manager.host()));
-      met.add(Met.RESTORED_IN_PLACE);
+      reached.add(Situation.RESTORED_IN_PLACE);
     }
     SimHost host = manager.host();
     world.pass(dice.between(2_000, 20_000));
@@ -242,9 +242,9 @@ final class Fleet implements NodeDisks {
         Budgets.SESSION,
         () -> host.manager().filter(one -> one.appliedIndex() > 0).isPresent());
     world.goesOnWith(host.manager().orElseThrow());
-    manager.set(Standing.IN);
+    manager.set(Membership.IN);
     opened.run();
-    all(Standing.IN).stream().filter(one -> !one.isNodeOf(world.state())).forEach(this::leave);
+    all(Membership.IN).stream().filter(one -> !one.isNodeOf(world.state())).forEach(this::leave);
     for (StoredImage image : backup.images()) {
       operator.achieve(
           "copies " + image.key(),
@@ -260,25 +260,25 @@ final class Fleet implements NodeDisks {
   /** The swarm is lost, and has no backup. Most machines join a new one, with their containers. */
   void startAnew(Runnable opened) {
     hasGoneBack = true;
-    List<Machine> nodes = all(Standing.IN);
+    List<Machine> nodes = all(Membership.IN);
     nodes.forEach(this::wipe);
     world.swarm().initAnew(manager.host());
-    manager.set(Standing.IN);
+    manager.set(Membership.IN);
     opened.run();
     nodes.stream().filter(one -> one != manager && dice.chance(0.8)).forEach(this::bringBack);
-    met.add(Met.NEW_SWARM);
+    reached.add(Situation.NEW_SWARM);
   }
 
   void awaitSessions() {
     world.await(
-        "sessions of " + all(Standing.IN),
+        "sessions of " + all(Membership.IN),
         AWAITED_AFTER_RESTORE + 2 * Budgets.OTHER_EPOCH,
         () ->
             world
                 .leader()
                 .filter(
                     leader ->
-                        all(Standing.IN).stream()
+                        all(Membership.IN).stream()
                             .allMatch(one -> leader.connected().contains(one.host().id())))
                 .isPresent());
   }

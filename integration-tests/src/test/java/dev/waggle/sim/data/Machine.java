@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** A machine with its disk and engine. It is another node each time that it joins. */
 final class Machine {
-  enum Standing {
+  enum Membership {
     /** It works as a node of the swarm. */
     IN,
     /** It is a node, but is powered off or cut off. */
@@ -24,7 +24,7 @@ final class Machine {
 
   private final List<NodeId> ids = new ArrayList<>();
   private SimHost host;
-  private Standing standing = Standing.OUT;
+  private Membership membership = Membership.OUT;
 
   Machine(SimHost host) {
     become(host);
@@ -33,7 +33,7 @@ final class Machine {
   void become(SimHost next) {
     host = next;
     ids.add(next.id());
-    standing = Standing.OUT;
+    membership = Membership.OUT;
   }
 
   SimHost host() {
@@ -44,12 +44,12 @@ final class Machine {
     return host.volumes();
   }
 
-  boolean is(Standing so) {
-    return standing == so;
+  boolean is(Membership so) {
+    return membership == so;
   }
 
-  void set(Standing so) {
-    standing = so;
+  void set(Membership so) {
+    membership = so;
   }
 
   boolean hasBeen(NodeId node) {
@@ -58,7 +58,7 @@ final class Machine {
 
   /** Whether that swarm can ask it for its data, now or when it is reachable again. */
   boolean isNodeOf(ClusterState state) {
-    return standing != Standing.OUT && state.nodes().contains(host.id());
+    return membership != Membership.OUT && state.nodes().contains(host.id());
   }
 
   /** The running containers that write this volume or path. */

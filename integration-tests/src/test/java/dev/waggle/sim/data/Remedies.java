@@ -15,7 +15,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.sim.agent.SimEngine;
 import dev.waggle.sim.check.PinChecks;
-import dev.waggle.sim.data.Machine.Standing;
+import dev.waggle.sim.data.Machine.Membership;
 import dev.waggle.sim.world.Budgets;
 import dev.waggle.sim.world.Operator;
 import dev.waggle.sim.world.Simulation;
@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What an operator does to the data itself: resets it, removes old copies, or moves a pin. */
-record Remedies(Operator operator, Fleet fleet, RowChecks rows, Set<Met> met) {
+record Remedies(Operator operator, Fleet fleet, RowChecks rows, Set<Situation> reached) {
   /** {@code waggle volume reset}. */
   void reset(String source) {
     VolumeReset plan;
@@ -76,11 +76,11 @@ record Remedies(Operator operator, Fleet fleet, RowChecks rows, Set<Met> met) {
     world().trace().line("operator", "removes the old copy of " + source + " on " + machine);
     try {
       copies().remove(source, Optional.of(machine.host().id().value()), true, false);
-      met.add(Met.OLD_COPY_REMOVED);
+      reached.add(Situation.OLD_COPY_REMOVED);
     } catch (RejectedException refused) {
       world().trace().line("operator", "nothing is removed: " + refused.getMessage());
       if (rows.hasNewest(machine, source)) {
-        met.add(Met.CURRENT_COPY_KEPT);
+        reached.add(Situation.CURRENT_COPY_KEPT);
       }
     }
     rows.requireKept(source);
@@ -91,7 +91,7 @@ record Remedies(Operator operator, Fleet fleet, RowChecks rows, Set<Met> met) {
     for (String source : rows.sources()) {
       Machine holder = rows.holders(source).findFirst().orElse(null);
       if (holder != null
-          && holder.is(Standing.IN)
+          && holder.is(Membership.IN)
           && rows.isAmbiguous(source)
           && !RestoreHold.isActive(world().state())) {
         pin(LocalData.named(source));
@@ -116,7 +116,7 @@ record Remedies(Operator operator, Fleet fleet, RowChecks rows, Set<Met> met) {
     }
     operator.label(holder.host().id(), pin, Optional.of("here"));
     rows.pinnedByHand(data.source());
-    met.add(Met.PINNED_BY_HAND);
+    reached.add(Situation.PINNED_BY_HAND);
   }
 
   private CopyCommands copies() {

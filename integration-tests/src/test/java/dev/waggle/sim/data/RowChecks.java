@@ -34,7 +34,7 @@ final class RowChecks implements PolicyCheck {
 
   private final Simulation world;
   private final List<Machine> machines;
-  private final Set<Met> met;
+  private final Set<Situation> reached;
   private final Map<String, Newest> newest = new TreeMap<>();
 
   /** What each stack has last mounted at each target. A relative path depends on the client. */
@@ -77,10 +77,10 @@ final class RowChecks implements PolicyCheck {
     static final Whereabouts UNKNOWN = new Whereabouts(Map.of(), Map.of(), Map.of());
   }
 
-  RowChecks(Simulation world, List<Machine> machines, Set<Met> met) {
+  RowChecks(Simulation world, List<Machine> machines, Set<Situation> reached) {
     this.world = world;
     this.machines = machines;
-    this.met = met;
+    this.reached = reached;
     world.invariants().add(this);
     writeRows();
   }
@@ -178,12 +178,15 @@ final class RowChecks implements PolicyCheck {
       data.life++;
       data.isForgotten = true;
       if (!machine.disk().hasData(source)) {
-        met.add(Met.STARTED_EMPTY_WITH_CONSENT);
+        reached.add(Situation.STARTED_EMPTY_WITH_CONSENT);
       }
     } else if (data.row > 0
         && !machine.host().id().equals(data.writer)
         && machine.hasBeen(data.writer)) {
-      met.add(source.startsWith("/") ? Met.BIND_FOUND_ON_NEW_NODE : Met.VOLUME_FOUND_ON_NEW_NODE);
+      reached.add(
+          source.startsWith("/")
+              ? Situation.BIND_FOUND_ON_NEW_NODE
+              : Situation.VOLUME_FOUND_ON_NEW_NODE);
     }
     data.row = machine.disk().newestRow(source);
     data.writer = machine.host().id();
@@ -240,7 +243,7 @@ final class RowChecks implements PolicyCheck {
     Optional<Rejection> refusal = command.get();
     if (refusal.isEmpty()) {
       data.resetOn = Optional.of(node);
-      met.add(Met.RESET);
+      reached.add(Situation.RESET);
     } else if (!LeaderErrors.contains(refusal.get())) {
       data.isGivenUp &= wasGivenUp;
     }

@@ -23,16 +23,16 @@ final class SuccessorChecks implements PolicyCheck {
 
   private final Simulation world;
   private final List<Machine> machines;
-  private final Set<Met> met;
+  private final Set<Situation> reached;
   private final List<Server> watched = new ArrayList<>();
   private final List<Server> stopped = new ArrayList<>();
 
   private record Server(Machine machine, TaskId task, UsedMount mount) {}
 
-  SuccessorChecks(Simulation world, List<Machine> machines, Set<Met> met) {
+  SuccessorChecks(Simulation world, List<Machine> machines, Set<Situation> reached) {
     this.world = world;
     this.machines = machines;
-    this.met = met;
+    this.reached = reached;
     world.invariants().add(this);
   }
 
@@ -73,7 +73,7 @@ final class SuccessorChecks implements PolicyCheck {
                           old.mount().source(),
                           old.machine(),
                           Waiting.in(world.state())));
-      met.add(Met.SUCCESSOR_STARTED);
+      reached.add(Situation.SUCCESSOR_STARTED);
     }
     watched.clear();
     return !before.isEmpty() && servers().containsAll(before);
@@ -83,7 +83,7 @@ final class SuccessorChecks implements PolicyCheck {
     List<Server> servers = new ArrayList<>();
     for (Machine machine : machines) {
       for (TaskId task : machine.host().containers().running()) {
-        if (machine.is(Machine.Standing.IN) && machine.isToRun(world.state(), task)) {
+        if (machine.is(Machine.Membership.IN) && machine.isToRun(world.state(), task)) {
           machine.disk().written(task).forEach(it -> servers.add(new Server(machine, task, it)));
         }
       }

@@ -17,8 +17,8 @@ import dev.waggle.manager.core.membership.raft.RaftStartException;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Stage;
-import dev.waggle.protocol.RaftSeat;
-import dev.waggle.sim.lifecycle.SimHome.StoredLog;
+import dev.waggle.protocol.RaftMembership;
+import dev.waggle.sim.lifecycle.SimDataDirectory.StoredLog;
 import dev.waggle.sim.manager.SimLog;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.Fault;
@@ -103,26 +103,26 @@ public final class SimActions {
     } else if (action instanceof StartLog start) {
       startLog(start.identity(), start.how());
     } else if (action instanceof WriteLog write) {
-      SimLog log = world.logOf(host.home().identity().orElseThrow().epoch());
+      SimLog log = world.logOf(host.dataDirectory().identity().orElseThrow().epoch());
       log.beginWith(write.state());
       found(log, write.state());
     } else {
       world.lifecycle().changes(host, action);
-      host.home().change(action);
+      host.dataDirectory().change(action);
     }
   }
 
   private boolean findsNobody(StartLog start) {
-    RaftSeat seat = start.identity().raftMember().orElseThrow();
+    RaftMembership raftMembership = start.identity().raftMember().orElseThrow();
     SimLog log = world.logOf(start.identity().epoch());
-    return !seat.includesSelf()
-        && seat.voters().stream()
+    return !raftMembership.includesSelf()
+        && raftMembership.voters().stream()
             .flatMap(voter -> world.hostAt(voter.addr()).stream())
             .noneMatch(other -> other != host && log.lets(other, host));
   }
 
   private void startLog(NodeIdentity self, LogStart how) {
-    Optional<StoredLog> stored = host.home().log();
+    Optional<StoredLog> stored = host.dataDirectory().log();
     boolean mayBeEmpty =
         how == LogStart.EXISTING_OR_EMPTY
             || (how == LogStart.EXISTING && world.has(Bug.MISSING_LOG_TAKEN_FOR_NEW));
@@ -140,7 +140,7 @@ public final class SimActions {
     if (stored.isEmpty() && log.size() == 0) {
       found(log, ClusterState.empty());
     } else if (stored.isEmpty()) {
-      host.home().keep(new StoredLog(log, ClusterState.empty()));
+      host.dataDirectory().keep(new StoredLog(log, ClusterState.empty()));
     } else if (how == LogStart.FORCED && stored.get().of() != log) {
       log.beginWith(stored.get().of(), stored.get().applied().appliedIndex());
       found(log, stored.get().applied());
@@ -149,7 +149,7 @@ public final class SimActions {
   }
 
   private void found(SimLog log, ClusterState state) {
-    host.home().keep(new StoredLog(log, state));
+    host.dataDirectory().keep(new StoredLog(log, state));
     log.group().addVoter(host);
   }
 }

@@ -4,7 +4,7 @@ import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.membership.lifecycle.JoinAnswer;
-import dev.waggle.manager.core.membership.lifecycle.ManagerRoster;
+import dev.waggle.manager.core.membership.lifecycle.ManagerList;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Issued;
 import dev.waggle.manager.core.membership.lifecycle.Validity;
 import dev.waggle.manager.core.state.decision.Command;
@@ -15,7 +15,7 @@ import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.JoinGrant;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity.Listeners;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import dev.waggle.protocol.RenewGrant;
 import dev.waggle.sim.manager.SimLog;
 import dev.waggle.sim.manager.SimManager;
@@ -66,8 +66,8 @@ public record SimAdmission(Simulation world, SimManager leader, SimHost caller) 
                     signed.certificate(),
                     caller.listeners().advertise(),
                     log().epoch(),
-                    ManagerRoster.of(leader.state()).managers(),
-                    admitted.raftId().map(this::seat),
+                    ManagerList.of(leader.state()).managers(),
+                    admitted.raftId().map(this::raftMembership),
                     Optional.empty()),
                 signed,
                 caller.listeners()),
@@ -92,8 +92,8 @@ public record SimAdmission(Simulation world, SimManager leader, SimHost caller) 
                     signed.certificate(),
                     signed.root(),
                     log().epoch(),
-                    ManagerRoster.of(leader.state()).managers(),
-                    kept.raftId().map(this::seat),
+                    ManagerList.of(leader.state()).managers(),
+                    kept.raftId().map(this::raftMembership),
                     Optional.empty(),
                     OptionalLong.of(kept.demotedEpoch().orElse(0))),
                 signed,
@@ -102,26 +102,29 @@ public record SimAdmission(Simulation world, SimManager leader, SimHost caller) 
   }
 
   /** Raft adds only a learner that answers and has the log. */
-  void takeSeat(Consumer<Optional<String>> reply) {
+  void joinVoters(Consumer<Optional<String>> reply) {
     if (claim().filter(members().reachable()::contains).isPresent()) {
       log().promote(caller);
     }
     reply.accept(claim().filter(members().voters()::contains));
   }
 
-  void leaveSeat(Consumer<Optional<String>> reply) {
+  void leaveVoters(Consumer<Optional<String>> reply) {
     Optional<String> spared = claim().filter(this::canSpare);
     spared.ifPresent(log()::evict);
     reply.accept(spared);
   }
 
-  void readmit(Consumer<Optional<RaftSeat>> reply) {
+  void readmit(Consumer<Optional<RaftMembership>> reply) {
     if (claim().filter(members().reachable()::contains).isPresent()) {
       reply.accept(Optional.empty());
       return;
     }
     claim().ifPresent(log()::evict);
-    submit(RoleCommands.readmit(caller.id()), next -> seat(next.raftId().orElseThrow()), reply);
+    submit(
+        RoleCommands.readmit(caller.id()),
+        next -> raftMembership(next.raftId().orElseThrow()),
+        reply);
   }
 
   void moved(Consumer<Optional<NodeId>> reply) {
@@ -141,10 +144,10 @@ public record SimAdmission(Simulation world, SimManager leader, SimHost caller) 
     return leader.state().nodes().get(caller.id()).flatMap(node -> node.bookkeeping().raftId());
   }
 
-  private RaftSeat seat(String raftId) {
-    return new RaftSeat(
+  private RaftMembership raftMembership(String raftId) {
+    return new RaftMembership(
         raftId,
-        ManagerRoster.of(leader.state()).voters().stream()
+        ManagerList.of(leader.state()).voters().stream()
             .filter(voter -> members().voters().contains(voter.raftId()))
             .toList());
   }

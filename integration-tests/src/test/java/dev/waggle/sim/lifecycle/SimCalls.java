@@ -101,7 +101,7 @@ record SimCalls(Simulation world, SimHost host) {
         SHORT,
         other ->
             other
-                .home()
+                .dataDirectory()
                 .identity()
                 .filter(any -> other.isLocked())
                 .map(its -> Optional.of(its.epoch()).filter(any -> its.stage() != Stage.FORCING)),
@@ -112,7 +112,7 @@ record SimCalls(Simulation world, SimHost host) {
     SimNode node = other.node().orElseThrow();
     Optional<ClusterState> state = node.facts().appliedState();
     return other
-        .home()
+        .dataDirectory()
         .identity()
         .filter(its -> other.listens() && its.role() == Role.MANAGER)
         .map(
@@ -123,7 +123,7 @@ record SimCalls(Simulation world, SimHost host) {
                     Optional.of(node.facts().hasLeader()),
                     state.map(ClusterState::appliedTerm).orElse(0L),
                     state.map(ClusterState::appliedIndex).orElse(0L),
-                    its.notOurs(),
+                    its.foreignEpochs(),
                     state.filter(known -> known.wasRemoved(host.id())).isPresent(),
                     Optional.of(new EpochStatus.LogFault(true, Optional.empty()))
                         .filter(any -> node.state() instanceof Recovering)));

@@ -45,7 +45,7 @@ record SimFacts(Simulation world, SimHost host) implements NodeFacts {
 
   @Override
   public Optional<NodeIdentity> identity() {
-    return host.home().identity();
+    return host.dataDirectory().identity();
   }
 
   @Override
@@ -55,12 +55,12 @@ record SimFacts(Simulation world, SimHost host) implements NodeFacts {
 
   @Override
   public Optional<PendingJoin> pendingJoin() {
-    return host.home().pendingJoin();
+    return host.dataDirectory().pendingJoin();
   }
 
   @Override
   public boolean isLocked() {
-    return host.home().isLocked();
+    return host.dataDirectory().isLocked();
   }
 
   @Override

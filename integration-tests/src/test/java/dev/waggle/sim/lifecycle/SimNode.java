@@ -61,7 +61,7 @@ public final class SimNode {
   }
 
   /** Returns the swarm status that {@code docker info} shows. */
-  public LocalSwarm shown() {
+  public LocalSwarm swarmInfo() {
     return status.describe(facts);
   }
 

@@ -12,19 +12,19 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AskToJoin;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.CheckDisk;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ConfiguredJoin;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Epochs;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveSeat;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.JoinVoters;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveVoters;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LockedManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.MachineAddresses;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewSeat;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewRaftId;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextKey;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.PollManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReportAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SigningRequest;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Submit;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
@@ -83,7 +83,7 @@ final class SimQueries {
     } else if (query instanceof ConfiguredJoin ask) {
       job.of(ask).accept(Optional.empty());
     } else if (query instanceof ReadCertificate ask) {
-      job.of(ask).accept(SimAdmission.validity(host.home().credentials().orElseThrow()));
+      job.of(ask).accept(SimAdmission.validity(host.dataDirectory().credentials().orElseThrow()));
     } else if (query instanceof NextKey ask) {
       job.of(ask).accept(new SigningRequest("key", "request"));
     } else if (query instanceof Submit ask) {
@@ -118,12 +118,12 @@ final class SimQueries {
           answer -> job.of(ask).accept(answer.orElse(none)));
     } else if (query instanceof NextCertificate ask) {
       calls.toLeader(List.of(ask.manager().addr()), SimAdmission::renew, job.of(ask));
-    } else if (query instanceof NewSeat ask) {
+    } else if (query instanceof NewRaftId ask) {
       calls.toLeader(others(ask.self()), SimAdmission::readmit, job.of(ask));
-    } else if (query instanceof TakeSeat ask) {
-      granted(ask.self(), SimAdmission::takeSeat, job.of(ask));
-    } else if (query instanceof LeaveSeat ask) {
-      granted(ask.self(), SimAdmission::leaveSeat, job.of(ask));
+    } else if (query instanceof JoinVoters ask) {
+      granted(ask.self(), SimAdmission::joinVoters, job.of(ask));
+    } else if (query instanceof LeaveVoters ask) {
+      granted(ask.self(), SimAdmission::leaveVoters, job.of(ask));
     } else if (query instanceof ReportAddresses ask) {
       granted(ask.self(), SimAdmission::moved, job.of(ask));
     } else {
@@ -141,29 +141,30 @@ final class SimQueries {
 
   private void askManagers(NodeQuery<?> query, SimNode.Job job) {
     if (query instanceof Epochs ask) {
-      boolean blind = world.has(Bug.EPOCHS_NOT_ASKED);
-      calls.epochStatuses(blind ? List.of() : ask.managers(), ask.beforeForce(), job.of(ask));
+      boolean engineUnreachable = world.has(Bug.EPOCHS_NOT_ASKED);
+      calls.epochStatuses(
+          engineUnreachable ? List.of() : ask.managers(), ask.beforeForce(), job.of(ask));
     } else if (query instanceof LockedManagers ask) {
       calls.locked(ask.managers(), job.of(ask));
     } else if (query instanceof TryCertificate ask) {
       calls.epochStatuses(
           List.of(ask.manager()), true, told -> job.of(ask).accept(!told.isEmpty()));
-    } else if (query instanceof SurveyManagers ask) {
+    } else if (query instanceof PollManagers ask) {
       NodeIdentity self = ask.self();
-      calls.epochStatuses(self.managers(), false, told -> job.of(ask).accept(survey(self, told)));
+      calls.epochStatuses(self.managers(), false, told -> job.of(ask).accept(dataScan(self, told)));
     } else {
       throw new AssertionError("not simulated: " + query);
     }
   }
 
-  private static List<NoLeaderAdvice.Voter> survey(
+  private static List<NoLeaderAdvice.Voter> dataScan(
       NodeIdentity self, Map<ManagerAddress, EpochStatus> told) {
     return self.managers().stream()
         .map(
             one ->
                 told.containsKey(one)
                     ? NoLeaderAdvice.Voter.of(
-                        one.nodeId(), one.addr(), told.get(one), self.epoch(), self.notOurs())
+                        one.nodeId(), one.addr(), told.get(one), self.epoch(), self.foreignEpochs())
                     : NoLeaderAdvice.Voter.of(one.nodeId(), one.addr(), Condition.OFF))
         .toList();
   }

@@ -6,7 +6,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
@@ -34,7 +34,8 @@ record DataMistakes(Simulation world) implements Decider {
               task ->
                   task.bookkeeping().awaitUntilMillis().orElse(Long.MAX_VALUE)
                       <= context.clusterMillis())
-          .forEach(task -> draft.put(TaskStamps.desired(task, DesiredState.of(task), context)));
+          .forEach(
+              task -> draft.put(TaskTransitions.desired(task, DesiredState.of(task), context)));
     }
     if (world.has(Bug.EVICTED_WRITER_REAPED)) {
       state.tasks().stream().filter(RestartRule::wasEvicted).forEach(draft::remove);

@@ -4,8 +4,8 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.service.PolicyState;
 import dev.waggle.model.task.TaskState;
@@ -23,8 +23,8 @@ record PolicyMistakes(Simulation world) implements Decider {
     if (world.has(Bug.MOVE_STOPS_FIRST)) {
       state.tasks().stream()
           .filter(state::isMovingAway)
-          .filter(old -> !NodeStanding.losesTasks(state, old.nodeId().orElseThrow()))
-          .forEach(old -> draft.put(TaskStamps.desired(old, TaskState.SHUTDOWN, context)));
+          .filter(old -> !NodeConditions.losesTasks(state, old.nodeId().orElseThrow()))
+          .forEach(old -> draft.put(TaskTransitions.desired(old, TaskState.SHUTDOWN, context)));
     }
     if (world.has(Bug.DRAIN_WAITS_ANEW) && draft.isFullCheck()) {
       state

@@ -2,7 +2,7 @@ package dev.waggle.sim.manager;
 
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.sim.lifecycle.SimHome;
+import dev.waggle.sim.lifecycle.SimDataDirectory;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ public final class SimGroup {
   private final Map<SimHost, String> open = new LinkedHashMap<>();
 
   /** A voter, and the log files that hold the entries it has acknowledged. */
-  private record Voter(SimHost host, SimHome.StoredLog files) {}
+  private record Voter(SimHost host, SimDataDirectory.StoredLog files) {}
 
   SimGroup(Simulation world) {
     this.world = world;
@@ -27,7 +27,8 @@ public final class SimGroup {
 
   public void addVoter(SimHost host) {
     voters.putIfAbsent(
-        host.home().raftId().orElseThrow(), new Voter(host, host.home().log().orElseThrow()));
+        host.dataDirectory().raftId().orElseThrow(),
+        new Voter(host, host.dataDirectory().log().orElseThrow()));
   }
 
   void removeVoter(String raftId) {
@@ -36,12 +37,12 @@ public final class SimGroup {
   }
 
   public void opened(SimHost host) {
-    String raftId = host.home().raftId().orElseThrow();
+    String raftId = host.dataDirectory().raftId().orElseThrow();
     Voter voter = voters.get(raftId);
     world
         .invariants()
         .require(
-            voter == null || voter.files() == host.home().log().orElseThrow(),
+            voter == null || voter.files() == host.dataDirectory().log().orElseThrow(),
             host + " votes from a replaced log");
     open.put(host, raftId);
   }

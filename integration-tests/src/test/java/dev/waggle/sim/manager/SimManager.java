@@ -5,7 +5,7 @@ import dev.waggle.manager.adapter.raft.OwnEntries;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
 import dev.waggle.manager.core.agents.dispatch.ProbeResult;
-import dev.waggle.manager.core.agents.dispatch.UnreadBeats;
+import dev.waggle.manager.core.agents.dispatch.UnreadHeartbeats;
 import dev.waggle.manager.core.leader.ClusterClock;
 import dev.waggle.manager.core.leader.ControlLimits;
 import dev.waggle.manager.core.leader.ControlPlane;
@@ -35,7 +35,7 @@ import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.SessionId;
 import dev.waggle.sim.check.Invariants;
-import dev.waggle.sim.lifecycle.SimHome;
+import dev.waggle.sim.lifecycle.SimDataDirectory;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
@@ -53,7 +53,7 @@ import java.util.zip.CRC32;
 public final class SimManager {
   private final Simulation world;
   private final SimHost host;
-  private final SimHome.StoredLog files;
+  private final SimDataDirectory.StoredLog files;
   private final Dispatcher dispatcher;
   private final Leader leader;
   private final ClusterClock clock;
@@ -62,7 +62,7 @@ public final class SimManager {
   private final SimSearches searches;
   private final OwnEntries own = new OwnEntries();
   private final Forgetful forgetful = new Forgetful();
-  private final UnreadBeats unread = new UnreadBeats();
+  private final UnreadHeartbeats unread = new UnreadHeartbeats();
   private final StateHash hash = new StateHash();
   private ClusterState state = ClusterState.empty();
   private long term;
@@ -74,7 +74,7 @@ public final class SimManager {
   public SimManager(Simulation world, SimHost host) {
     this.world = world;
     this.host = host;
-    this.files = host.home().log().orElseThrow();
+    this.files = host.dataDirectory().log().orElseThrow();
     this.dispatcher = new Dispatcher(host.id());
     this.leader =
         new Leader(
@@ -266,7 +266,7 @@ public final class SimManager {
       again = false;
 
       List<Proposal> proposed = new ArrayList<>();
-      readBeats();
+      readHeartbeats();
       Leader.Turn turn = leader.turn(context(), proposed::add);
       proposed.forEach(this::propose); // a proposal may depose this leader
       carryOut(turn);
@@ -405,31 +405,32 @@ public final class SimManager {
     streams.deafen(node);
   }
 
-  public void heartbeat(SimHost from, SessionId id, Heartbeat beat, Consumer<Boolean> answer) {
-    readBeats();
+  public void heartbeat(SimHost from, SessionId id, Heartbeat heartbeat, Consumer<Boolean> answer) {
+    readHeartbeats();
     answer.accept(
-        leader.heartbeat(from.id(), id, withPlantedBug(beat), clock.millis())
+        leader.heartbeat(from.id(), id, withPlantedBug(heartbeat), clock.millis())
             == HeartbeatResult.ACCEPTED);
     poke();
   }
 
   /** Receives a line of a heartbeat stream. Returns false if this manager does not lead. */
   public boolean note(SimHost from, SessionId id, HeartbeatCodec.Read read) {
-    unread.add(from.id(), id, withPlantedBug(read.beat()), host.millis());
+    unread.add(from.id(), id, withPlantedBug(read.heartbeat()), host.millis());
     if (read.changed()) {
       poke();
     }
     return isLeading();
   }
 
-  private void readBeats() {
+  private void readHeartbeats() {
     leader.heartbeats(unread.drain(), host.millis(), clock.millis());
   }
 
-  private Heartbeat withPlantedBug(Heartbeat beat) {
+  private Heartbeat withPlantedBug(Heartbeat heartbeat) {
     return world.has(Bug.DEAF_STREAM_TRUSTED)
-        ? new Heartbeat(Long.MAX_VALUE, beat.refused(), beat.notReady(), beat.beside())
-        : beat;
+        ? new Heartbeat(
+            Long.MAX_VALUE, heartbeat.refused(), heartbeat.notReady(), heartbeat.beside())
+        : heartbeat;
   }
 
   public void report(SimHost from, SessionId id, Statuses statuses, Consumer<Boolean> answer) {

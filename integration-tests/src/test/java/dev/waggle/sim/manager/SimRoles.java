@@ -54,7 +54,7 @@ public final class SimRoles {
   }
 
   private void lead(SimManager leader) {
-    String self = leader.host().home().raftId().orElseThrow();
+    String self = leader.host().dataDirectory().raftId().orElseThrow();
     Optional<RoleStep> next =
         RoleStep.next(leader.state(), members(leader), self)
             .filter(step -> !dice.chance(STEP_LOST));
@@ -98,7 +98,7 @@ public final class SimRoles {
             .collect(Collectors.toSet());
     Set<String> voters =
         world.voters().stream()
-            .flatMap(v -> v.home().raftId().stream())
+            .flatMap(v -> v.dataDirectory().raftId().stream())
             .collect(Collectors.toSet());
     Set<NodeId> managers =
         world.hosts().stream()

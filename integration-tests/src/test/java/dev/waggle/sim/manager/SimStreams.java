@@ -13,7 +13,7 @@ import dev.waggle.protocol.AssignmentSet;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.SessionId;
-import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.compact.TableBase;
 import dev.waggle.sim.agent.SimAgent;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.Fault;
@@ -117,7 +117,7 @@ final class SimStreams {
         remember(message);
         ManagerMessage sent =
             message instanceof ManagerMessage.Networks table
-                ? Packing.lean(table, base).orElse(table)
+                ? Packing.compact(table, base).orElse(table)
                 : message;
         deliver(Wire.of(world.has(Bug.LOGIN_FOR_ALL_IMAGES) ? sharingLogin(sent) : sent));
       }

@@ -2,8 +2,8 @@ package dev.waggle.sim.release;
 
 import static dev.waggle.sim.check.ReleaseFacts.image;
 
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.usage.Use;
 import dev.waggle.sim.agent.Flaw;
@@ -88,7 +88,7 @@ record Aftermath(Simulation world, ReleaseFacts facts) {
   }
 
   private boolean isAlerted() {
-    return new HealthSurvey(world.state(), RuntimeFacts.NONE)
+    return new SwarmHealth(world.state(), RuntimeFacts.NONE)
         .service(Shop.REPORT)
         .health()
         .isProblem();

@@ -15,14 +15,14 @@ public final class Budgets {
   private static final long PERIOD = ClusterSpec.DEFAULT.heartbeatPeriod().toMillis();
 
   /** The interval between an agent's heartbeats. */
-  private static final long BEAT = PERIOD / 5;
+  private static final long HEARTBEAT = PERIOD / 5;
 
   /** Time to notice a lost leader, elect another and commit its first entry. */
   public static final long LEADER =
       SimLog.MISSED_WITHIN + SimLog.ELECTED_WITHIN + SimLog.HEARD_EVERY;
 
   /** Time to mark a node Down, including timers that a pause has restarted. */
-  public static final long DOWN = PERIOD + 3 * BEAT + 3 * PERIOD;
+  public static final long DOWN = PERIOD + 3 * HEARTBEAT + 3 * PERIOD;
 
   /** Time for an agent to get a new session: two request timeouts, each with its backoff. */
   public static final long SESSION =
@@ -37,7 +37,7 @@ public final class Budgets {
           + SimEngine.START_TAKES
           + SimEngine.STOP_TAKES
           + SimEngine.CRASHES_WITHIN
-          + 2 * BEAT;
+          + 2 * HEARTBEAT;
 
   /** Time for several attempts, each with its restart delay. */
   public static final long ATTEMPTS = 6 * (ATTEMPT + RestartPolicy.DEFAULT_DELAY.toMillis());

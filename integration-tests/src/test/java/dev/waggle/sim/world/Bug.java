@@ -81,8 +81,8 @@ public enum Bug {
   EVICTED_WRITER_REAPED,
   /** A task of a removed slot or service is deleted before its container has stopped. */
   REMOVED_WRITER_REAPED,
-  /** An agent starts a task beside its twin, which a former node has left. */
-  TWIN_NOT_AWAITED,
+  /** An agent starts a task beside its duplicate, which a former node has left. */
+  DUPLICATE_NOT_AWAITED,
   /** An agent does not mark the copy that a move has left. */
   OLD_COPY_NOT_MARKED,
   /** {@code node rm} removes a node with pins, as {@code --force} does. */

@@ -13,7 +13,7 @@ import dev.waggle.sim.agent.SimDisk;
 import dev.waggle.sim.agent.SimEngine;
 import dev.waggle.sim.agent.SimKernel;
 import dev.waggle.sim.agent.SimLocalVolumes;
-import dev.waggle.sim.lifecycle.SimHome;
+import dev.waggle.sim.lifecycle.SimDataDirectory;
 import dev.waggle.sim.lifecycle.SimNode;
 import dev.waggle.sim.lifecycle.SimRejoin;
 import dev.waggle.sim.manager.SimLog;
@@ -33,7 +33,7 @@ public final class SimHost {
   public static final long RESTART_TAKES = 700;
 
   /** How long a stopping process waits for a manager to acknowledge its stop. */
-  public static final long FAREWELL_TAKES = 8_000;
+  public static final long STOP_NOTICE_TAKES = 8_000;
 
   private final List<MemberRow.Address> standaloneAddresses = new ArrayList<>();
   private final Simulation world;
@@ -43,7 +43,7 @@ public final class SimHost {
   private final SimKernel kernel;
   private final SimDisk disk;
   private final SimClock clock;
-  private final SimHome home = new SimHome();
+  private final SimDataDirectory dataDirectory = new SimDataDirectory();
   private final SimLocalVolumes volumes;
   private final SimRejoin rejoin;
   private final Listeners listeners;
@@ -203,8 +203,8 @@ public final class SimHost {
     return node;
   }
 
-  public SimHome home() {
-    return home;
+  public SimDataDirectory dataDirectory() {
+    return dataDirectory;
   }
 
   public SimRejoin rejoin() {
@@ -228,7 +228,7 @@ public final class SimHost {
   public List<ManagerAddress> knownManagers() {
     return Stream.concat(
             disk.managers().stream(),
-            home.identity().stream().flatMap(self -> self.managers().stream()))
+            dataDirectory.identity().stream().flatMap(self -> self.managers().stream()))
         .distinct()
         .toList();
   }
@@ -302,7 +302,7 @@ public final class SimHost {
           }
         };
     agent.ifPresent(running -> running.stop(end));
-    later(FAREWELL_TAKES, end);
+    later(STOP_NOTICE_TAKES, end);
   }
 
   /** The process dies and starts again; containers run on. */
@@ -359,7 +359,7 @@ public final class SimHost {
   /** The process starts again, and waits for its unlock key. */
   public void lock() {
     restartProcess(0);
-    home.lock();
+    dataDirectory.lock();
   }
 
   public void unlock() {
@@ -411,7 +411,8 @@ public final class SimHost {
   /** Starts the agent if the node is an unlocked member; otherwise makes the agent leave. */
   public void followMembership() {
     boolean member =
-        !home.isLocked() && home.identity().filter(self -> self.stage().isMember()).isPresent();
+        !dataDirectory.isLocked()
+            && dataDirectory.identity().filter(self -> self.stage().isMember()).isPresent();
     if (member && agent.isEmpty() && up) {
       troubled();
       readDisk();

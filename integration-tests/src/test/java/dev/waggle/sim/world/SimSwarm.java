@@ -23,7 +23,7 @@ import dev.waggle.protocol.Epoch;
 import dev.waggle.protocol.LockSetting;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Stage;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import dev.waggle.sim.lifecycle.SimAdmission;
 import dev.waggle.sim.lifecycle.SimNode;
 import dev.waggle.sim.manager.SimLog;
@@ -77,7 +77,7 @@ public final class SimSwarm {
                 TlsInfo.EMPTY,
                 new JoinTokens("SWMTKN-1-a-b", "SWMTKN-1-a-c")),
             joining(first, Role.MANAGER));
-    Install install = founder(first, founded.id(), epoch, RaftSeat.raftId(first.id(), 1));
+    Install install = founder(first, founded.id(), epoch, RaftMembership.raftId(first.id(), 1));
     achieve(
         first,
         () ->
@@ -119,8 +119,9 @@ public final class SimSwarm {
   }
 
   private Install founder(SimHost host, ClusterId swarm, Epoch epoch, String raftId) {
-    RaftSeat alone =
-        new RaftSeat(raftId, List.of(new RaftSeat.Voter(raftId, host.listeners().raft())));
+    RaftMembership alone =
+        new RaftMembership(
+            raftId, List.of(new RaftMembership.Voter(raftId, host.listeners().raft())));
     NodeIdentity identity =
         new NodeIdentity(
             NodeIdentity.FORMAT,
@@ -132,7 +133,7 @@ public final class SimSwarm {
             List.of(host.address()),
             Optional.of(alone),
             host.listeners(),
-            NodeIdentity.Place.NONE);
+            NodeIdentity.DiskIdentity.NONE);
     return new Install(identity, SimAdmission.sign(world, host), LockSetting.NONE);
   }
 
@@ -212,7 +213,8 @@ public final class SimSwarm {
     List<SimHost> managers = world.voters();
     managers.forEach(SimHost::powerOff);
     world.log().restore(backup);
-    managers.forEach(manager -> manager.home().log().orElseThrow().keep(ClusterState.empty()));
+    managers.forEach(
+        manager -> manager.dataDirectory().log().orElseThrow().keep(ClusterState.empty()));
     world.invariants().restored();
     managers.forEach(SimHost::powerOn);
   }
@@ -227,10 +229,10 @@ public final class SimSwarm {
   /** A machine with a copy of the host's data directory, and an engine of its own. */
   public SimHost copyOf(SimHost host) {
     SimHost copy = new SimHost(world, host.name() + "-copy", host.id(), host.disk().copy());
-    copy.home()
+    copy.dataDirectory()
         .store(
-            host.home().identity().orElseThrow().withListeners(copy.listeners()),
-            host.home().credentials().orElseThrow());
+            host.dataDirectory().identity().orElseThrow().withListeners(copy.listeners()),
+            host.dataDirectory().credentials().orElseThrow());
     world.add(copy);
     return copy;
   }

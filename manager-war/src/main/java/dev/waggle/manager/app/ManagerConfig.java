@@ -22,7 +22,8 @@ import org.eclipse.microprofile.config.Config;
  * @param engineSocket the engine's unix socket; empty on the process runtime
  * @param join {@code TOKEN@ADDR:PORT} to join at start
  * @param moved the data directory was moved to this machine on purpose
- * @param acceptCut the name of the damaged last record of the log that is accepted as lost, or true
+ * @param acceptedLostRecord the name of the damaged last record of the log that is accepted as
+ *     lost, or true
  * @param exitOnFailure whether a failed start ends the JVM
  * @param console where the console listens
  * @param metrics {@code ADDR:PORT} for health and metrics without authentication, if given
@@ -37,7 +38,7 @@ public record ManagerConfig(
     Optional<String> join,
     String hostname,
     boolean moved,
-    Optional<String> acceptCut,
+    Optional<String> acceptedLostRecord,
     boolean exitOnFailure,
     ConsoleOptions console,
     Optional<String> metrics) {

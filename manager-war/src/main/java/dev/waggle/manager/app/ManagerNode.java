@@ -12,7 +12,7 @@ import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.history.HistorySettings;
 import dev.waggle.manager.adapter.host.LocalHost;
 import dev.waggle.manager.adapter.node.Addressing;
-import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.adapter.node.DataDirectory;
 import dev.waggle.manager.adapter.node.SocketGroup;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.app.admission.ExternalCaWatch;
@@ -66,7 +66,7 @@ import org.eclipse.microprofile.config.Config;
 final class ManagerNode implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ManagerNode.class.getName());
   private final ManagerConfig config;
-  private final NodeHome home;
+  private final DataDirectory dataDirectory;
   private final GateSecret secret = GateSecret.random();
   private final HistoryProjector history;
   private final NodeMembership membership;
@@ -90,32 +90,33 @@ final class ManagerNode implements AutoCloseable {
   ManagerNode(
       ManagerConfig config,
       HistorySettings history,
-      NodeHome home,
+      DataDirectory dataDirectory,
       LocalServer server,
       Steps steps,
       InstantSource clock) {
     this.config = config;
-    this.home = home;
+    this.dataDirectory = dataDirectory;
     this.history = new HistoryProjector(history);
     this.membership =
         new NodeMembership(
-            home,
+            dataDirectory,
             new NodeAddresses(config.listen(), config.raftPort(), config.advertise()),
             this::gate,
             this.history,
             steps,
-            new NodeMembership.Options(config.joinRequest(), config.acceptCut()),
+            new NodeMembership.Options(config.joinRequest(), config.acceptedLostRecord()),
             clock);
-    this.host = new LocalHost(config.engineSocket(), config.hostname(), home.directory());
+    this.host = new LocalHost(config.engineSocket(), config.hostname(), dataDirectory.directory());
     this.clients = membership.clients();
     CurrentManager current = membership.current();
     KnownSessions sessions = new KnownSessions(current::localState, config.hostname(), clock);
     ConsoleCertificate certificate =
-        new ConsoleCertificate(config.console(), home.directory(), clients::tlsWithHosts);
+        new ConsoleCertificate(config.console(), dataDirectory.directory(), clients::tlsWithHosts);
     this.console =
         new LoginService.Parts(
             sessions,
-            new ConsolePort(config.console(), home.directory(), this::gate, sessions, certificate),
+            new ConsolePort(
+                config.console(), dataDirectory.directory(), this::gate, sessions, certificate),
             new LeaderStore(current, membership.peers()),
             current::stale,
             membership.lifecycle()::local);
@@ -136,7 +137,7 @@ final class ManagerNode implements AutoCloseable {
                 clients,
                 sessions,
                 membership::swarmId,
-                Optional.of(home.directory())),
+                Optional.of(dataDirectory.directory())),
             secret);
     gate.setStateSource(membership.current()::localState);
     this.searchers =
@@ -148,7 +149,7 @@ final class ManagerNode implements AutoCloseable {
     gate.setViewSource(views, ViewStreams.PERIOD);
     this.images =
         new ImageStore(
-            home, config.engineSocket(), current, membership.peers(), this::qualifyActor);
+            dataDirectory, config.engineSocket(), current, membership.peers(), this::qualifyActor);
     gate.setImageSource(images);
     gate.setMover(
         new VolumeMover(
@@ -165,12 +166,13 @@ final class ManagerNode implements AutoCloseable {
     HistorySettings history = HistoryConfig.from(settings, config.dataDir());
     Optional<GroupPrincipal> group =
         ManagerConfig.text(settings, "waggle.socket.group").map(SocketGroup::named);
-    NodeHome home = NodeHome.open(config.dataDir(), config.moved());
+    DataDirectory dataDirectory = DataDirectory.open(config.dataDir(), config.moved());
     try {
-      group.ifPresent(home::setSocketGroup);
-      return new ManagerNode(config, history, home, server, Steps.logged(), InstantSource.system());
+      group.ifPresent(dataDirectory::setSocketGroup);
+      return new ManagerNode(
+          config, history, dataDirectory, server, Steps.logged(), InstantSource.system());
     } catch (RuntimeException e) {
-      home.close();
+      dataDirectory.close();
       throw e;
     }
   }
@@ -199,13 +201,13 @@ final class ManagerNode implements AutoCloseable {
     searchers.forEach(DataSearcher::start);
     registries.start();
     sites.start();
-    gate.openLocal(home.socket(), home.socketGroup())
+    gate.openLocal(dataDirectory.socket(), dataDirectory.socketGroup())
         .whenComplete(
             (opened, failure) -> {
               if (failure == null) {
                 LOG.log(
                     Level.INFO,
-                    "node " + config.hostname() + " listens on unix://" + home.socket());
+                    "node " + config.hostname() + " listens on unix://" + dataDirectory.socket());
                 console.port().start();
                 config.engineSocket().ifPresent(this::openForContainers);
               } else {
@@ -216,7 +218,7 @@ final class ManagerNode implements AutoCloseable {
 
   private void openForContainers(Path engine) {
     try {
-      gate.openForContainers(new SharedSocket(home.directory(), engine));
+      gate.openForContainers(new SharedSocket(dataDirectory.directory(), engine));
     } catch (GateException | IllegalStateException e) {
       LOG.log(
           Level.WARNING,
@@ -270,7 +272,7 @@ final class ManagerNode implements AutoCloseable {
   }
 
   Path dataDir() {
-    return home.directory();
+    return dataDirectory.directory();
   }
 
   ViewSource views() {
@@ -302,8 +304,8 @@ final class ManagerNode implements AutoCloseable {
   }
 
   /** The console's links and sessions, for one request. */
-  ConsoleLogins console(Requester asker) {
-    return new LoginService(console, asker);
+  ConsoleLogins console(Requester requester) {
+    return new LoginService(console, requester);
   }
 
   long consoleRefusals() {
@@ -344,6 +346,6 @@ final class ManagerNode implements AutoCloseable {
   private void closeState() {
     membership.close();
     history.close();
-    home.close();
+    dataDirectory.close();
   }
 }

@@ -93,7 +93,7 @@ public class ManagerWiring {
             actor(request).map(node()::qualifyActor),
             session(request),
             "stale".equalsIgnoreCase(request.getHeader(Headers.READ))),
-        index -> request.setAttribute(EngineHeaders.SHOWN_INDEX, index));
+        index -> request.setAttribute(EngineHeaders.READ_INDEX, index));
   }
 
   @Produces
@@ -110,8 +110,8 @@ public class ManagerWiring {
         .map(caller -> caller.onBehalfOf(request.getHeader(Headers.FORWARDED_FOR)))
         .flatMap(
             origin ->
-                origin instanceof Caller.Person person
-                    ? Optional.of(person.session())
+                origin instanceof Caller.ConsoleUser consoleUser
+                    ? Optional.of(consoleUser.session())
                     : Optional.empty());
   }
 

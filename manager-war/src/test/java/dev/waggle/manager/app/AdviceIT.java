@@ -52,7 +52,7 @@ class AdviceIT {
   void all_name_the_manager_with_the_whole_log_once_none_is_off_or_locked() throws IOException {
     LoopbackNode first = known(new LoopbackNode(dir, "m1").start());
     first.init(false, true);
-    String key = first.home().lockSetting().key().orElseThrow();
+    String key = first.dataDirectory().lockSetting().key().orElseThrow();
     LoopbackNode second = known(new LoopbackNode(dir, "m2").start());
     LoopbackNode third = known(new LoopbackNode(dir, "m3").start());
     second.join(first, Role.MANAGER);

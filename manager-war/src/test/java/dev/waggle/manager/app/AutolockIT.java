@@ -88,7 +88,7 @@ class AutolockIT {
     await()
         .atMost(TIMEOUT)
         .until(
-            () -> leader.home().lockSetting(),
+            () -> leader.dataDirectory().lockSetting(),
             kept -> kept.key().equals(Optional.of(key)) && kept.heldKeys().isEmpty());
     return key;
   }
@@ -119,7 +119,7 @@ class AutolockIT {
     swarm.ready(first.init(false));
     String former = rotated(true);
     String key = rotated(true);
-    assertThat(first.home().raftKey()).as("one more for each unlock key").hasSize(96);
+    assertThat(first.dataDirectory().raftKey()).as("one more for each unlock key").hasSize(96);
     assertThatThrownBy(() -> first.lifecycle().unlock(key)).hasMessage("swarm is not locked");
 
     LoopbackNode node = locked(first);
@@ -141,15 +141,17 @@ class AutolockIT {
     last.init(false);
     assertThat(last.directory().resolve("node/key.pem")).exists();
     last.init(true, true);
-    assertThat(last.home().lockSetting().key()).as("nobody has the key").isEmpty();
+    assertThat(last.dataDirectory().lockSetting().key()).as("nobody has the key").isEmpty();
     fetched();
 
     // As if the log had been put back from a backup.
-    last.home().applyLockSetting(new LockSetting(Optional.of(former), 2, 1_000_000));
+    last.dataDirectory().applyLockSetting(new LockSetting(Optional.of(former), 2, 1_000_000));
     last.lifecycle().awaitSealed();
     assertThat(key()).isEqualTo(former);
     String next = rotated(true);
-    assertThat(last.home().lockSetting().key()).contains(next).isNotEqualTo(Optional.of(former));
+    assertThat(last.dataDirectory().lockSetting().key())
+        .contains(next)
+        .isNotEqualTo(Optional.of(former));
   }
 
   @Test
@@ -167,14 +169,20 @@ class AutolockIT {
     updated(true);
     updated(true);
     Optional<String> unfetched = Optional.of(key());
-    await().atMost(TIMEOUT).until(() -> joined.home().lockSetting().key(), unfetched::equals);
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> joined.dataDirectory().lockSetting().key(), unfetched::equals);
 
     List<LoopbackNode> both = List.of(locked(joined), locked(one));
     both.forEach(node -> node.lifecycle().unlock(first));
     await().atMost(TIMEOUT).until(() -> Optional.of(key()), unfetched::equals);
     String last = fetched();
-    await().atMost(TIMEOUT).until(() -> both.get(0).home().lockSetting().heldKeys().isEmpty());
-    await().atMost(TIMEOUT).until(() -> both.get(1).home().lockSetting().heldKeys().isEmpty());
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> both.get(0).dataDirectory().lockSetting().heldKeys().isEmpty());
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> both.get(1).dataDirectory().lockSetting().heldKeys().isEmpty());
 
     LoopbackNode again = locked(both.get(0));
     assertThatThrownBy(() -> again.lifecycle().unlock(first))
@@ -202,14 +210,15 @@ class AutolockIT {
     LoopbackNode joined = started("m2");
     LoopbackNode promoted = started("m3");
     promoted.join(founder, Role.WORKER);
-    assertThat(promoted.home().lockSetting()).isEqualTo(LockSetting.NONE);
+    assertThat(promoted.dataDirectory().lockSetting()).isEqualTo(LockSetting.NONE);
     Set<Optional<String>> asManagers = ConcurrentHashMap.newKeySet();
     for (LoopbackNode node : List.of(joined, promoted)) {
       node.watch(
           step ->
               node.identity()
                   .flatMap(NodeIdentity::raftMember)
-                  .ifPresent(seat -> asManagers.add(node.home().lockSetting().key())));
+                  .ifPresent(
+                      raftMembership -> asManagers.add(node.dataDirectory().lockSetting().key())));
     }
     joined.join(founder, Role.MANAGER);
     swarm.ready(promoted.id());
@@ -224,11 +233,13 @@ class AutolockIT {
     assertThatThrownBy(() -> away.lifecycle().unlock(key))
         .hasMessageEndingWith("invalid key provided");
     away.lifecycle().unlock(former);
-    await().atMost(TIMEOUT).until(() -> away.home().lockSetting().key(), Optional.of(key)::equals);
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> away.dataDirectory().lockSetting().key(), Optional.of(key)::equals);
 
     swarm.order(Role.WORKER, away);
     swarm.awaitWorker(away);
-    assertThat(away.home().lockSetting()).isEqualTo(LockSetting.NONE);
+    assertThat(away.dataDirectory().lockSetting()).isEqualTo(LockSetting.NONE);
     LoopbackNode other = locked(joined);
     assertThatThrownBy(() -> founder.init(true)).hasMessageContaining("online and locked");
     other.lifecycle().unlock(key);
@@ -263,10 +274,10 @@ class AutolockIT {
     LoopbackNode follower = started("m2");
     follower.join(founder, Role.MANAGER);
 
-    follower.home().applyLockSetting(new LockSetting(Optional.of(key()), 1, 1_000_000));
-    await().atMost(TIMEOUT).until(() -> follower.home().lockSetting().index() < 1_000_000);
+    follower.dataDirectory().applyLockSetting(new LockSetting(Optional.of(key()), 1, 1_000_000));
+    await().atMost(TIMEOUT).until(() -> follower.dataDirectory().lockSetting().index() < 1_000_000);
 
     Optional<String> next = Optional.of(rotated(true));
-    await().atMost(TIMEOUT).until(() -> follower.home().lockSetting().key(), next::equals);
+    await().atMost(TIMEOUT).until(() -> follower.dataDirectory().lockSetting().key(), next::equals);
   }
 }

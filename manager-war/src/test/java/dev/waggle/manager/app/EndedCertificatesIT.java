@@ -63,7 +63,7 @@ class EndedCertificatesIT {
         .atMost(TIMEOUT)
         .until(
             () ->
-                NodeCertificate.of(node.home().credentials().orElseThrow())
+                NodeCertificate.of(node.dataDirectory().credentials().orElseThrow())
                     .validUntil()
                     .isAfter(now.get()));
   }

@@ -3,7 +3,7 @@ package dev.waggle.manager.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.json.SummedJson;
+import dev.waggle.json.ChecksummedJson;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.raft.RaftConfig;
 import dev.waggle.manager.adapter.raft.RaftGroup;
@@ -98,20 +98,20 @@ class FormerManagerIT {
   @Test
   void a_certificate_that_was_kept_opens_neither_the_managers_paths_nor_the_log() throws Exception {
     SSLContext kept = other.clientTls();
-    assertThat(takesSeat(kept)).isEqualTo(200);
+    assertThat(joinsVoters(kept)).isEqualTo(200);
 
     other.dieAfter(Integer.MAX_VALUE);
     swarm.order(Role.WORKER, other);
     swarm.awaitWorker(other);
 
-    assertThat(takesSeat(kept)).isEqualTo(403);
+    assertThat(joinsVoters(kept)).isEqualTo(403);
     assertThatThrownBy(() -> entersLog(kept)).isInstanceOf(RaftStartException.class);
     assertThat(leader.current().log().reachable()).hasSize(1);
 
     swarm.order(Role.MANAGER, other);
     swarm.awaitManager(other);
-    assertThat(takesSeat(other.clientTls())).as("it is a manager again").isEqualTo(200);
-    assertThat(takesSeat(kept)).as("with another key").isEqualTo(403);
+    assertThat(joinsVoters(other.clientTls())).as("it is a manager again").isEqualTo(200);
+    assertThat(joinsVoters(kept)).as("with another key").isEqualTo(403);
     assertThatThrownBy(() -> entersLog(kept)).isInstanceOf(RaftStartException.class);
   }
 
@@ -202,9 +202,11 @@ class FormerManagerIT {
     LoopbackNode back = joined("m3", 3);
     back.close();
     for (int renewals = 0; renewals < 2; renewals++) {
-      Optional<NodeCredentials> before = other.home().credentials();
+      Optional<NodeCredentials> before = other.dataDirectory().credentials();
       Swarm.writeAssignedRole(other, Role.WORKER); // renews, but keeps its role
-      Awaitility.await().atMost(TIMEOUT).until(() -> !other.home().credentials().equals(before));
+      Awaitility.await()
+          .atMost(TIMEOUT)
+          .until(() -> !other.dataDirectory().credentials().equals(before));
     }
     other.close();
     leader.close();
@@ -248,7 +250,7 @@ class FormerManagerIT {
     ManagerAddress left = new ManagerAddress(leader.id(), leader.clusterAddress());
     Files.write(
         worker.directory().resolve(AgentDirectory.NAME).resolve(AgentDirectory.MANAGERS),
-        SummedJson.toBytes(new AgentDirectory.KeptManagers(2, List.of(left))));
+        ChecksummedJson.toBytes(new AgentDirectory.KeptManagers(2, List.of(left))));
 
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
@@ -266,7 +268,7 @@ class FormerManagerIT {
 
     Files.write(
         worker.directory().resolve(AgentDirectory.NAME).resolve(AgentDirectory.REMOVAL),
-        SummedJson.toBytes(new AgentDirectory.KeptRemoval(2, worker.id())));
+        ChecksummedJson.toBytes(new AgentDirectory.KeptRemoval(2, worker.id())));
 
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
@@ -277,7 +279,7 @@ class FormerManagerIT {
   }
 
   @Test
-  void a_manager_keeps_its_seat_while_the_others_need_it_and_gets_no_second_one() {
+  void a_manager_stays_a_voter_while_the_others_need_it_and_gets_no_second_one() {
     LoopbackNode third = joined("m3", 3);
     assertThatThrownBy(() -> leader.admission().readmit(other.id()))
         .isInstanceOf(RejectedException.class)
@@ -286,13 +288,13 @@ class FormerManagerIT {
 
     third.close();
     Awaitility.await().atMost(TIMEOUT).until(() -> leader.current().log().reachable().size() == 2);
-    assertThatThrownBy(() -> leader.admission().leaveSeat(other.id()))
+    assertThatThrownBy(() -> leader.admission().leaveVoters(other.id()))
         .isInstanceOf(RejectedException.class)
         .hasMessageEndingWith("this would result in a loss of quorum");
     assertThat(leader.current().log().voters()).hasSize(3);
   }
 
-  private int takesSeat(SSLContext shown) throws Exception {
+  private int joinsVoters(SSLContext shown) throws Exception {
     return new PeerHttp(() -> Optional.of(shown))
         .send(
             leader.clusterAddress(),

@@ -106,8 +106,10 @@ class FullDiskIT {
     started("c", 64).join(first, Role.MANAGER);
     write(service("old", 3));
     for (LoopbackNode node : nodes) {
-      soon(() -> assertThat(node.home().raftDirectory().resolve("entries.reserve")).exists());
-      soon(() -> assertThat(node.home().raftDirectory().resolve("meta.reserve")).exists());
+      soon(
+          () ->
+              assertThat(node.dataDirectory().raftDirectory().resolve("entries.reserve")).exists());
+      soon(() -> assertThat(node.dataDirectory().raftDirectory().resolve("meta.reserve")).exists());
     }
 
     for (SmallDisk disk : disks) {

@@ -5,8 +5,8 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.Epoch;
 import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.DiskIdentity;
 import dev.waggle.protocol.NodeIdentity.Listeners;
-import dev.waggle.protocol.NodeIdentity.Place;
 import dev.waggle.protocol.NodeIdentity.Stage;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class Identities {
               Optional.empty(),
               Optional.empty(),
               false),
-          Place.NONE);
+          DiskIdentity.NONE);
 
   /** The same node as a manager that is not a Raft member. */
   public static final NodeIdentity MANAGER = WORKER.withRole(Role.MANAGER);

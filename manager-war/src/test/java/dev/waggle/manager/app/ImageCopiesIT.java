@@ -113,7 +113,7 @@ class ImageCopiesIT {
 
   private void aFailedAddLeavesNothing() throws IOException {
     engineStalls = true;
-    try (Wire client = Wire.unix(nodes.get(1).home().socket())) {
+    try (Wire client = Wire.unix(nodes.get(1).dataDirectory().socket())) {
       assertThat(client.post(Paths.IMAGES + "?source=a%20b", "").status()).isEqualTo(400);
       assertThat(client.post(Paths.IMAGES + "?source=unknown", "").text())
           .contains("No such image: unknown");
@@ -204,7 +204,7 @@ class ImageCopiesIT {
   }
 
   private void add() throws IOException {
-    try (Wire client = Wire.unix(nodes.get(1).home().socket())) {
+    try (Wire client = Wire.unix(nodes.get(1).dataDirectory().socket())) {
       assertThat(client.post(ADD, "").text()).contains("{\"aux\":{\"Name\":\"" + name);
     }
   }

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.history.HistorySettings;
-import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.adapter.node.DataDirectory;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.PeerRule;
 import dev.waggle.manager.adapter.security.ReloadableTls;
@@ -55,7 +55,7 @@ final class LoopbackNode implements AutoCloseable {
   private final CountDownLatch dead = new CountDownLatch(1);
   private Optional<LoopbackServer> server = Optional.empty();
   private volatile Optional<ManagerNode> node = Optional.empty();
-  private volatile Optional<NodeHome> home = Optional.empty();
+  private volatile Optional<DataDirectory> dataDirectory = Optional.empty();
   private volatile int stepsToLive = Integer.MAX_VALUE;
   private volatile Consumer<Step> watcher = step -> {};
 
@@ -105,8 +105,8 @@ final class LoopbackNode implements AutoCloseable {
     try {
       LoopbackServer serving = new LoopbackServer();
       server = Optional.of(serving);
-      NodeHome opened = NodeHome.open(config.dataDir(), false);
-      home = Optional.of(opened);
+      DataDirectory opened = DataDirectory.open(config.dataDir(), false);
+      dataDirectory = Optional.of(opened);
       ManagerNode made =
           new ManagerNode(config, history(), opened, serving::port, this::stepDone, clock);
       serving.serve(made.admission(), made.backups(), made.current());
@@ -238,12 +238,12 @@ final class LoopbackNode implements AutoCloseable {
   }
 
   Optional<NodeIdentity> identity() {
-    return home.orElseThrow().identity();
+    return dataDirectory.orElseThrow().identity();
   }
 
   /** Returns a TLS context for calls to managers, with the node's current certificate. */
   SSLContext clientTls() {
-    return new ReloadableTls(NodeCertificate.of(home().credentials().orElseThrow()), clock)
+    return new ReloadableTls(NodeCertificate.of(dataDirectory().credentials().orElseThrow()), clock)
         .context(PeerRule.MANAGER);
   }
 
@@ -255,8 +255,8 @@ final class LoopbackNode implements AutoCloseable {
     return node.isPresent();
   }
 
-  NodeHome home() {
-    return home.orElseThrow();
+  DataDirectory dataDirectory() {
+    return dataDirectory.orElseThrow();
   }
 
   NodeId id() {
@@ -319,6 +319,6 @@ final class LoopbackNode implements AutoCloseable {
     ended.ifPresent(ManagerNode::close);
     server.ifPresent(LoopbackServer::close);
     server = Optional.empty();
-    home = Optional.empty();
+    dataDirectory = Optional.empty();
   }
 }

@@ -114,10 +114,10 @@ final class LoopbackServer implements AutoCloseable {
         return JSON.toJsonBytes(
             admission.renew(caller(exchange), decoded(body, RenewRequest.class)));
       case "/waggle/v1/seat/take":
-        admission.takeSeat(caller(exchange));
+        admission.joinVoters(caller(exchange));
         return new byte[0];
       case "/waggle/v1/seat/leave":
-        admission.leaveSeat(caller(exchange));
+        admission.leaveVoters(caller(exchange));
         return new byte[0];
       case "/waggle/v1/seat/address":
         admission.updateAddresses(caller(exchange), decoded(body, AddressChange.class));

@@ -17,7 +17,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Stage;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -156,7 +156,7 @@ class MembershipKillIT {
               NodeIdentity identity = node.identity().orElseThrow();
               assertThat(identity.stage()).isEqualTo(Stage.MEMBER);
               assertThat(voters(leader))
-                  .contains(identity.raftMember().map(RaftSeat::raftId).orElseThrow());
+                  .contains(identity.raftMember().map(RaftMembership::raftId).orElseThrow());
               assertThat(node.local().controlAvailable()).isTrue();
               assertThat(node.current().leaderNode()).isPresent();
             });
@@ -210,7 +210,7 @@ class MembershipKillIT {
         Step.IDENTITY_KEPT,
         Step.OPENED,
         Step.VOTERS_KEPT,
-        Step.SEAT_TAKEN,
+        Step.VOTERS_JOINED,
         Step.SETTLED);
     killAfterEachStep(
         steps -> {
@@ -226,7 +226,7 @@ class MembershipKillIT {
           return died;
         },
         Step.LEAVING_KEPT,
-        Step.SEAT_LEFT,
+        Step.VOTERS_LEFT,
         Step.CLOSED,
         Step.WIPED);
   }
@@ -264,7 +264,7 @@ class MembershipKillIT {
         Step.IDENTITY_KEPT,
         Step.OPENED,
         Step.VOTERS_KEPT,
-        Step.SEAT_TAKEN,
+        Step.VOTERS_JOINED,
         Step.SETTLED);
     killAfterEachStep(
         steps -> {
@@ -333,7 +333,7 @@ class MembershipKillIT {
 
   /** The node is killed early, and its port is taken at restart. No peer saw the new epoch. */
   @Test
-  void a_new_life_that_cannot_begin_leaves_everything_as_it_was() throws Exception {
+  void a_new_epoch_that_cannot_begin_leaves_everything_as_it_was() throws Exception {
     LoopbackNode lost = founder();
     LoopbackNode survivor = node("m2");
     survivor.join(lost, Role.MANAGER);
@@ -360,7 +360,7 @@ class MembershipKillIT {
 
   /** An acknowledged write would be lost if the new epoch were rolled back. */
   @Test
-  void nothing_is_acknowledged_before_the_new_life_is_certain() throws Exception {
+  void nothing_is_acknowledged_before_the_new_epoch_is_certain() throws Exception {
     LoopbackNode node = founder();
     assertThat(dies(node, 4, () -> node.init(true))).isTrue();
     assertThat(node.steps()).endsWith(Step.EPOCH_WRITTEN);
@@ -376,7 +376,8 @@ class MembershipKillIT {
 
   /** Otherwise a later start would force the cluster again, dropping managers that joined since. */
   @Test
-  void a_new_life_whose_end_is_not_written_down_is_ended_as_soon_as_that_can_be() throws Exception {
+  void a_new_epoch_whose_end_is_not_written_down_is_ended_as_soon_as_that_can_be()
+      throws Exception {
     LoopbackNode node = founder();
     Path inTheWay = node.directory().resolve("node/.membership.json.next/file");
     node.watch(step -> putInTheWay(step, inTheWay));

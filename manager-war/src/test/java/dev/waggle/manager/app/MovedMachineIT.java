@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.manager.adapter.node.Addressing;
-import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.adapter.node.DataDirectory;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm.State;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.object.Node;
@@ -13,7 +13,7 @@ import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Listeners;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -71,16 +71,18 @@ class MovedMachineIT {
   }
 
   /** Rewrites a stopped node's stored addresses, as if its machine used to have {@code host}. */
-  private static void haveBeenAt(String host, NodeHome home) {
-    NodeIdentity identity = home.identity().orElseThrow();
+  private static void haveBeenAt(String host, DataDirectory dataDirectory) {
+    NodeIdentity identity = dataDirectory.identity().orElseThrow();
     Listeners listeners = identity.listeners();
     String advertise = Addressing.withHost(listeners.advertise(), host);
     String raft = Addressing.withHost(listeners.raft(), host);
-    RaftSeat seat = identity.raftMember().orElseThrow();
-    home.save(
+    RaftMembership raftMembership = identity.raftMember().orElseThrow();
+    dataDirectory.save(
         identity
             .withManagers(List.of(new ManagerAddress(identity.nodeId(), advertise)))
-            .withRaftMember(seat.withVoters(List.of(new RaftSeat.Voter(seat.raftId(), raft))))
+            .withRaftMember(
+                raftMembership.withVoters(
+                    List.of(new RaftMembership.Voter(raftMembership.raftId(), raft))))
             .withListeners(
                 new Listeners(
                     listeners.listen(),
@@ -98,8 +100,8 @@ class MovedMachineIT {
     founder.init(false);
     Node.Bookkeeping before = inState(founder);
     founder.close();
-    try (NodeHome home = NodeHome.open(founder.directory(), false)) {
-      haveBeenAt(GONE, home);
+    try (DataDirectory dataDirectory = DataDirectory.open(founder.directory(), false)) {
+      haveBeenAt(GONE, dataDirectory);
     }
 
     LoopbackNode moved = restarted(founder);

@@ -74,15 +74,17 @@ class RenewalIT {
   @Test
   void the_next_certificate_is_shown_and_nothing_is_closed_for_it() throws Exception {
     for (LoopbackNode node : new LoopbackNode[] {other, leader}) {
-      NodeCredentials before = node.home().credentials().orElseThrow();
+      NodeCredentials before = node.dataDirectory().credentials().orElseThrow();
       Optional<RaftGroup> group = node.current().group();
       node.dieAfter(Integer.MAX_VALUE);
       assertThat(shown(node)).isEqualTo(certificate(before));
 
       Swarm.writeAssignedRole(node, Role.WORKER); // the leader grants the manager role again
 
-      await().atMost(TIMEOUT).until(() -> !node.home().credentials().orElseThrow().equals(before));
-      NodeCredentials after = node.home().credentials().orElseThrow();
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> !node.dataDirectory().credentials().orElseThrow().equals(before));
+      NodeCredentials after = node.dataDirectory().credentials().orElseThrow();
       await().atMost(TIMEOUT).until(() -> shown(node).equals(certificate(after)));
       assertThat(after.key()).isNotEqualTo(before.key());
       assertThat(node.current().group()).isEqualTo(group);
@@ -99,7 +101,7 @@ class RenewalIT {
 
   @Test
   void whatever_the_agent_was_told_before_a_later_word_is_asked_about_again() {
-    NodeCredentials first = other.home().credentials().orElseThrow();
+    NodeCredentials first = other.dataDirectory().credentials().orElseThrow();
     Swarm.writeAssignedRole(other, Role.WORKER);
     NodeCredentials second = changedFrom(first);
     Swarm.writeAssignedRole(other, Role.MANAGER);
@@ -114,7 +116,7 @@ class RenewalIT {
     long version = before.version().index();
     ClusterSpec spec =
         before.spec().withCaConfig(CaConfig.DEFAULT.withForceRotate(Optional.of(1L)));
-    NodeCredentials old = other.home().credentials().orElseThrow();
+    NodeCredentials old = other.dataDirectory().credentials().orElseThrow();
     leader
         .current()
         .submit(
@@ -138,7 +140,7 @@ class RenewalIT {
     step();
 
     assertThat(swarm().rootRotationInProgress()).isFalse();
-    assertThat(other.home().credentials().orElseThrow().root()).isNotEqualTo(old.root());
+    assertThat(other.dataDirectory().credentials().orElseThrow().root()).isNotEqualTo(old.root());
     assertThat(ping(new PeerHttp(() -> Optional.of(other.clientTls())))).isEqualTo(200);
   }
 
@@ -168,10 +170,13 @@ class RenewalIT {
         EngineJson.log().toJsonBytes(new AssignedRole(AssignedRole.FORMAT, Role.MANAGER, trust)));
     await()
         .atMost(TIMEOUT)
-        .until(() -> node.home().credentials().map(NodeCredentials::trustMark).equals(trust));
+        .until(
+            () -> node.dataDirectory().credentials().map(NodeCredentials::trustMark).equals(trust));
     await()
         .atMost(TIMEOUT)
-        .until(() -> shown(node).equals(certificate(node.home().credentials().orElseThrow())));
+        .until(
+            () ->
+                shown(node).equals(certificate(node.dataDirectory().credentials().orElseThrow())));
     return trust;
   }
 
@@ -207,7 +212,7 @@ class RenewalIT {
   private NodeCredentials changedFrom(NodeCredentials before) {
     return await()
         .atMost(TIMEOUT)
-        .until(() -> other.home().credentials().orElseThrow(), now -> !now.equals(before));
+        .until(() -> other.dataDirectory().credentials().orElseThrow(), now -> !now.equals(before));
   }
 
   /** Returns the certificate that the node's cluster port presents on a new connection. */

@@ -100,7 +100,7 @@ class RestoreIT {
     assertThatThrownBy(() -> restore(node, file, secret)).hasMessageContaining(why);
     assertThat(node.local().state()).isEqualTo(LocalSwarm.State.INACTIVE);
     assertThat(node.steps()).isEmpty();
-    assertThat(node.home().raftDirectory()).isEmptyDirectory();
+    assertThat(node.dataDirectory().raftDirectory()).isEmptyDirectory();
   }
 
   private static Optional<String> calledBy(LoopbackNode worker) {
@@ -110,11 +110,12 @@ class RestoreIT {
 
   /** Triggers a renewal by faking a role change. The leader still grants the worker role. */
   private static void renew(LoopbackNode worker) {
-    String before = worker.home().credentials().orElseThrow().certificate();
+    String before = worker.dataDirectory().credentials().orElseThrow().certificate();
     Swarm.writeAssignedRole(worker, Role.MANAGER);
     await()
         .atMost(TIMEOUT)
-        .until(() -> !worker.home().credentials().orElseThrow().certificate().equals(before));
+        .until(
+            () -> !worker.dataDirectory().credentials().orElseThrow().certificate().equals(before));
   }
 
   @Test
@@ -153,7 +154,8 @@ class RestoreIT {
     // The worker's key is two renewals newer than the backup.
     ReloadableTls tls =
         new ReloadableTls(
-            NodeCertificate.of(worker.home().credentials().orElseThrow()), InstantSource.system());
+            NodeCertificate.of(worker.dataDirectory().credentials().orElseThrow()),
+            InstantSource.system());
     assertThat(
             new JoinClient(InstantSource.system(), TIMEOUT)
                 .renew(tls, fresh.clusterAddress(), NodeKey.generate(), "127.0.0.1:9"))
@@ -343,7 +345,7 @@ class RestoreIT {
                       .certificatePem());
               return issued.size() > 2 || last.steps().contains(Step.IDENTITY_KEPT);
             });
-    assertThat(last.home().raftDirectory()).isNotEmptyDirectory();
+    assertThat(last.dataDirectory().raftDirectory()).isNotEmptyDirectory();
     assertThat(last.identity().orElseThrow().raftMember()).isPresent();
 
     Swarm after = new Swarm(List.of(fresh));
@@ -468,7 +470,7 @@ class RestoreIT {
     LoopbackNode fresh = node("m2");
     assertThat(restore(fresh, file, key + "\n").autolock()).isTrue();
     LoopbackNode again = tracked(fresh.restarted());
-    assertThat(again.home().isLocked()).isTrue();
+    assertThat(again.dataDirectory().isLocked()).isTrue();
     again.lifecycle().unlock(key);
     await().atMost(TIMEOUT).until(() -> again.current().thisNodeLeads());
   }

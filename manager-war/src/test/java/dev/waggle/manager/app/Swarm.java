@@ -88,7 +88,7 @@ public final class Swarm {
               assertThat(identity.raftMember()).isEmpty();
               assertThat(node.current().group()).isEmpty();
               assertThat(node.local().error()).isEmpty();
-              assertThat(node.home().raftDirectory()).isEmptyDirectory();
+              assertThat(node.dataDirectory().raftDirectory()).isEmptyDirectory();
               assertThat(node.steps()).endsWith(Step.OPENED);
             });
   }

@@ -137,7 +137,7 @@ class TimeoutsIT {
       leader.failOnce(Paths.ROOT, 502, "this node's server broke off before it answered");
       leader.failOnce(Paths.JOIN, 500, LeaderErrors.NO_LEADER.message());
       leader.failOnce(Paths.JOIN, 500, LeaderErrors.DEADLINE.message());
-      leader.failOnce(Paths.TAKE_SEAT, 500, LeaderErrors.DEADLINE.message());
+      leader.failOnce(Paths.JOIN_VOTERS, 500, LeaderErrors.DEADLINE.message());
       other.join(leader, Role.MANAGER);
       assertThat(leader.current().log().voters()).hasSize(2);
 
@@ -146,7 +146,7 @@ class TimeoutsIT {
       leader.slowDown(Duration.ZERO);
 
       // A voter that is gone would leave the other one without a quorum.
-      leader.failOnce(Paths.LEAVE_SEAT, 503, "another change of the voters is in progress");
+      leader.failOnce(Paths.LEAVE_VOTERS, 503, "another change of the voters is in progress");
       other.lifecycle().leave(true);
       await().atMost(TIMEOUT).until(() -> leader.current().log().voters().size() == 1);
     }

@@ -128,7 +128,7 @@ class TwoSwarmsIT {
     assertThat(List.of(second, third))
         .extracting(LoopbackNode::identity)
         .extracting(Optional::orElseThrow)
-        .extracting(NodeIdentity::notOurs)
+        .extracting(NodeIdentity::foreignEpochs)
         .containsOnly(List.of(made));
   }
 

@@ -3,7 +3,7 @@ package dev.waggle.manager.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.json.SummedJson;
+import dev.waggle.json.ChecksummedJson;
 import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.JoinOutcome;
 import dev.waggle.manager.adapter.security.NodeCertificate;
@@ -83,7 +83,7 @@ class YearAfterIT {
 
   @Test
   void after_force_new_cluster_from_an_old_log() throws Exception {
-    Path log = leader.home().raftDirectory();
+    Path log = leader.dataDirectory().raftDirectory();
     leader.close();
     copy(log, dir.resolve("old"));
     allRenewAndTheLeaderIsLost();
@@ -142,11 +142,11 @@ class YearAfterIT {
     Path agent = worker.directory().resolve(AgentDirectory.NAME);
     Files.write(
         agent.resolve(AgentDirectory.MANAGERS),
-        SummedJson.toBytes(new AgentDirectory.KeptManagers(2, swarm.managers())));
+        ChecksummedJson.toBytes(new AgentDirectory.KeptManagers(2, swarm.managers())));
     Fence fence = new Fence(swarm.clusterId(), swarm.epoch().count(), 1, 1);
     Files.write(
         agent.resolve(AgentDirectory.FENCE),
-        SummedJson.toBytes(new AgentDirectory.KeptFence(2, fence)));
+        ChecksummedJson.toBytes(new AgentDirectory.KeptFence(2, fence)));
     await(worker.directory().getFileName() + " renews in the new epoch")
         .atMost(TIMEOUT)
         .until(() -> !held(worker).equals(before));
@@ -200,7 +200,7 @@ class YearAfterIT {
   }
 
   private static NodeCredentials held(LoopbackNode node) {
-    return node.home().credentials().orElseThrow();
+    return node.dataDirectory().credentials().orElseThrow();
   }
 
   private LoopbackNode worker(String name) {

@@ -26,7 +26,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.manager.core.state.decision.Decider;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -313,6 +313,6 @@ final class DeciderWorld {
 
   private void report(Draft draft, Task task, TaskState observed) {
     TaskStatus status = TaskStatus.of(context.wallClock(), observed, observed.apiName());
-    draft.put(TaskStamps.observed(task, status, context));
+    draft.put(TaskTransitions.observed(task, status, context));
   }
 }

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.deciders.schedule.PlacementReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.NodeConditions;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.NodeId;
@@ -218,13 +218,13 @@ class DecidersPropertyTest {
     }
   }
 
-  private String place(Task task) {
+  private String taskSlot(Task task) {
     ServiceId id = task.serviceId().orElseThrow();
     return world
         .state()
         .services()
         .get(id)
-        .map(service -> id + " " + Place.of(service, task))
+        .map(service -> id + " " + TaskSlot.of(service, task))
         .orElseGet(() -> task.id().value());
   }
 
@@ -232,7 +232,7 @@ class DecidersPropertyTest {
     Map<String, List<TaskId>> wanted = new TreeMap<>();
     Map<String, List<TaskId>> running = new TreeMap<>();
     for (Task task : world.state().tasks()) {
-      String slot = place(task);
+      String slot = taskSlot(task);
       if (DesiredState.isWanted(task) && !DesiredState.isJobDone(task)) {
         wanted.computeIfAbsent(slot, s -> new ArrayList<>()).add(task.id());
       }
@@ -268,7 +268,7 @@ class DecidersPropertyTest {
                 mon.spec().taskTemplateOrEmpty().placementOrDefault().constraintsOrEmpty())
             .orElseThrow();
     for (Node node : world.state().nodes()) {
-      boolean mayKeep = !NodeStanding.losesTasks(world.state(), node.id());
+      boolean mayKeep = !NodeConditions.losesTasks(world.state(), node.id());
       boolean belongs = mayKeep && ConstraintMatcher.matches(node, constraints);
       long wanted =
           world.state().tasksOn(node.id()).stream()
@@ -390,7 +390,7 @@ class DecidersPropertyTest {
         .as(where)
         .noneMatch(s -> s.serviceName().equals("once"));
     assertThat(world.containers().keySet())
-        .allMatch(id -> !NodeStanding.isLost(world.state(), world.containers().get(id)));
+        .allMatch(id -> !NodeConditions.isLost(world.state(), world.containers().get(id)));
   }
 
   private List<Task> running(String service) {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.agents.dispatch.ProbeRequest;
 import dev.waggle.manager.core.agents.dispatch.ProbeResult;
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
-import dev.waggle.manager.core.agents.dispatch.UnreadBeats;
+import dev.waggle.manager.core.agents.dispatch.UnreadHeartbeats;
 import dev.waggle.manager.core.agents.dispatch.WriteBudget;
 import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
@@ -53,9 +53,9 @@ import dev.waggle.protocol.NodeFaults;
 import dev.waggle.protocol.PullReport;
 import dev.waggle.protocol.SessionId;
 import dev.waggle.protocol.TaskStatusUpdate;
-import dev.waggle.protocol.lean.LeanReader;
-import dev.waggle.protocol.lean.LeanWriter;
-import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.compact.CompactReader;
+import dev.waggle.protocol.compact.CompactWriter;
+import dev.waggle.protocol.compact.TableBase;
 import dev.waggle.protocol.network.NetworkReport;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.protocol.network.TableDigest;
@@ -89,7 +89,7 @@ public final class NetworkedSwarm {
   private final TestContext context = new TestContext(1_000);
   private final SortedMap<String, PlayedAgent> agents = new TreeMap<>();
   private final ToLongFunction<Change> size;
-  private final UnreadBeats unread = new UnreadBeats();
+  private final UnreadHeartbeats unread = new UnreadHeartbeats();
   private Leader leader;
   private long term;
   private long turnBytes;
@@ -146,10 +146,10 @@ public final class NetworkedSwarm {
     public boolean offer(ManagerMessage message, TableBase base) {
       if (keepsTable && message instanceof ManagerMessage.Networks news) {
         tap.accept(news, base);
-        LeanWriter.write(news, base)
+        CompactWriter.write(news, base)
             .ifPresent(
-                lean ->
-                    assertThat(LeanReader.read(lean.table(), lean.random(), table))
+                compact ->
+                    assertThat(CompactReader.read(compact.table(), compact.random(), table))
                         .isEqualTo(news));
       }
       return offer(message);
@@ -267,13 +267,13 @@ public final class NetworkedSwarm {
       agent(name).report = Optional.of(NetworkFixtures.report(name));
       agent(name).keepsTable = false;
     }
-    beat();
+    sendHeartbeats();
   }
 
   public void join(String name, Role role, Optional<NetworkReport> report) {
     submit(ClusterCommands.admit(newNode(name, role)));
     agent(name).report = report;
-    beat();
+    sendHeartbeats();
   }
 
   public PlayedAgent agent(String name) {
@@ -282,11 +282,11 @@ public final class NetworkedSwarm {
 
   public void reports(String name, UnaryOperator<NetworkReport> change) {
     agent(name).report = agent(name).report.map(change);
-    beat();
+    sendHeartbeats();
   }
 
   /** Each agent that runs sends a heartbeat, in a new session if need be. */
-  public void beat() {
+  public void sendHeartbeats() {
     agents.forEach(this::heartbeat);
     settle();
   }
@@ -297,7 +297,7 @@ public final class NetworkedSwarm {
         open(name, agent);
       }
       agent.applied = agent.applies ? agent.received : agent.applied;
-      Heartbeat beat =
+      Heartbeat heartbeat =
           new Heartbeat(
                   agent.sequence,
                   Optional.empty(),
@@ -309,7 +309,7 @@ public final class NetworkedSwarm {
               .withPulls(agent.pulls)
               .withTimeout(agent.timeout);
       agent.session.ifPresent(
-          id -> unread.add(Clusters.nodeId(name), id, beat, context.clusterMillis()));
+          id -> unread.add(Clusters.nodeId(name), id, heartbeat, context.clusterMillis()));
     }
   }
 
@@ -361,12 +361,12 @@ public final class NetworkedSwarm {
     return turnsTaken;
   }
 
-  public Map<NodeId, ShownStatus> shown() {
+  public Map<NodeId, LiveStatus> liveStatuses() {
     return leader.liveStatuses();
   }
 
   /** One heartbeat of one agent, and the turn that follows it. */
-  public void beat(String name) {
+  public void sendHeartbeat(String name) {
     heartbeat(name, agent(name));
     settle();
   }
@@ -374,7 +374,7 @@ public final class NetworkedSwarm {
   public void pass(int seconds) {
     for (int i = 0; i < seconds; i++) {
       context.advanceTo(context.clusterMillis() + 1_000);
-      beat();
+      sendHeartbeats();
     }
   }
 
@@ -386,7 +386,7 @@ public final class NetworkedSwarm {
       agents.forEach(
           (name, agent) -> {
             if (!agent.pulls.isEmpty()) {
-              beat(name);
+              sendHeartbeat(name);
             }
           });
       agents.forEach(
@@ -554,7 +554,7 @@ public final class NetworkedSwarm {
   /** The message of the node's status. */
   public String remark(String node) {
     return Optional.ofNullable(leader.liveStatuses().get(Clusters.nodeId(node)))
-        .map(ShownStatus::message)
+        .map(LiveStatus::message)
         .orElse("");
   }
 }

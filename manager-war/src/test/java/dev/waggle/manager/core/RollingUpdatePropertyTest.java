@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.NodeConditions;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
@@ -210,16 +210,16 @@ class RollingUpdatePropertyTest {
     Map<String, List<Task>> wanted = new TreeMap<>();
     Map<String, List<TaskId>> live = new TreeMap<>();
     for (Task task : world.state().tasksOf(service.id())) {
-      String place = task.slot() == 0 ? task.nodeId().toString() : "" + task.slot();
+      String taskSlot = task.slot() == 0 ? task.nodeId().toString() : "" + task.slot();
       if (!task.desiredState().isAfter(TaskState.RUNNING)) {
-        wanted.computeIfAbsent(place, p -> new ArrayList<>()).add(task);
+        wanted.computeIfAbsent(taskSlot, p -> new ArrayList<>()).add(task);
       }
       if (world.containers().containsKey(task.id())
           && task.nodeId().filter(node -> !unreachable.contains(node)).isPresent()) {
-        live.computeIfAbsent(place, p -> new ArrayList<>()).add(task.id());
+        live.computeIfAbsent(taskSlot, p -> new ArrayList<>()).add(task.id());
       }
     }
-    wanted.forEach((place, tasks) -> checkWanted(service, tasks, where + " in " + place));
+    wanted.forEach((taskSlot, tasks) -> checkWanted(service, tasks, where + " in " + taskSlot));
     boolean oneByOne = service.name().equals("stopper") && !everStartedFirst(service);
     assertThat(live.values())
         .as("%s: live %s", where, live)
@@ -275,7 +275,7 @@ class RollingUpdatePropertyTest {
   }
 
   private static String placeIn(UpdateRun run, Service service, Task task) {
-    return service.id() + "." + run.number() + "." + Place.of(service, task);
+    return service.id() + "." + run.number() + "." + TaskSlot.of(service, task);
   }
 
   /** Returns whether a task that could have kept running was stopped for {@code task}. */
@@ -285,7 +285,7 @@ class RollingUpdatePropertyTest {
         && stopped
             .flatMap(id -> world.state().tasks().get(id))
             .flatMap(Task::nodeId)
-            .filter(node -> NodeStanding.losesTasks(world.state(), node))
+            .filter(node -> NodeConditions.losesTasks(world.state(), node))
             .isEmpty();
   }
 
@@ -296,7 +296,10 @@ class RollingUpdatePropertyTest {
   }
 
   private static boolean isMadeBy(UpdateRun run, Task task) {
-    return task.bookkeeping().trial().filter(trial -> trial.run() == run.number()).isPresent();
+    return task.bookkeeping()
+        .monitorPeriod()
+        .filter(monitorPeriod -> monitorPeriod.run() == run.number())
+        .isPresent();
   }
 
   // ---- final checks

@@ -5,7 +5,7 @@ import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.JobIteration;
-import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.object.service.MonitorPeriod;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
@@ -32,7 +32,7 @@ public final class TaskFixture implements Clusters.Part {
   private List<GenericResource> generic = List.of();
   private Optional<JobIteration> jobIteration = Optional.empty();
   private OptionalLong toldToStopAt = OptionalLong.empty();
-  private Optional<Trial> trial = Optional.empty();
+  private Optional<MonitorPeriod> monitorPeriod = Optional.empty();
 
   TaskFixture(String service, long slot) {
     this.service = service;
@@ -97,13 +97,13 @@ public final class TaskFixture implements Clusters.Part {
 
   /** Marks the task as created by this run of a rolling update. */
   public TaskFixture inRun(long run) {
-    trial = Optional.of(Trial.of(run));
+    monitorPeriod = Optional.of(MonitorPeriod.of(run));
     return this;
   }
 
   /** Marks the task as created by this update run, and first seen running at that time. */
   public TaskFixture inRun(long run, long ranAtMillis) {
-    trial = Optional.of(Trial.of(run).withRanAtMillis(ranAtMillis));
+    monitorPeriod = Optional.of(MonitorPeriod.of(run).withRanAtMillis(ranAtMillis));
     return this;
   }
 
@@ -129,7 +129,7 @@ public final class TaskFixture implements Clusters.Part {
             Optional.empty(),
             awaitUntil,
             toldToStopAt,
-            trial,
+            monitorPeriod,
             Optional.empty(),
             Optional.empty(),
             OptionalLong.empty(),

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The schemas (OpenAPI 3.0) of what {@link EngineJson#api} reads and writes, derived from the
- * codec's serializers ({@link Form}). Not thread-safe.
+ * codec's serializers ({@link Codec}). Not thread-safe.
  */
 public final class ApiSchemas {
   private static final Map<Class<?>, Map<String, Object>> SCALARS =
@@ -32,6 +32,17 @@ public final class ApiSchemas {
           Payload.class, Map.of("type", "string", "format", "byte"),
           byte[].class, Map.of("type", "string", "format", "byte"),
           Map.class, Map.of("type", "object"));
+
+  private static final Map<String, String> RELEASED_NAMES =
+      Map.of(
+          "EpochStatus",
+          "ManagerLife",
+          "RaftMembership",
+          "RaftSeat",
+          "LiveStatus",
+          "ShownStatus",
+          "LiveStatusAnswer",
+          "ShownAnswer");
 
   private final Map<String, Class<?>> typesByName = new HashMap<>();
   private final Map<String, Object> schemas = new TreeMap<>();
@@ -54,7 +65,7 @@ public final class ApiSchemas {
   /**
    * The schema of a type; that of a record is a reference into {@link #components}.
    *
-   * @throws IllegalArgumentException if the codec has no form for it, or two records share a name
+   * @throws IllegalArgumentException if there is no codec for it, or two records share a name
    */
   public Map<String, Object> of(Type type) {
     return of(type, "");
@@ -81,14 +92,14 @@ public final class ApiSchemas {
       return Map.of("type", "integer", "format", FieldNames.numberType(component));
     }
     Map<String, Object> scalar = SCALARS.get(boxed);
-    return scalar != null ? scalar : composed(boxed, Forms.API.of(boxed));
+    return scalar != null ? scalar : composed(boxed, Codecs.API.of(boxed));
   }
 
-  private Map<String, Object> composed(Class<?> type, Form form) {
-    if (form instanceof ValueForm) {
+  private Map<String, Object> composed(Class<?> type, Codec codec) {
+    if (codec instanceof ValueCodec) {
       return of(type.getRecordComponents()[0].getGenericType());
     }
-    if (form instanceof EnumForm words) {
+    if (codec instanceof EnumCodec words) {
       return Map.of(
           "type", "string", "enum", Stream.of(type.getEnumConstants()).map(words::nameOf).toList());
     }
@@ -97,14 +108,14 @@ public final class ApiSchemas {
     Class<?> owner = typesByName.putIfAbsent(name, type);
     if (owner == null) {
       schemas.put(
-          name, form instanceof RecordForm record ? object(record) : union((UnionForm) form));
+          name, codec instanceof RecordCodec record ? object(record) : union((UnionCodec) codec));
     } else if (owner != type) {
       throw new IllegalArgumentException("one name for " + owner + " and " + type);
     }
     return Map.of("$ref", "#/components/schemas/" + name);
   }
 
-  private Map<String, Object> object(RecordForm record) {
+  private Map<String, Object> object(RecordCodec record) {
     Map<String, Object> properties = new LinkedHashMap<>();
     for (Field field : record.namedFields()) {
       Map<String, Object> schema = of(field.type(), field.component());
@@ -129,7 +140,7 @@ public final class ApiSchemas {
     return nullable;
   }
 
-  private Map<String, Object> union(UnionForm union) {
+  private Map<String, Object> union(UnionCodec union) {
     Map<String, Object> kinds = new LinkedHashMap<>();
     union.kinds().forEach(kind -> kinds.put(kind.getSimpleName(), of(kind)));
     return Map.of("type", "object", "properties", kinds, "maxProperties", 1);
@@ -137,6 +148,6 @@ public final class ApiSchemas {
 
   /** Clients generate classes from these names, so a renamed record keeps its released one. */
   private static String name(Class<?> type) {
-    return type.getSimpleName().replace("EpochStatus", "ManagerLife");
+    return RELEASED_NAMES.getOrDefault(type.getSimpleName(), type.getSimpleName());
   }
 }

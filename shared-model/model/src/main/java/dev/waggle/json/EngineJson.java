@@ -60,13 +60,13 @@ public final class EngineJson {
           .streamReadConstraints(LIMITS)
           .enable(CBORGenerator.Feature.STRINGREF)
           .build();
-  private static final EngineJson API = new EngineJson(Forms.API);
-  private static final EngineJson LOG = new EngineJson(Forms.LOG);
+  private static final EngineJson API = new EngineJson(Codecs.API);
+  private static final EngineJson LOG = new EngineJson(Codecs.LOG);
 
-  private final Forms forms;
+  private final Codecs codecs;
 
-  private EngineJson(Forms forms) {
-    this.forms = forms;
+  private EngineJson(Codecs codecs) {
+    this.codecs = codecs;
   }
 
   /** Returns the codec for API clients. */
@@ -96,7 +96,7 @@ public final class EngineJson {
 
   /** Encodes a record of the sealed interface {@code as}, under the key of its type name. */
   public <T> byte[] toJsonBytes(T value, Class<? super T> as) {
-    return encode(JSON, out -> forms.of(as).write(value, out));
+    return encode(JSON, out -> codecs.of(as).write(value, out));
   }
 
   /** Streams the value as JSON, without holding all of it in memory. The stream stays open. */
@@ -107,7 +107,7 @@ public final class EngineJson {
   /** Like {@link #toJsonBytes(Object, Class)}, but writes into {@link JsonParts}. */
   public <T> void writeJson(T value, Class<? super T> as, JsonParts to) {
     try {
-      write(JSON, to, out -> forms.of(as).write(value, out));
+      write(JSON, to, out -> codecs.of(as).write(value, out));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -120,7 +120,7 @@ public final class EngineJson {
 
   /** Encodes a record of the sealed interface {@code as}, under the key of its type name. */
   public <T> byte[] toCbor(T value, Class<? super T> as) {
-    return encode(CBOR, out -> forms.of(as).write(value, out));
+    return encode(CBOR, out -> codecs.of(as).write(value, out));
   }
 
   /** {@link #toCbor(Object)} into a stream, which stays open. */
@@ -133,12 +133,12 @@ public final class EngineJson {
    * large one is measured exactly, because it may be near a limit.
    */
   public <T> long cborBound(T value, Class<? super T> as) {
-    long bound = NAMESPACE_TAG + SizeBound.of(Forms.LOG.of(as), value);
+    long bound = NAMESPACE_TAG + SizeBound.of(Codecs.LOG.of(as), value);
     return bound <= SMALL_BYTES ? bound : cborLength(value, as);
   }
 
   public <T> long cborLength(T value, Class<? super T> as) {
-    return length(out -> forms.of(as).write(value, out));
+    return length(out -> codecs.of(as).write(value, out));
   }
 
   /**
@@ -173,14 +173,14 @@ public final class EngineJson {
    * @throws MalformedJsonException if it is not JSON, not of this type, or more than one value
    */
   public <T> T fromJson(byte[] json, Class<T> type) {
-    return type.cast(fromJson(json, forms.of(type)));
+    return type.cast(fromJson(json, codecs.of(type)));
   }
 
   /** Like {@link #fromJson(byte[], Class)}. Reads the stream to its end, and leaves it open. */
   public <T> T fromJson(InputStream json, Class<T> type) throws IOException {
     try (JsonParser in = JSON.createParser(json)) {
       in.disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
-      return type.cast(decode(in, forms.of(type)));
+      return type.cast(decode(in, codecs.of(type)));
     } catch (JsonProcessingException e) {
       throw new MalformedJsonException("invalid JSON: " + e.getOriginalMessage());
     }
@@ -217,12 +217,12 @@ public final class EngineJson {
    */
   @SuppressWarnings("unchecked")
   public <T> List<T> listFromJson(byte[] json, Class<T> element) {
-    return (List<T>) fromJson(json, new ListForm(forms.of(element)));
+    return (List<T>) fromJson(json, new ListCodec(codecs.of(element)));
   }
 
-  private static Object fromJson(byte[] json, Form form) {
+  private static Object fromJson(byte[] json, Codec codec) {
     try {
-      return decode(json, form);
+      return decode(json, codec);
     } catch (StreamConstraintsException e) {
       throw new MalformedJsonException(
           "invalid JSON: "
@@ -243,34 +243,34 @@ public final class EngineJson {
 
   public <T> T fromCbor(byte[] cbor, int offset, Class<T> type) {
     try (JsonParser in = CBOR.createParser(cbor, offset, cbor.length - offset)) {
-      return type.cast(decode(in, forms.of(type)));
+      return type.cast(decode(in, codecs.of(type)));
     } catch (IOException e) {
       throw new MalformedJsonException("invalid CBOR: " + e.getMessage());
     }
   }
 
-  private static Object decode(byte[] json, Form form) throws IOException {
+  private static Object decode(byte[] json, Codec codec) throws IOException {
     try (JsonParser in = JSON.createParser(json)) {
-      return decode(in, form);
+      return decode(in, codec);
     } catch (JsonParseException e) {
       // The parser refuses half a surrogate pair in a key, which Docker replaces.
       try (JsonParser in = JSON.createParser(Unicode.repairedEscapes(json).orElseThrow(() -> e))) {
-        return decode(in, form);
+        return decode(in, codec);
       }
     }
   }
 
-  private static Object decode(JsonParser in, Form form) throws IOException {
+  private static Object decode(JsonParser in, Codec codec) throws IOException {
     JsonToken first = in.nextToken();
     if (first == null) {
-      return form.absent();
+      return codec.absent();
     }
     try {
-      Object value = first == JsonToken.VALUE_NULL ? form.absent() : form.read(in);
+      Object value = first == JsonToken.VALUE_NULL ? codec.absent() : codec.read(in);
       if (hasTrailingContent(in)) {
         throw new MalformedJsonException("unexpected content after JSON");
       }
-      return value == UnionForm.NONE ? form.absent() : value;
+      return value == UnionCodec.NONE ? codec.absent() : value;
     } catch (Mismatch e) {
       throw new MalformedJsonException(e.goMessage());
     }
@@ -328,8 +328,8 @@ public final class EngineJson {
     } else if (value instanceof BigInteger huge) {
       out.writeNumber(huge);
     } else {
-      Form form = forms.of(value.getClass());
-      form.write(value, out);
+      Codec codec = codecs.of(value.getClass());
+      codec.write(value, out);
     }
   }
 }

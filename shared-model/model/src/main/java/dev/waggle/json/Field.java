@@ -19,12 +19,12 @@ final class Field {
   private final boolean omitWhenZero;
   private final RecordComponent declared;
   private final Method accessor;
-  private final Forms forms;
-  private volatile @Nullable Form form;
+  private final Codecs codecs;
+  private volatile @Nullable Codec codec;
 
-  Field(Class<?> record, RecordComponent declared, Forms forms) {
+  Field(Class<?> record, RecordComponent declared, Codecs codecs) {
     this.declared = declared;
-    this.forms = forms;
+    this.codecs = codecs;
     this.component = declared.getName();
     this.name = FieldNames.of(record, component);
     this.isExtra = declared.getType() == Extra.class;
@@ -61,12 +61,12 @@ final class Field {
     return isExtra;
   }
 
-  /** The form is resolved lazily, so that records may contain each other. */
-  Form form() {
-    Form cached = form;
+  /** The codec is resolved lazily, so that records may contain each other. */
+  Codec codec() {
+    Codec cached = codec;
     if (cached == null) {
-      cached = forms.of(declared.getGenericType(), component);
-      form = cached;
+      cached = codecs.of(declared.getGenericType(), component);
+      codec = cached;
     }
     return cached;
   }
@@ -81,7 +81,7 @@ final class Field {
       return;
     }
     out.writeFieldName(name);
-    form().write(value, out);
+    codec().write(value, out);
   }
 
   boolean isOmitted(Object value, boolean log) {
@@ -92,6 +92,6 @@ final class Field {
     if (value instanceof Extra e) {
       return e.isEmpty();
     }
-    return !log && omitWhenZero && value.equals(form().absent());
+    return !log && omitWhenZero && value.equals(codec().absent());
   }
 }

@@ -16,42 +16,44 @@ final class SizeBound {
 
   private SizeBound() {}
 
-  static long of(Form form, Object value) {
+  static long of(Codec codec, Object value) {
     if (value instanceof String text) {
       return text(text);
-    } else if (form instanceof RecordForm record) {
+    } else if (codec instanceof RecordCodec record) {
       return record(record, value);
-    } else if (form instanceof OptionalForm optional) {
+    } else if (codec instanceof OptionalCodec optional) {
       Optional<?> inner = (Optional<?>) value;
       return inner.isPresent() ? of(optional.inner(), inner.get()) : 1;
-    } else if (form instanceof ValueForm identity) {
+    } else if (codec instanceof ValueCodec identity) {
       return of(identity.inner(), identity.unwrap(value));
-    } else if (form instanceof EnumForm words) {
+    } else if (codec instanceof EnumCodec words) {
       return text(words.nameOf(value));
-    } else if (form instanceof UnionForm) {
-      return 1 + text(value.getClass().getSimpleName()) + of(Forms.LOG.of(value.getClass()), value);
-    } else if (form instanceof ListForm list) {
+    } else if (codec instanceof UnionCodec) {
+      return 1
+          + text(value.getClass().getSimpleName())
+          + of(Codecs.LOG.of(value.getClass()), value);
+    } else if (codec instanceof ListCodec list) {
       return list(list.element(), (List<?>) value);
-    } else if (form instanceof MapForm map) {
+    } else if (codec instanceof MapCodec map) {
       return map(map, (Map<?, ?>) value);
     } else if (value instanceof Extra extra) {
-      return of(ExtraForm.MAP, extra.fields());
+      return of(ExtraCodec.MAP, extra.fields());
     }
     return scalar(value);
   }
 
-  private static long record(RecordForm form, Object record) {
+  private static long record(RecordCodec codec, Object record) {
     long bytes = 2;
-    for (Field field : form.fields()) {
+    for (Field field : codec.fields()) {
       Object value = field.get(record);
       if (!field.isOmitted(value, true)) {
-        bytes += withHeader(field.name().length()) + of(field.form(), value);
+        bytes += withHeader(field.name().length()) + of(field.codec(), value);
       }
     }
     return bytes;
   }
 
-  private static long list(Form element, List<?> list) {
+  private static long list(Codec element, List<?> list) {
     long bytes = headerSize(list.size());
     for (Object one : list) {
       bytes += of(element, one);
@@ -59,10 +61,10 @@ final class SizeBound {
     return bytes;
   }
 
-  private static long map(MapForm form, Map<?, ?> map) {
+  private static long map(MapCodec codec, Map<?, ?> map) {
     long bytes = 1 + headerSize(map.size());
     for (Map.Entry<?, ?> one : map.entrySet()) {
-      bytes += text(form.key().write().apply(one.getKey())) + of(form.element(), one.getValue());
+      bytes += text(codec.key().write().apply(one.getKey())) + of(codec.element(), one.getValue());
     }
     return bytes;
   }

@@ -40,8 +40,8 @@ public final class StatedFields {
   }
 
   private void visitRecord(String prefix, Object record) {
-    RecordForm form = (RecordForm) Forms.API.of(record.getClass());
-    for (Field field : form.fields()) {
+    RecordCodec codec = (RecordCodec) Codecs.API.of(record.getClass());
+    for (Field field : codec.fields()) {
       Object value = field.get(record);
       if (value instanceof Extra extra) {
         extra.fields().entrySet().stream()

@@ -19,7 +19,7 @@ import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.object.service.MonitorPeriod;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.GenericResource;
@@ -382,7 +382,7 @@ class EngineJsonTest {
             .withBookkeeping(
                 Task.Bookkeeping.of(7, 99)
                     .withAwaits(Optional.of(new TaskId(ID)), OptionalLong.of(3))
-                    .withTrial(Optional.of(Trial.of(5).withRanAtMillis(6))));
+                    .withMonitorPeriod(Optional.of(MonitorPeriod.of(5).withRanAtMillis(6))));
 
     assertThat(API.toJson(task)).doesNotContainIgnoringCase("bookkeeping").doesNotContain("99");
     assertThat(LOG.fromCbor(LOG.toCbor(task), Task.class)).isEqualTo(task);
@@ -462,9 +462,9 @@ class EngineJsonTest {
   @Test
   void each_kind_of_stored_object_is_told_by_its_name() {
     for (Class<?> kind : StoredObject.class.getPermittedSubclasses()) {
-      assertThat(Forms.LOG.of(StoredObject.class).goType()).endsWith("StoredObject");
+      assertThat(Codecs.LOG.of(StoredObject.class).goType()).endsWith("StoredObject");
       assertThat(kind.isRecord()).as(kind.getName()).isTrue();
-      assertThat(Forms.LOG.of(kind)).isInstanceOf(RecordForm.class);
+      assertThat(Codecs.LOG.of(kind)).isInstanceOf(RecordCodec.class);
     }
   }
 

@@ -107,6 +107,6 @@ public final class AgentDirectory {
   }
 
   private <T> Optional<T> read(String name, Class<T> type) {
-    return new SummedFile<>(directory.resolve(name), type).read();
+    return new ChecksummedFile<>(directory.resolve(name), type).read();
   }
 }

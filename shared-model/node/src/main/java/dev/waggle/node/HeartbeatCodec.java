@@ -18,11 +18,14 @@ public final class HeartbeatCodec {
   /**
    * @param changed whether the heartbeat differs from the previous one, ignoring usage samples
    */
-  public record Read(Heartbeat beat, boolean changed) {}
+  public record Read(Heartbeat heartbeat, boolean changed) {}
 
   /** Encodes the next line, including its line feed. */
-  public byte[] write(Heartbeat beat) {
-    byte[] text = recordAndCompare(beat) || beat.usage().isPresent() ? json(beat) : new byte[0];
+  public byte[] write(Heartbeat heartbeat) {
+    byte[] text =
+        recordAndCompare(heartbeat) || heartbeat.usage().isPresent()
+            ? json(heartbeat)
+            : new byte[0];
     byte[] line = Arrays.copyOf(text, text.length + 1);
     line[text.length] = '\n';
     return line;
@@ -37,30 +40,31 @@ public final class HeartbeatCodec {
     if (line.length == 0 && last.isPresent()) {
       return new Read(last.get(), false);
     }
-    Heartbeat beat = parse(line);
-    return new Read(beat, recordAndCompare(beat));
+    Heartbeat heartbeat = parse(line);
+    return new Read(heartbeat, recordAndCompare(heartbeat));
   }
 
-  private boolean recordAndCompare(Heartbeat beat) {
+  private boolean recordAndCompare(Heartbeat heartbeat) {
     Optional<Heartbeat> before = last;
-    last = Optional.of(beat.withUsage(Optional.empty()));
+    last = Optional.of(heartbeat.withUsage(Optional.empty()));
     return !last.equals(before);
   }
 
   /** Encodes a heartbeat. If it is too large, drops the per-task usage, which matters least. */
-  public static byte[] json(Heartbeat beat) {
-    byte[] encoded = EngineJson.log().toJsonBytes(beat, AgentMessage.class);
-    return beat.usage()
+  public static byte[] json(Heartbeat heartbeat) {
+    byte[] encoded = EngineJson.log().toJsonBytes(heartbeat, AgentMessage.class);
+    return heartbeat
+        .usage()
         .filter(sample -> encoded.length > Heartbeat.MAX_BYTES && !sample.tasks().isEmpty())
         .map(sample -> new UsageReport(sample.machine(), sample.size(), sample.disk(), Map.of()))
-        .map(smaller -> json(beat.withUsage(Optional.of(smaller))))
+        .map(smaller -> json(heartbeat.withUsage(Optional.of(smaller))))
         .orElse(encoded);
   }
 
   /** Throws {@code MalformedJsonException} or {@link IllegalArgumentException} on bad input. */
   public static Heartbeat parse(byte[] json) {
-    if (EngineJson.log().fromJson(json, AgentMessage.class) instanceof Heartbeat beat) {
-      return beat;
+    if (EngineJson.log().fromJson(json, AgentMessage.class) instanceof Heartbeat heartbeat) {
+      return heartbeat;
     }
     throw new IllegalArgumentException("not a heartbeat");
   }

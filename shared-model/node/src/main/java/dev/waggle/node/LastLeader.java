@@ -55,8 +55,8 @@ public record LastLeader(
     return bootId.isPresent() && bootId.equals(BootId.read());
   }
 
-  public static SummedFile<LastLeader> file(Path data) {
-    return new SummedFile<>(
+  public static ChecksummedFile<LastLeader> file(Path data) {
+    return new ChecksummedFile<>(
         data.resolve(AgentDirectory.NAME).resolve("led.json"), LastLeader.class);
   }
 }

@@ -1,7 +1,7 @@
 package dev.waggle.node;
 
+import dev.waggle.json.ChecksummedJson;
 import dev.waggle.json.MalformedJsonException;
-import dev.waggle.json.SummedJson;
 import dev.waggle.model.spec.Payload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ public record MembershipFile(int format, boolean certain, Map<String, Payload> f
   }
 
   public byte[] toBytes() {
-    return SummedJson.toBytes(this);
+    return ChecksummedJson.toBytes(this);
   }
 
   /**
@@ -59,7 +59,7 @@ public record MembershipFile(int format, boolean certain, Map<String, Payload> f
   public static Optional<MembershipFile> read(Path node) throws IOException {
     Path file = node.resolve(NAME);
     try {
-      return Optional.of(SummedJson.fromBytes(Files.readAllBytes(file), MembershipFile.class));
+      return Optional.of(ChecksummedJson.fromBytes(Files.readAllBytes(file), MembershipFile.class));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (MalformedJsonException | IllegalArgumentException e) {

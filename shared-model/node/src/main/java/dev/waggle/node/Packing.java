@@ -4,10 +4,10 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.protocol.ManagerMessage;
-import dev.waggle.protocol.lean.LeanReader;
-import dev.waggle.protocol.lean.LeanTable;
-import dev.waggle.protocol.lean.LeanWriter;
-import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.compact.CompactReader;
+import dev.waggle.protocol.compact.CompactTable;
+import dev.waggle.protocol.compact.CompactWriter;
+import dev.waggle.protocol.compact.TableBase;
 import dev.waggle.protocol.network.NetworkTable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,27 +24,27 @@ import java.util.zip.InflaterInputStream;
  * is compressed only once, while stream compression would repeat the work for each node.
  */
 public final class Packing {
-  /** The query parameter by which an agent says which {@link Form} of tables it reads. */
+  /** The query parameter by which an agent says which {@link Format} of tables it reads. */
   public static final String PARAMETER = "packed";
 
-  /** Requests the lean (columnar) encoding. Older managers answer with {@link Form#PACKED}. */
+  /** Requests the compact (columnar) encoding. Older managers answer with {@link Format#PACKED}. */
   public static final String QUERY = "?" + PARAMETER + "=2";
 
   /** The size limit of a payload, so that its base64 fits the agent's JSON string limit. */
   public static final int MAX_BYTES = 8 << 20;
 
   /** The table encodings. An agent that reads one also reads those listed before it. */
-  public enum Form {
+  public enum Format {
     PLAIN,
     PACKED,
-    LEAN;
+    COMPACT;
 
     /** Parses the query parameter, whose value later versions may raise. */
-    public static Form fromQuery(String value) {
+    public static Format fromQuery(String value) {
       return switch (value) {
         case "" -> PLAIN;
         case "1" -> PACKED;
-        default -> LEAN;
+        default -> COMPACT;
       };
     }
   }
@@ -58,9 +58,9 @@ public final class Packing {
     return new ManagerMessage.Packed(deflate(json));
   }
 
-  /** Encodes a {@link LeanTable} message. Returns empty if no row fits, or it is too large. */
-  public static Optional<ManagerMessage> lean(ManagerMessage.Networks message, TableBase base) {
-    return LeanWriter.write(message, base)
+  /** Encodes a {@link CompactTable} message. Returns empty if no row fits, or it is too large. */
+  public static Optional<ManagerMessage> compact(ManagerMessage.Networks message, TableBase base) {
+    return CompactWriter.write(message, base)
         .flatMap(
             written -> {
               byte[] cbor = EngineJson.log().toCbor(written.table());
@@ -70,18 +70,18 @@ public final class Packing {
             });
   }
 
-  /** Decodes a lean message, and returns any other unchanged. See {@link LeanReader#read}. */
+  /** Decodes a compact message, and returns any other unchanged. See {@link CompactReader#read}. */
   public static ManagerMessage expand(ManagerMessage message, NetworkTable table) {
-    if (!(message instanceof ManagerMessage.Lean lean)) {
+    if (!(message instanceof ManagerMessage.Lean compact)) {
       return message;
     }
-    try (InputStream in = new InflaterInputStream(lean.deflated().stream())) {
+    try (InputStream in = new InflaterInputStream(compact.deflated().stream())) {
       byte[] cbor = in.readNBytes(MAX_BYTES + 1);
-      if (Math.max(cbor.length, lean.random().size()) > MAX_BYTES) {
+      if (Math.max(cbor.length, compact.random().size()) > MAX_BYTES) {
         throw new IllegalArgumentException("it has more than " + MAX_BYTES + " bytes");
       }
-      return LeanReader.read(
-          EngineJson.log().fromCbor(cbor, LeanTable.class), lean.random(), table);
+      return CompactReader.read(
+          EngineJson.log().fromCbor(cbor, CompactTable.class), compact.random(), table);
     } catch (IOException | MalformedJsonException e) {
       throw new IllegalArgumentException("it is damaged: " + e.getMessage(), e);
     }

@@ -37,11 +37,11 @@ public final class RestoreFiles {
     managerFile(data).delete();
   }
 
-  private static SummedFile<RefusedRestores> refusedFile(Path data) {
-    return new SummedFile<>(data.resolve("refused.json"), RefusedRestores.class);
+  private static ChecksummedFile<RefusedRestores> refusedFile(Path data) {
+    return new ChecksummedFile<>(data.resolve("refused.json"), RefusedRestores.class);
   }
 
-  private static SummedFile<RestoredManager> managerFile(Path data) {
-    return new SummedFile<>(data.resolve("restored.json"), RestoredManager.class);
+  private static ChecksummedFile<RestoredManager> managerFile(Path data) {
+    return new ChecksummedFile<>(data.resolve("restored.json"), RestoredManager.class);
   }
 }

@@ -14,10 +14,11 @@ class HeartbeatCodecTest {
   @Test
   void an_unchanged_heartbeat_is_one_byte_also_after_a_sample() {
     HeartbeatCodec codec = new HeartbeatCodec();
-    Heartbeat beat = new Heartbeat(1, Optional.empty(), Optional.empty(), List.of());
+    Heartbeat heartbeat = new Heartbeat(1, Optional.empty(), Optional.empty(), List.of());
     codec.write(
-        beat.withUsage(Optional.of(new UsageReport(Use.of(1, 1), Optional.empty(), Map.of()))));
+        heartbeat.withUsage(
+            Optional.of(new UsageReport(Use.of(1, 1), Optional.empty(), Map.of()))));
 
-    assertThat(codec.write(beat)).containsExactly('\n');
+    assertThat(codec.write(heartbeat)).containsExactly('\n');
   }
 }

@@ -11,10 +11,10 @@ import dev.waggle.protocol.Epoch;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.DiskIdentity;
 import dev.waggle.protocol.NodeIdentity.Listeners;
-import dev.waggle.protocol.NodeIdentity.Place;
 import dev.waggle.protocol.NodeIdentity.Stage;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -38,9 +38,9 @@ class NodeDirectoryTest {
           new Epoch(2, "x1y2z3"),
           List.of(new ManagerAddress(NODE, "10.56.0.1:2377")),
           Optional.of(
-              new RaftSeat(
-                  RaftSeat.raftId(NODE, 3),
-                  List.of(new RaftSeat.Voter(NODE + ".3", "10.56.0.1:2378")))),
+              new RaftMembership(
+                  RaftMembership.raftId(NODE, 3),
+                  List.of(new RaftMembership.Voter(NODE + ".3", "10.56.0.1:2378")))),
           new Listeners(
               "0.0.0.0:2377",
               "10.56.0.1:2377",
@@ -48,7 +48,7 @@ class NodeDirectoryTest {
               Optional.empty(),
               Optional.empty(),
               false),
-          new Place("b1946ac92492d2347c6235b4d2611184", 64769, 1234567));
+          new DiskIdentity("b1946ac92492d2347c6235b4d2611184", 64769, 1234567));
 
   @TempDir Path data;
   private NodeDirectory directory;

@@ -18,7 +18,7 @@ import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import dev.waggle.protocol.network.NetworkReport;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.protocol.network.NodeRow;
@@ -96,7 +96,7 @@ public final class NetworkFixtures {
   /** Returns a healthy report without a tunnel key. The address ends with the node's number. */
   public static NetworkReport report(String node) {
     return new NetworkReport(
-        Optional.of(NetworkForm.MESH),
+        Optional.of(NetworkMode.MESH),
         Optional.empty(),
         "192.0.2." + node.replaceAll("\\D", ""),
         1_500,
@@ -131,7 +131,7 @@ public final class NetworkFixtures {
     MemberRow task =
         standalone(1, new NetworkId("n".repeat(25)), "10.0.0.2")
             .withId("t".repeat(25))
-            .withDuty(MemberRow.Duty.COMING);
+            .withTrafficState(MemberRow.TrafficState.NOT_YET_SERVING);
     return new NetworkTable(List.of(nodeRow(task.node())), List.of(), List.of(), List.of(task));
   }
 
@@ -140,7 +140,7 @@ public final class NetworkFixtures {
         String.format("%064x", number),
         Optional.empty(),
         new NodeId("0".repeat(Ids.LENGTH)),
-        MemberRow.Duty.SERVING,
+        MemberRow.TrafficState.SERVING,
         List.of(MemberRow.Address.of(network, ip)),
         List.of("guest" + number),
         List.of(),

@@ -161,22 +161,22 @@ public sealed interface AgentMessage {
    * Reports task statuses. The first report of a session lists all of the agent's tasks.
    *
    * @param full whether all tasks are listed. Unused, but part of the released format
-   * @param farewell why the agent is about to go away, if it is. Older managers ignore it
+   * @param stopNotice why the agent is about to go away, if it is. Older managers ignore it
    * @param shutdown whether the agent stops because its machine shuts down. More reports follow.
-   *     Older managers see only the farewell
+   *     Older managers see only the stop notice
    */
   record Statuses(
       boolean full,
       List<TaskStatusUpdate> updates,
-      Optional<Farewell> farewell,
+      Optional<StopNotice> stopNotice,
       Optional<Boolean> shutdown)
       implements AgentMessage {
     public Statuses {
       updates = Copies.of(updates);
     }
 
-    public Statuses(boolean full, List<TaskStatusUpdate> updates, Optional<Farewell> farewell) {
-      this(full, updates, farewell, Optional.empty());
+    public Statuses(boolean full, List<TaskStatusUpdate> updates, Optional<StopNotice> stopNotice) {
+      this(full, updates, stopNotice, Optional.empty());
     }
 
     public Statuses(boolean full, List<TaskStatusUpdate> updates) {
@@ -184,7 +184,7 @@ public sealed interface AgentMessage {
     }
 
     public Statuses announcingShutdown() {
-      return new Statuses(full, updates, Optional.of(Farewell.STOPPING), Optional.of(true));
+      return new Statuses(full, updates, Optional.of(StopNotice.STOPPING), Optional.of(true));
     }
   }
 }

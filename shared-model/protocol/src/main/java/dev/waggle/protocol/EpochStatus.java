@@ -8,20 +8,21 @@ import java.util.Optional;
  * A manager's answer to a node that asks for its epoch (the swarm's generation). Older versions
  * send and read only the first two components, which are the {@link Epoch}.
  *
- * @param led whether the manager has a leader; empty from an older version, which may have one
+ * @param knowsLeader whether the manager has a leader; empty from an older version, which may have
+ *     one
  * @param lastTerm the term of its last log entry; 0 if it is not a Raft member
  * @param lastIndex the index of that entry
- * @param notOurs rival epochs, which started while this one had a leader
+ * @param foreignEpochs foreign epochs, which started while this one had a leader
  * @param removed whether the asking node was removed from the swarm
  * @param logFault what is wrong with its log; empty if nothing is, and from an older version
  */
 public record EpochStatus(
     long count,
     String nonce,
-    Optional<Boolean> led,
+    Optional<Boolean> knowsLeader,
     long lastTerm,
     long lastIndex,
-    List<Epoch> notOurs,
+    List<Epoch> foreignEpochs,
     boolean removed,
     Optional<LogFault> logFault) {
 
@@ -41,11 +42,11 @@ public record EpochStatus(
   public record LostEntry(String name, long term, long index) {}
 
   public EpochStatus {
-    notOurs = Copies.of(notOurs);
+    foreignEpochs = Copies.of(foreignEpochs);
   }
 
   public boolean hasLeader() {
-    return led.orElse(false);
+    return knowsLeader.orElse(false);
   }
 
   public Epoch epoch() {

@@ -23,7 +23,7 @@ public record JoinGrant(
     String addr,
     Epoch epoch,
     List<ManagerAddress> managers,
-    Optional<RaftSeat> raftMember,
+    Optional<RaftMembership> raftMember,
     Optional<LockSetting> lock) {
   public JoinGrant {
     managers = Copies.of(managers);

@@ -97,7 +97,7 @@ public sealed interface ManagerMessage {
   /**
    * {@link Networks} in the compact column encoding. Sent only if the agent asked for this.
    *
-   * @param deflated the CBOR of a {@code LeanTable}
+   * @param deflated the CBOR of a {@code CompactTable}
    * @param random the ids of its members
    */
   record Lean(Payload deflated, Payload random) implements ManagerMessage {}

@@ -15,8 +15,8 @@ import java.util.Optional;
  * @param format the version of the file format
  * @param managers the managers to contact; may be stale, but one of them usually answers
  * @param raftMember a manager's Raft membership; empty for a worker
- * @param notOurs rival {@link Epoch}s, which started while this one had a leader. The node never
- *     switches to them. Absent in files of older versions
+ * @param foreignEpochs foreign {@link Epoch}s, which started while this one had a leader. The node
+ *     never switches to them. Absent in files of older versions
  * @param rehearsal whether the swarm is a rehearsal of a restore, in which the agent is idle
  */
 @RecordBuilder
@@ -28,10 +28,10 @@ public record NodeIdentity(
     Stage stage,
     Epoch epoch,
     List<ManagerAddress> managers,
-    Optional<RaftSeat> raftMember,
+    Optional<RaftMembership> raftMember,
     Listeners listeners,
-    Place place,
-    List<Epoch> notOurs,
+    DiskIdentity diskIdentity,
+    List<Epoch> foreignEpochs,
     boolean rehearsal)
     implements NodeIdentityBuilder.With {
   /** The newest file format that this version reads. */
@@ -93,17 +93,17 @@ public record NodeIdentity(
    * @param machine the machine id; empty if there is none
    * @param device only older versions compare it
    */
-  public record Place(String machine, long device, long inode) {
+  public record DiskIdentity(String machine, long device, long inode) {
     /** Not known yet. */
-    public static final Place NONE = new Place("", 0, 0);
+    public static final DiskIdentity NONE = new DiskIdentity("", 0, 0);
   }
 
   public NodeIdentity {
     managers = Copies.of(managers);
-    notOurs = Copies.of(notOurs);
+    foreignEpochs = Copies.of(foreignEpochs);
   }
 
-  /** Creates an identity without rival epochs, outside a rehearsal. */
+  /** Creates an identity without foreign epochs, outside a rehearsal. */
   public NodeIdentity(
       int format,
       NodeId nodeId,
@@ -112,9 +112,9 @@ public record NodeIdentity(
       Stage stage,
       Epoch epoch,
       List<ManagerAddress> managers,
-      Optional<RaftSeat> raftMember,
+      Optional<RaftMembership> raftMember,
       Listeners listeners,
-      Place place) {
+      DiskIdentity diskIdentity) {
     this(
         format,
         nodeId,
@@ -125,7 +125,7 @@ public record NodeIdentity(
         managers,
         raftMember,
         listeners,
-        place,
+        diskIdentity,
         List.of(),
         false);
   }
@@ -134,11 +134,11 @@ public record NodeIdentity(
     return managers.stream().filter(manager -> !manager.nodeId().equals(nodeId)).toList();
   }
 
-  public NodeIdentity withRole(Role next, Optional<RaftSeat> member) {
+  public NodeIdentity withRole(Role next, Optional<RaftMembership> member) {
     return with().role(next).raftMember(member).build();
   }
 
-  public NodeIdentity withRaftMember(RaftSeat next) {
+  public NodeIdentity withRaftMember(RaftMembership next) {
     return withRaftMember(Optional.of(next));
   }
 }

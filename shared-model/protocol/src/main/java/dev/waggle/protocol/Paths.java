@@ -43,11 +43,11 @@ public final class Paths {
   public static final String FOLLOWED = V1 + "/followed";
 
   // Requests of a manager to the leader about its own Raft membership.
-  public static final String SEAT = V1 + "/seat";
-  public static final String TAKE_SEAT = SEAT + "/take";
-  public static final String LEAVE_SEAT = SEAT + "/leave";
-  public static final String READMIT = SEAT + "/again";
-  public static final String SEAT_ADDRESS = SEAT + "/address";
+  public static final String VOTERS = V1 + "/seat";
+  public static final String JOIN_VOTERS = VOTERS + "/take";
+  public static final String LEAVE_VOTERS = VOTERS + "/leave";
+  public static final String READMIT = VOTERS + "/again";
+  public static final String VOTER_ADDRESS = VOTERS + "/address";
 
   // Requests of operators.
   public static final String HISTORY = V1 + "/history";

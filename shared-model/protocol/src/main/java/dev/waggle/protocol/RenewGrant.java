@@ -24,7 +24,7 @@ public record RenewGrant(
     String root,
     Epoch epoch,
     List<ManagerAddress> managers,
-    Optional<RaftSeat> raftMember,
+    Optional<RaftMembership> raftMember,
     Optional<LockSetting> lock,
     OptionalLong demotedEpoch) {
   public RenewGrant {

@@ -112,10 +112,13 @@ public final class ReportLimits {
   /** Limits a network report, and adds a warning to it if containers or subnets were dropped. */
   public static NetworkReport network(NetworkReport reported) {
     List<MemberRow> standalone =
-        limit(reported.guests(), MAX_STANDALONE_CHARS, container -> container.toString().length());
+        limit(
+            reported.standaloneContainers(),
+            MAX_STANDALONE_CHARS,
+            container -> container.toString().length());
     List<String> used = limit(reported.used(), subnet -> ENTRY + subnet.length());
     List<String> troubles = new ArrayList<>();
-    if (standalone.size() < reported.guests().size()) {
+    if (standalone.size() < reported.standaloneContainers().size()) {
       troubles.add(
           "other nodes know only "
               + standalone.size()
@@ -129,8 +132,8 @@ public final class ReportLimits {
     }
     reported.troubles().forEach(trouble -> troubles.add(text(trouble)));
     return new NetworkReport(
-        reported.form(),
-        reported.lack().map(ReportLimits::text),
+        reported.mode(),
+        reported.whyNotReady().map(ReportLimits::text),
         text(reported.address()),
         reported.mtu(),
         used,

@@ -13,8 +13,8 @@ import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
+import dev.waggle.protocol.network.NetworkMode;
 import dev.waggle.protocol.network.NetworkRow;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -65,8 +65,8 @@ public final class LocalPlane implements DataPlane {
   }
 
   @Override
-  public NetworkForm form() {
-    return NetworkForm.LOCAL;
+  public NetworkMode mode() {
+    return NetworkMode.LOCAL;
   }
 
   @Override
@@ -153,13 +153,14 @@ public final class LocalPlane implements DataPlane {
             .toList();
     pendingSteps.removeAll(due);
     if (due.stream()
-        .anyMatch(s -> s.task().duty() == Duty.DRAINED && !s.task().ports().isEmpty())) {
+        .anyMatch(
+            s -> s.task().trafficState() == TrafficState.DRAINED && !s.task().ports().isEmpty())) {
       pause(DRAIN_PAUSE);
     }
     List<String> troubles = new ArrayList<>();
     for (Reconnect step : due) {
       Optional<String> why = aliases.reconnect(step);
-      if (why.isPresent() && step.task().duty() == Duty.SERVING) {
+      if (why.isPresent() && step.task().trafficState() == TrafficState.SERVING) {
         troubles.add(
             "task %s cannot join network %s: %s"
                 .formatted(step.task().id(), step.network().name(), why.get()));
@@ -177,7 +178,7 @@ public final class LocalPlane implements DataPlane {
   private void updateReadyTasks(List<MemberRow> tasks, List<Reconnect> pendingSteps) {
     Set<String> serving =
         tasks.stream()
-            .filter(task -> task.duty() == Duty.SERVING && !task.ports().isEmpty())
+            .filter(task -> task.trafficState() == TrafficState.SERVING && !task.ports().isEmpty())
             .map(MemberRow::id)
             .collect(Collectors.toCollection(HashSet::new));
     if (serving.removeAll(pendingSteps.stream().map(step -> step.task().id()).toList())) {

@@ -28,13 +28,13 @@ final class HeartbeatStream {
   private static final Duration FIRST_WAIT = Duration.ofMillis(200);
 
   /** Heartbeats sent as plain requests after a failure, as each dial costs a TLS handshake. */
-  private static final int BEATS_BEFORE_REDIAL = 30;
+  private static final int HEARTBEATS_BEFORE_REDIAL = 30;
 
   private final Session session;
   private final IdleConnections.Handshake handshake;
   private @Nullable Connection connection; // guarded by this
   private boolean closed; // guarded by this
-  private int beatsUntilRedial;
+  private int heartbeatsUntilRedial;
 
   /**
    * @param plain the TCP socket. Closing the TLS socket would wait for a stuck write.
@@ -52,9 +52,9 @@ final class HeartbeatStream {
   }
 
   /** Returns false if the caller must send the heartbeat as an HTTP request instead. */
-  boolean send(Heartbeat beat, Duration leeway) throws InterruptedException {
-    if (beatsUntilRedial > 0) {
-      beatsUntilRedial--;
+  boolean send(Heartbeat heartbeat, Duration leeway) throws InterruptedException {
+    if (heartbeatsUntilRedial > 0) {
+      heartbeatsUntilRedial--;
       return false;
     }
     long waitMillis;
@@ -68,14 +68,14 @@ final class HeartbeatStream {
       connection = current;
     }
     try {
-      current.out().get(waitMillis, TimeUnit.MILLISECONDS).write(current.codec().write(beat));
+      current.out().get(waitMillis, TimeUnit.MILLISECONDS).write(current.codec().write(heartbeat));
       return true;
     } catch (TimeoutException e) {
       return false;
     } catch (IOException | ExecutionException e) {
       LOG.log(Level.DEBUG, "no heartbeat stream; sending requests: {0}", e.toString());
       disconnect();
-      beatsUntilRedial = BEATS_BEFORE_REDIAL;
+      heartbeatsUntilRedial = HEARTBEATS_BEFORE_REDIAL;
       return false;
     }
   }

@@ -95,20 +95,20 @@ public final class HttpManagers implements ManagerClient {
   }
 
   @Override
-  public void heartbeat(Session session, AgentMessage.Heartbeat beat) {
+  public void heartbeat(Session session, AgentMessage.Heartbeat heartbeat) {
     try {
       // A relaying manager forwards only requests, not streams.
       if (session.heartbeatStream()
           && !session.route().relay()
-          && streamOf(session).send(beat, leeway)) {
+          && streamOf(session).send(heartbeat, leeway)) {
         return;
       }
     } catch (InterruptedException e) {
       throw interrupted(e);
     }
     send(
-        post(session.route(), path(session, Paths.HEARTBEAT), HeartbeatCodec.json(beat)),
-        SessionStepper.BEAT_TIMEOUT.plus(leeway));
+        post(session.route(), path(session, Paths.HEARTBEAT), HeartbeatCodec.json(heartbeat)),
+        SessionStepper.HEARTBEAT_TIMEOUT.plus(leeway));
   }
 
   private synchronized HeartbeatStream streamOf(Session session) {

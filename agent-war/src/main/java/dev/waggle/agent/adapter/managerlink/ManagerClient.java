@@ -37,7 +37,7 @@ public interface ManagerClient {
   void assignments(Session session, Consumer<ManagerMessage> sink);
 
   /** Sends a heartbeat. Calls must not overlap. A normal return does not prove delivery. */
-  void heartbeat(Session session, AgentMessage.Heartbeat beat);
+  void heartbeat(Session session, AgentMessage.Heartbeat heartbeat);
 
   /** Frees what the session has held. Does not block or throw. */
   default void release(Session session) {}

@@ -9,10 +9,10 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.node.Threads;
 import dev.waggle.protocol.AgentMessage;
-import dev.waggle.protocol.Farewell;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.StopNotice;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -88,12 +88,12 @@ public final class ManagerSession implements AutoCloseable {
 
   /** Sends the next heartbeat early, because its content has changed. */
   public void heartbeatEarly() {
-    signal(SessionStepper::requestUrgentBeat);
+    signal(SessionStepper::requestUrgentHeartbeat);
   }
 
   /** Sends the next heartbeat within a second, to confirm a network table or report usage. */
   public void heartbeatSoon() {
-    signal(SessionStepper::requestEarlyBeat);
+    signal(SessionStepper::requestEarlyHeartbeat);
   }
 
   /** Ends the given session if it is the current one. A new session is then opened. */
@@ -102,17 +102,17 @@ public final class ManagerSession implements AutoCloseable {
   }
 
   /**
-   * Sends the farewell, a last report that this node is stopping or leaving. Call {@link #close}
+   * Sends the stop notice, a last report that this node is stopping or leaving. Call {@link #close}
    * afterwards. Blocks until a leader has committed the report, for {@code timeout} at most. The
    * report is sent again in each new session, because a lost leader may never answer. Returns early
    * if all managers are stopping too.
    *
    * @return whether the report was committed
    */
-  public boolean sendFarewell(Farewell why, Duration timeout) {
+  public boolean sendStopNotice(StopNotice why, Duration timeout) {
     AgentMessage.Statuses finalReport =
         new AgentMessage.Statuses(false, List.of(), Optional.of(why));
-    BlockingQueue<FarewellResult> answers = new LinkedBlockingQueue<>();
+    BlockingQueue<StopNoticeResult> answers = new LinkedBlockingQueue<>();
     Optional<Session> sentIn = Optional.empty();
     long end = System.nanoTime() + timeout.toNanos();
     while (mayReachManagers() && System.nanoTime() < end) {
@@ -120,20 +120,20 @@ public final class ManagerSession implements AutoCloseable {
       if (current.isPresent() && !current.equals(sentIn)) {
         Session to = current.get();
         try {
-          reporter.execute(() -> answers.add(new FarewellResult(to, tryReport(to, finalReport))));
+          reporter.execute(() -> answers.add(new StopNoticeResult(to, tryReport(to, finalReport))));
         } catch (RejectedExecutionException e) {
           return false; // closed meanwhile
         }
         sentIn = current;
       }
       try {
-        FarewellResult result =
-            answers.poll(SessionStepper.FAREWELL_RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        StopNoticeResult result =
+            answers.poll(SessionStepper.STOP_NOTICE_RETRY_MILLIS, TimeUnit.MILLISECONDS);
         if (result != null && result.committed()) {
           return true;
         }
         if (result != null && sentIn.equals(Optional.of(result.to()))) {
-          Thread.sleep(SessionStepper.FAREWELL_RETRY_MILLIS);
+          Thread.sleep(SessionStepper.STOP_NOTICE_RETRY_MILLIS);
           sentIn = Optional.empty();
         }
       } catch (InterruptedException e) {
@@ -144,7 +144,7 @@ public final class ManagerSession implements AutoCloseable {
     return false;
   }
 
-  private record FarewellResult(Session to, boolean committed) {}
+  private record StopNoticeResult(Session to, boolean committed) {}
 
   private synchronized boolean mayReachManagers() {
     return !stepper.isClosed() && !stepper.managersAreGone();
@@ -163,7 +163,7 @@ public final class ManagerSession implements AutoCloseable {
     while (!(next instanceof SessionAction.Nothing)) {
       if (next instanceof SessionAction.Connect) {
         connect();
-      } else if (next instanceof SessionAction.Beat) {
+      } else if (next instanceof SessionAction.SendHeartbeat) {
         active.ifPresent(current -> sendHeartbeat(current.session()));
         signal(step -> step.heartbeatDone(nowMillis()));
       } else {

@@ -6,7 +6,7 @@ import dev.waggle.agent.core.network.Bridges.Reconciled;
 import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.DnsClients;
-import dev.waggle.agent.core.network.PinnedName;
+import dev.waggle.agent.core.network.HostsEntry;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.TaskId;
@@ -39,7 +39,7 @@ final class BridgeRequests {
 
   private final Bridges bridges;
   private final AuditFile lastAudit;
-  private final ClientSurvey clients;
+  private final DnsClientCache clients;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(work -> Threads.daemon("waggle-bridges", work));
 
@@ -75,7 +75,7 @@ final class BridgeRequests {
   BridgeRequests(Bridges bridges, Path directory) {
     this.bridges = bridges;
     this.lastAudit = new AuditFile(directory);
-    this.clients = new ClientSurvey(directory);
+    this.clients = new DnsClientCache(directory);
   }
 
   /** Sets the listener that is called when the result changes or the firewall needs a check. */
@@ -129,8 +129,8 @@ final class BridgeRequests {
     }
   }
 
-  void pinNames(Map<TaskId, List<PinnedName>> pins) {
-    bridges.pinNames(pins);
+  void overrideNames(Map<TaskId, List<HostsEntry>> overrides) {
+    bridges.overrideNames(overrides);
   }
 
   Optional<DnsClients> dnsClients() {
@@ -178,7 +178,7 @@ final class BridgeRequests {
 
   private void execute(DesiredNetworks desired) {
     BridgeOutcome before = outcome;
-    Set<String> devices = HostSurvey.devices(Devices.BRIDGES);
+    Set<String> devices = HostScanner.devices(Devices.BRIDGES);
     boolean clientsChanged = false;
     try {
       long breaks = restart.breaks();
@@ -210,7 +210,7 @@ final class BridgeRequests {
     }
     // A bridge that was recreated has its old name.
     boolean bridgesChanged =
-        !devices.equals(HostSurvey.devices(Devices.BRIDGES))
+        !devices.equals(HostScanner.devices(Devices.BRIDGES))
             || !outcome.reconciled().ids().equals(before.reconciled().ids());
     devicesChanged.compareAndSet(false, bridgesChanged);
     if (bridgesChanged || clientsChanged || !outcome.equals(before)) {

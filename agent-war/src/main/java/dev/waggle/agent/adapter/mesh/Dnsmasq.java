@@ -1,6 +1,6 @@
 package dev.waggle.agent.adapter.mesh;
 
-import dev.waggle.agent.core.mesh.Wiring;
+import dev.waggle.agent.core.mesh.MeshDevices;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
 import dev.waggle.node.host.Confinement;
@@ -43,7 +43,7 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
           "--no-resolv",
           "--no-hosts",
           "--bind-interfaces",
-          "--listen-address=" + Wiring.HOST,
+          "--listen-address=" + MeshDevices.HOST,
           "--local-ttl=1",
           "--edns-packet-max=4096",
           "--dns-forward-max=1000");

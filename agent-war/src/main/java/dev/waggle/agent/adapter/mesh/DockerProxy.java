@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.mesh;
 
+import dev.waggle.agent.core.mesh.MeshDevices;
 import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
-import dev.waggle.agent.core.mesh.Wiring;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
 import dev.waggle.model.spec.network.PortProtocol;
@@ -42,8 +42,8 @@ record DockerProxy(Path program, int uid) {
   }
 
   /**
-   * Starts the proxy, and returns once it listens. It forwards to {@link Wiring#HOST}, because a
-   * loopback target would expose local programs whenever the mesh's rules are missing.
+   * Starts the proxy, and returns once it listens. It forwards to {@link MeshDevices#HOST}, because
+   * a loopback target would expose local programs whenever the mesh's rules are missing.
    */
   ProcessHandle start(HostPort port, Path pidFile) {
     String privileges =
@@ -51,7 +51,7 @@ record DockerProxy(Path program, int uid) {
             .formatted(uid);
     String proxyArgs =
         "-proto %1$s -host-ip :: -host-port %2$s -container-ip %3$s -container-port %2$s"
-            .formatted(port.protocol().apiName(), port.number(), Wiring.HOST);
+            .formatted(port.protocol().apiName(), port.number(), MeshDevices.HOST);
     List<String> command = new ArrayList<>(List.of("sh", "-c", DETACH, "sh", pidFile.toString()));
     if (port.protocol() == PortProtocol.UDP) {
       command.addAll(List.of(Programs.path("prlimit"), "--nofile=" + UDP_SOCKETS));

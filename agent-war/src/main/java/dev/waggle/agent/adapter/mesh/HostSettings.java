@@ -42,7 +42,7 @@ final class HostSettings {
   private static void spreadArpFilter() {
     if (HostFiles.setting("conf/all/arp_filter").equals("1")) {
       set("default", "arp_filter", "1");
-      HostSurvey.devices().forEach(device -> set(device, "arp_filter", "1"));
+      HostScanner.devices().forEach(device -> set(device, "arp_filter", "1"));
       set("all", "arp_filter", "0");
     }
   }

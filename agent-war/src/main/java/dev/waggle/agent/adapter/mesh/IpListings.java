@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.mesh;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.waggle.agent.core.mesh.Wiring;
+import dev.waggle.agent.core.mesh.MeshDevices;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class IpListings {
   enum Query {
     ADDRESSES("-4", "address show type bridge"),
     /** Numeric output, because an operator may have named the routing tables. */
-    ROUTES("-N -4", "route show table all proto " + Wiring.ROUTES),
+    ROUTES("-N -4", "route show table all proto " + MeshDevices.ROUTES),
     RULES("-N -d -4", "rule show"),
     NEIGHBOURS("-4", "neigh show nud permanent"),
     BRIDGES("-d", "link show type bridge"),

@@ -90,7 +90,7 @@ final class Ipv6Proxies {
         wanted.stream()
             .filter(port -> !running.containsKey(port) && !failures.containsKey(port))
             .toList();
-    if (missing.isEmpty() || !HostSurvey.hasIpv6()) {
+    if (missing.isEmpty() || !HostScanner.hasIpv6()) {
       return false;
     }
     Optional<DockerProxy> proxy = DockerProxy.ofHost();

@@ -56,7 +56,7 @@ final class KernelIpv6 {
     List<String> devices = HostFiles.read(deviceFile).lines().toList();
     if (get("all", "forwarding").equals("0")) {
       devices =
-          HostSurvey.devices().stream()
+          HostScanner.devices().stream()
               .filter(device -> !device.matches("lo|docker.*|br-[0-9a-f]{12}|veth.*|w[bxtp]-.*"))
               .filter(device -> get(device, "forwarding").equals("0"))
               .toList();

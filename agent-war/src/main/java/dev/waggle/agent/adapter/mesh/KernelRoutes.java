@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.mesh.IpListings.Query;
 import dev.waggle.agent.core.mesh.HostRoutes;
 import dev.waggle.agent.core.mesh.HostRoutes.Route;
+import dev.waggle.agent.core.mesh.MeshDevices;
+import dev.waggle.agent.core.mesh.MeshDevices.DeviceAddress;
 import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.mesh.RoutingRules;
-import dev.waggle.agent.core.mesh.Wiring;
-import dev.waggle.agent.core.mesh.Wiring.DeviceAddress;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.HostAddresses;
 import dev.waggle.agent.core.network.NetworkFailure;
@@ -90,7 +90,7 @@ final class KernelRoutes {
   /** Reads the kernel's state. Skips other bridges' gateways, which may serve local mode. */
   private static HostRoutes readRoutes(HostRoutes wanted, IpListings ip) {
     Set<DeviceAddress> addresses = new HashSet<>();
-    String hostCidr = Wiring.HOST + "/32";
+    String hostCidr = MeshDevices.HOST + "/32";
     for (JsonNode link : ip.of(Query.ADDRESSES)) {
       String name = link.path("ifname").asText();
       for (JsonNode held : link.path("addr_info")) {
@@ -106,7 +106,7 @@ final class KernelRoutes {
     Set<Route> routes = new HashSet<>();
     for (JsonNode route : ip.of(Query.ROUTES)) {
       String table = route.path("table").asText();
-      if (!table.equals(Wiring.ROUTES)) {
+      if (!table.equals(MeshDevices.ROUTES)) {
         routes.add(
             new Route(
                 table,

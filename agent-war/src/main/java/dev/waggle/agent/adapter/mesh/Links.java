@@ -3,10 +3,10 @@ package dev.waggle.agent.adapter.mesh;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.mesh.IpListings.Query;
-import dev.waggle.agent.core.mesh.PlannedWiring;
-import dev.waggle.agent.core.mesh.Rewiring;
-import dev.waggle.agent.core.mesh.Wiring;
-import dev.waggle.agent.core.mesh.Wiring.DeviceAddress;
+import dev.waggle.agent.core.mesh.DeviceChanges;
+import dev.waggle.agent.core.mesh.MeshDevices;
+import dev.waggle.agent.core.mesh.MeshDevices.DeviceAddress;
+import dev.waggle.agent.core.mesh.PlannedDevices;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.os.Programs;
 import java.lang.System.Logger;
@@ -28,26 +28,27 @@ final class Links {
   /** The type of a route to the host itself, as {@code ip -N} prints it. */
   static final String LOCAL = "2";
 
-  private final SlowListings<Wiring> listings = new SlowListings<>(System::nanoTime);
-  private Optional<PlannedWiring> lastApplied = Optional.empty();
+  private final SlowListings<MeshDevices> listings = new SlowListings<>(System::nanoTime);
+  private Optional<PlannedDevices> lastApplied = Optional.empty();
 
   /**
-   * Applies the wiring. A failed step does not stop the others.
+   * Applies the steps. A failed step does not stop the others.
    *
    * @param repair whether to verify the kernel's state instead of trusting the last call
    * @return the error, if a step has failed
    */
-  Optional<String> reconcile(PlannedWiring wanted, boolean repair, IpListings ip) {
-    Optional<PlannedWiring> before = lastApplied;
+  Optional<String> reconcile(PlannedDevices wanted, boolean repair, IpListings ip) {
+    Optional<PlannedDevices> before = lastApplied;
     lastApplied = Optional.empty();
-    Rewiring steps =
+    DeviceChanges steps =
         before
             .flatMap(old -> incrementalSteps(old, wanted, repair, ip))
-            .orElseGet(() -> new Rewiring(scan(ip, hasIpv6(wanted)), wanted.full()));
+            .orElseGet(() -> new DeviceChanges(scan(ip, hasIpv6(wanted)), wanted.full()));
     // On failure, rescan and retry: the engine may have removed a bridge meanwhile.
     Optional<String> fault =
         rewire(steps, ip)
-            .flatMap(first -> rewire(new Rewiring(scan(ip, hasIpv6(wanted)), wanted.full()), ip));
+            .flatMap(
+                first -> rewire(new DeviceChanges(scan(ip, hasIpv6(wanted)), wanted.full()), ip));
     if (repair && fault.isEmpty() && before.isPresent() && wanted.isLarge()) {
       checkInBackground(wanted, ip);
     }
@@ -58,14 +59,14 @@ final class Links {
   void remove() {
     lastApplied = Optional.empty();
     IpListings ip = new IpListings();
-    if (rewire(new Rewiring(scan(ip, false), Wiring.NOTHING), ip).isPresent()) {
-      rewire(new Rewiring(scan(ip, false), Wiring.NOTHING), ip);
+    if (rewire(new DeviceChanges(scan(ip, false), MeshDevices.NOTHING), ip).isPresent()) {
+      rewire(new DeviceChanges(scan(ip, false), MeshDevices.NOTHING), ip);
     }
   }
 
   /** Whether the mesh is known to have so few neighbour entries that listing them is cheap. */
   boolean isSmall() {
-    return lastApplied.filter(wiring -> !wiring.isLarge()).isPresent();
+    return lastApplied.filter(meshDevices -> !meshDevices.isLarge()).isPresent();
   }
 
   /** Enables hairpin mode, because the load balancer may send a task's connection back to it. */
@@ -81,9 +82,9 @@ final class Links {
   }
 
   /** Computes the steps without a full listing. Checking a sample is enough to detect a flush. */
-  private static Optional<Rewiring> incrementalSteps(
-      PlannedWiring before, PlannedWiring wanted, boolean repair, IpListings ip) {
-    Wiring oldDevices = before.devices();
+  private static Optional<DeviceChanges> incrementalSteps(
+      PlannedDevices before, PlannedDevices wanted, boolean repair, IpListings ip) {
+    MeshDevices oldDevices = before.devices();
     if (!repair && oldDevices.equals(wanted.devices())) {
       return wanted.stepsFrom(before, oldDevices);
     }
@@ -94,7 +95,7 @@ final class Links {
     return wanted.stepsFrom(before, devices(ip));
   }
 
-  private static boolean kernelHas(Wiring sample) {
+  private static boolean kernelHas(MeshDevices sample) {
     return allExist("ip", "neigh get %s dev %s\n", sample.arp().keySet())
         && allExist("bridge", "fdb get %s dev %s self\n", sample.fdb().keySet());
   }
@@ -112,7 +113,7 @@ final class Links {
    * Repairs the entries that a background listing found wrong. The node's own changes during the
    * listing also look wrong, so each entry gets its current value. Failed deletes are harmless.
    */
-  private void checkInBackground(PlannedWiring wanted, IpListings ip) {
+  private void checkInBackground(PlannedDevices wanted, IpListings ip) {
     listings
         .poll(() -> wanted.differences(arp(new IpListings(), hasIpv6(wanted)), fdb(mac -> {})))
         .filter(differing -> !differing.arp().isEmpty() || !differing.fdb().isEmpty())
@@ -120,14 +121,14 @@ final class Links {
         .ifPresent(why -> LOG.log(Level.DEBUG, "restoring neighbours: {0}", why));
   }
 
-  private static Optional<String> rewire(Rewiring steps, IpListings ip) {
+  private static Optional<String> rewire(DeviceChanges steps, IpListings ip) {
     Optional<String> first = ip.change("ip", steps.ip());
     Optional<String> second = ip.change("bridge", steps.bridge());
     return first.or(() -> second);
   }
 
   /** Reads only the devices, without ARP and FDB entries or the return route. */
-  private static Wiring devices(IpListings ip) {
+  private static MeshDevices devices(IpListings ip) {
     Map<String, String> bridges = new HashMap<>();
     for (JsonNode link : ip.of(Query.BRIDGES)) {
       String name = link.path("ifname").asText();
@@ -137,39 +138,40 @@ final class Links {
         bridges.put(name, link.path("address").asText());
       }
     }
-    Map<String, Wiring.Vxlan> vxlans = new HashMap<>();
-    for (JsonNode link : Programs.run("ip -j link show").json()) { // -d can crash: see Wiring.Shape
+    Map<String, MeshDevices.Vxlan> vxlans = new HashMap<>();
+    for (JsonNode link :
+        Programs.run("ip -j link show").json()) { // -d can crash: see MeshDevices.Shape
       String name = link.path("ifname").asText();
       if (Devices.is(Devices.VXLANS, name)) {
         vxlans.put(
             name,
-            new Wiring.Vxlan(
-                text(link, "ifalias").flatMap(Wiring.VxlanSettings::ofAlias),
+            new MeshDevices.Vxlan(
+                text(link, "ifalias").flatMap(MeshDevices.VxlanSettings::ofAlias),
                 link.path("mtu").asInt(),
                 isUp(link) ? text(link, "master") : Optional.empty()));
       }
     }
-    return new Wiring(bridges, vxlans, Map.of(), Map.of(), Optional.empty());
+    return new MeshDevices(bridges, vxlans, Map.of(), Map.of(), Optional.empty());
   }
 
-  private static boolean hasIpv6(PlannedWiring wiring) {
-    return !wiring.plan().dualStacks().isEmpty();
+  private static boolean hasIpv6(PlannedDevices meshDevices) {
+    return !meshDevices.plan().dualStacks().isEmpty();
   }
 
-  private static Wiring scan(IpListings ip, boolean ipv6) {
-    Wiring devices = devices(ip);
+  private static MeshDevices scan(IpListings ip, boolean ipv6) {
+    MeshDevices devices = devices(ip);
     Map<DeviceAddress, String> arp = arp(ip, ipv6);
     AtomicBoolean hasReturnMac = new AtomicBoolean();
     Map<DeviceAddress, String> fdb =
-        fdb(mac -> hasReturnMac.compareAndSet(false, mac.equals(Wiring.RETURN_MAC)));
+        fdb(mac -> hasReturnMac.compareAndSet(false, mac.equals(MeshDevices.RETURN_MAC)));
     Optional<String> returnBridge =
         ip.of(Query.ROUTES)
             .valueStream()
             .filter(route -> hasReturnMac.get() && route.path("dst").asText().equals("default"))
             .map(route -> route.path("dev").asText())
-            .filter(device -> arp.containsKey(new DeviceAddress(device, Wiring.RETURN_HOP)))
+            .filter(device -> arp.containsKey(new DeviceAddress(device, MeshDevices.RETURN_HOP)))
             .findFirst();
-    return new Wiring(devices.bridges(), devices.vxlans(), arp, fdb, returnBridge);
+    return new MeshDevices(devices.bridges(), devices.vxlans(), arp, fdb, returnBridge);
   }
 
   private static boolean isUp(JsonNode link) {

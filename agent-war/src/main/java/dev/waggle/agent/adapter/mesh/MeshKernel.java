@@ -3,7 +3,7 @@ package dev.waggle.agent.adapter.mesh;
 import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.mesh.NameRules;
-import dev.waggle.agent.core.mesh.PlannedWiring;
+import dev.waggle.agent.core.mesh.PlannedDevices;
 import dev.waggle.agent.core.mesh.TcpFlows;
 import dev.waggle.agent.core.mesh.TunnelCheck;
 import dev.waggle.agent.core.mesh.UdpFlows;
@@ -93,7 +93,7 @@ final class MeshKernel {
     Optional<String> source =
         plan.networks().stream()
             .findFirst()
-            .flatMap(network -> HostSurvey.sourceTowards(network.gateway()))
+            .flatMap(network -> HostScanner.sourceTowards(network.gateway()))
             .filter(host::owns);
     NameRules nameRules = names.start(desired, plan, fullCheck);
     boolean newTask =
@@ -132,12 +132,12 @@ final class MeshKernel {
     Optional<String> fault =
         Stream.of(
                 links.reconcile(
-                    new PlannedWiring(plan, ownsAddress, tunnel.device()), checkDevices, ip),
+                    new PlannedDevices(plan, ownsAddress, tunnel.device()), checkDevices, ip),
                 routes.complete(plan, ip),
                 applyIpv6(plan, engineBridges, checkDevices || rewritten || engineRestarts, ip))
             .flatMap(Optional::stream)
             .findFirst();
-    if (fault.isPresent() && hasBridges(plan.networks(), HostSurvey.devices(Devices.BRIDGES))) {
+    if (fault.isPresent() && hasBridges(plan.networks(), HostScanner.devices(Devices.BRIDGES))) {
       troubles.add("a network is only partly set up: " + fault.get());
     }
     troubles.addAll(ipv6.troubles(plan));
@@ -202,7 +202,7 @@ final class MeshKernel {
       hasTimeouts = HostNeeds.kernelHasTimeouts();
     }
     HostNeeds.loadBridgeFilter();
-    host = HostSurvey.scan(ip);
+    host = HostScanner.scan(ip);
   }
 
   /** Returns an IPv6 failure instead of throwing it, so that IPv4 keeps working. */
@@ -231,7 +231,7 @@ final class MeshKernel {
 
   private static Set<String> servingIds(MeshPlan plan) {
     return plan.localMembers().stream()
-        .filter(member -> member.duty() == MemberRow.Duty.SERVING)
+        .filter(member -> member.trafficState() == MemberRow.TrafficState.SERVING)
         .map(MemberRow::id)
         .collect(Collectors.toSet());
   }

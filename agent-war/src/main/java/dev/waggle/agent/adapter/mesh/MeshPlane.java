@@ -11,7 +11,7 @@ import dev.waggle.agent.core.network.TableCorrections;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
 import java.nio.file.Path;
@@ -51,8 +51,8 @@ public final class MeshPlane implements DataPlane {
   }
 
   @Override
-  public NetworkForm form() {
-    return NetworkForm.MESH;
+  public NetworkMode mode() {
+    return NetworkMode.MESH;
   }
 
   @Override
@@ -83,7 +83,7 @@ public final class MeshPlane implements DataPlane {
       KernelIpv6.keepAdvertisements(acceptRaFile);
     }
     BridgeRequests.BridgeOutcome outcome = bridges.request(desired, repair);
-    Set<String> devices = HostSurvey.devices(Devices.BRIDGES);
+    Set<String> devices = HostScanner.devices(Devices.BRIDGES);
     Map<NetworkId, String> unready = new HashMap<>();
     Set<NetworkId> absent = new HashSet<>();
     for (NetworkRow network : desired.table().networks()) {
@@ -171,13 +171,14 @@ public final class MeshPlane implements DataPlane {
     if (!desired.activeNetworks().isEmpty()) {
       return false;
     }
-    Set<String> devices = desired.idle().isEmpty() ? Set.of() : HostSurvey.devices(Devices.BRIDGES);
+    Set<String> devices =
+        desired.idle().isEmpty() ? Set.of() : HostScanner.devices(Devices.BRIDGES);
     return desired.idle().stream().map(Devices::bridge).noneMatch(devices::contains);
   }
 
   private void clear(DesiredNetworks desired, boolean repair) {
     boolean hasMesh = lock.appliedIds().contains(desired.swarm().value());
-    if ((hasMesh || !HostSurvey.devices(Devices.BRIDGES).isEmpty()) && lock.tryLock()) {
+    if ((hasMesh || !HostScanner.devices(Devices.BRIDGES).isEmpty()) && lock.tryLock()) {
       try {
         bridges.request(desired, repair);
         if (hasMesh) {
@@ -193,7 +194,7 @@ public final class MeshPlane implements DataPlane {
 
   /** Returns the networks that lack a VXLAN device. A single machine needs none. */
   private static Stream<NetworkId> withoutVxlan(MeshPlan plan) {
-    Set<String> devices = HostSurvey.devices(Devices.VXLANS);
+    Set<String> devices = HostScanner.devices(Devices.VXLANS);
     return plan.machines().others().isEmpty()
         ? Stream.empty()
         : plan.networks().stream()

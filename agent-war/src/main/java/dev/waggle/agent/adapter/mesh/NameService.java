@@ -3,8 +3,8 @@ package dev.waggle.agent.adapter.mesh;
 import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.mesh.NameRules;
 import dev.waggle.agent.core.mesh.NameRules.QuerySource;
-import dev.waggle.agent.core.names.Detour;
 import dev.waggle.agent.core.names.DnsCatalog;
+import dev.waggle.agent.core.names.DnsRedirect;
 import dev.waggle.agent.core.names.FirstLookups;
 import dev.waggle.agent.core.names.NameView;
 import dev.waggle.agent.core.names.Views;
@@ -28,10 +28,10 @@ final class NameService {
   private static final List<String> RELAYS = List.of(HostDns.FIRST_RELAY, HostDns.SECOND_RELAY);
 
   private final Resolvers resolvers;
-  private final Detours detours;
+  private final DnsRedirects dnsRedirects;
   private final BridgeRequests engine;
   private final List<String> troubles = new ArrayList<>();
-  private final Set<Detour> readyDetours = new HashSet<>();
+  private final Set<DnsRedirect> readyDnsRedirects = new HashSet<>();
   private Optional<Dnsmasq> program = Optional.empty();
   private List<String> nameservers = List.of();
   private DnsCatalog catalog = DnsCatalog.EMPTY;
@@ -44,7 +44,7 @@ final class NameService {
 
   NameService(Path directory, BridgeRequests engine) {
     this.resolvers = new Resolvers(directory);
-    this.detours = new Detours(directory);
+    this.dnsRedirects = new DnsRedirects(directory);
     this.engine = engine;
   }
 
@@ -54,7 +54,7 @@ final class NameService {
     program = Optional.of(dnsmasq);
     if (repair) {
       nameservers = ResolvConf.ofHost().servers();
-      detours.load();
+      dnsRedirects.load();
     }
     catalog = catalog.next(desired.table());
     Views views =
@@ -63,7 +63,7 @@ final class NameService {
             desired.table().services(),
             catalog,
             new Views.Host(
-                engine.dnsClients(), nameservers, dnsmasq.canRefuse(), detours.inEffect()));
+                engine.dnsClients(), nameservers, dnsmasq.canRefuse(), dnsRedirects.inEffect()));
     if (views.needsRefresh()) {
       engine.refresh(() -> {});
     }
@@ -74,15 +74,16 @@ final class NameService {
     List.of(
             views.knownSenders(),
             views.unknownSenders(),
-            views.detours(),
+            views.dnsRedirects(),
             relays,
             views.starting(starting.expected()))
         .forEach(some -> all.addAll(some.values()));
     ports = resolvers.start(dnsmasq, all, catalog, repair);
     plannedViews = Optional.of(views);
-    readyDetours.clear();
-    readyDetours.addAll(routes(views.detours(), ports, detour -> detour).keySet());
-    detours.retain(readyDetours);
+    readyDnsRedirects.clear();
+    readyDnsRedirects.addAll(
+        routes(views.dnsRedirects(), ports, dnsRedirect -> dnsRedirect).keySet());
+    dnsRedirects.retain(readyDnsRedirects);
     troubles.clear();
     troubles.addAll(resolvers.troubles());
     troubles.addAll(views.troubles());
@@ -92,7 +93,10 @@ final class NameService {
             views.unknownSenders(),
             ports,
             on -> new QuerySource(on.id(), on.subnet(), on.gateway())),
-        routes(views.detours(), ports, it -> new QuerySource(it.network(), it.ip(), it.gateway())),
+        routes(
+            views.dnsRedirects(),
+            ports,
+            it -> new QuerySource(it.network(), it.ip(), it.gateway())),
         routes(relays, ports, address -> address),
         resolvers.ports(),
         dnsmasq.uid());
@@ -105,9 +109,9 @@ final class NameService {
    */
   List<String> publish(boolean repair) {
     namesPending = resolvers.update(program.orElseThrow(), catalog, repair);
-    troubles.addAll(detours.install(readyDetours, repair));
+    troubles.addAll(dnsRedirects.install(readyDnsRedirects, repair));
     plannedViews.ifPresent(this::updateFirstLookups);
-    plannedViews.ifPresent(views -> engine.pinNames(views.pins(detours.inEffect())));
+    plannedViews.ifPresent(views -> engine.overrideNames(views.overrides(dnsRedirects.inEffect())));
     return List.copyOf(troubles);
   }
 
@@ -115,12 +119,16 @@ final class NameService {
     return starting;
   }
 
-  /** Updates the DNS rules for containers without a {@link Detour}. Install the detours first. */
+  /**
+   * Updates the DNS rules for containers without a {@link DnsRedirect}. Install the DNS redirects
+   * first.
+   */
   private void updateFirstLookups(Views views) {
-    Set<Long> detoured = detours.inEffect().stream().map(Detour::pid).collect(Collectors.toSet());
+    Set<Long> redirected =
+        dnsRedirects.inEffect().stream().map(DnsRedirect::pid).collect(Collectors.toSet());
     views.starting(starting.expected()).keySet().stream()
-        .filter(container -> detoured.contains(container.pid()))
-        .forEach(container -> starting.onDetourInstalled(container.id(), container.pid()));
+        .filter(container -> redirected.contains(container.pid()))
+        .forEach(container -> starting.onDnsRedirectInstalled(container.id(), container.pid()));
     starting.apply(views.firstLookups(starting.expected(), ports), nameservers);
   }
 
@@ -136,8 +144,8 @@ final class NameService {
   void remove() {
     starting.apply(FirstLookups.NONE, nameservers);
     plannedViews = Optional.empty();
-    detours.load();
-    detours.retain(Set.of());
+    dnsRedirects.load();
+    dnsRedirects.retain(Set.of());
     resolvers.remove();
     resetCatalog();
   }

@@ -1,6 +1,6 @@
 package dev.waggle.agent.adapter.mesh;
 
-import dev.waggle.agent.core.mesh.Wiring;
+import dev.waggle.agent.core.mesh.MeshDevices;
 import dev.waggle.agent.core.names.NameView;
 import dev.waggle.agent.core.names.Zone;
 import dev.waggle.agent.core.names.Zone.Overrides;
@@ -113,12 +113,12 @@ final class Resolver {
     }
     List<String> upstreams =
         content.sharedZone().isPresent()
-            ? List.of(Wiring.HOST + "#" + content.port())
+            ? List.of(MeshDevices.HOST + "#" + content.port())
             : view.outside();
     String local =
         program.canRefuse() && view.outside().isEmpty()
             ? zone.withoutAddress()
-            : zone.localOnlyLines(program.canRefuse(), view.isOfDetour());
+            : zone.localOnlyLines(program.canRefuse(), view.isOfDnsRedirect());
     return to.write(
         zone.hosts(),
         upstreams.stream().map(server -> "server=" + server + "\n").collect(Collectors.joining())

@@ -2,7 +2,7 @@ package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.adapter.mesh.Resolver.Content;
 import dev.waggle.agent.adapter.mesh.Resolver.Role;
-import dev.waggle.agent.core.mesh.Wiring;
+import dev.waggle.agent.core.mesh.MeshDevices;
 import dev.waggle.agent.core.names.DnsCatalog;
 import dev.waggle.agent.core.names.NameView;
 import dev.waggle.agent.core.network.NetworkFailure;
@@ -216,11 +216,12 @@ final class Resolvers {
   private int freePort() {
     Set<Integer> taken = ports();
     for (int port = FIRST_PORT; port <= 0xffff; port++) {
-      if (!taken.contains(port) && isFree(new InetSocketAddress(Wiring.HOST, port))) {
+      if (!taken.contains(port) && isFree(new InetSocketAddress(MeshDevices.HOST, port))) {
         return port;
       }
     }
-    throw new NetworkFailure("cannot bind port " + FIRST_PORT + " or higher on " + Wiring.HOST);
+    throw new NetworkFailure(
+        "cannot bind port " + FIRST_PORT + " or higher on " + MeshDevices.HOST);
   }
 
   private static boolean isFree(InetSocketAddress where) {

@@ -47,7 +47,7 @@ final class StartingContainers {
   }
 
   /** Records that the container has its own DNS rules. A new pid completes an expected restart. */
-  void onDetourInstalled(String container, long pid) {
+  void onDnsRedirectInstalled(String container, long pid) {
     starts.computeIfPresent(
         container,
         (id, start) -> start.pidBefore() == 0 || start.pidBefore() == pid ? start : null);
@@ -69,7 +69,7 @@ final class StartingContainers {
         // Without a route the engine sends nothing that a rule could catch.
         nameservers.stream()
             .filter(server -> Ipv4.parse(server).isPresent())
-            .filter(server -> HostSurvey.sourceTowards(server).isEmpty())
+            .filter(server -> HostScanner.sourceTowards(server).isEmpty())
             .forEach(server -> Programs.run("ip route replace " + server + ROUTE));
       }
       appliedRules = Optional.of(wanted);

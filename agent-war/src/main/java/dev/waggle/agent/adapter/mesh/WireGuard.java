@@ -100,17 +100,17 @@ final class WireGuard {
   Optional<String> device() {
     return appliedSetup
         .map(Setup::device)
-        .or(() -> HostSurvey.devices(Devices.TUNNELS).stream().findFirst());
+        .or(() -> HostScanner.devices(Devices.TUNNELS).stream().findFirst());
   }
 
   void remove() {
     appliedSetup = Optional.empty();
-    HostSurvey.devices(Devices.TUNNELS).forEach(device -> Programs.run("ip link del " + device));
+    HostScanner.devices(Devices.TUNNELS).forEach(device -> Programs.run("ip link del " + device));
   }
 
   private void setUp(Setup wanted) {
     String device = wanted.device();
-    if (!HostSurvey.devices(Devices.TUNNELS).contains(device)) {
+    if (!HostScanner.devices(Devices.TUNNELS).contains(device)) {
       remove();
       if (!Programs.run("ip link add " + device + " type wireguard").succeeded()) {
         Programs.run(List.of("setsid", "--wait", Programs.path("wireguard-go"), device), "")

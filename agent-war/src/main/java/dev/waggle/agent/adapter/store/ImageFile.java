@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.store;
 
 import dev.waggle.agent.core.image.ImageNotes;
-import dev.waggle.json.SummedJson;
+import dev.waggle.json.ChecksummedJson;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.WholeFile;
 import java.io.IOException;
@@ -40,7 +40,7 @@ public final class ImageFile {
       } else {
         WholeFile.replaceDurably(
             directory,
-            Map.of(NAME, SummedJson.toBytes(new KeptImages(LocalTaskStore.FORMAT, notes))));
+            Map.of(NAME, ChecksummedJson.toBytes(new KeptImages(LocalTaskStore.FORMAT, notes))));
       }
       failing = false;
     } catch (IOException e) {

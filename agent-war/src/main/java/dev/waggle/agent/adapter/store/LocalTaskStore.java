@@ -1,9 +1,9 @@
 package dev.waggle.agent.adapter.store;
 
 import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.json.ChecksummedJson;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
-import dev.waggle.json.SummedJson;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.node.AgentDirectory;
@@ -116,7 +116,7 @@ public final class LocalTaskStore {
     Map<String, byte[]> files = new TreeMap<>();
     for (LocalTask task : changed) {
       LocalTask kept = task.withAssigned(task.assigned().withoutCredentials());
-      files.put(task.id() + SUFFIX, SummedJson.toBytes(new KeptTask(FORMAT, kept)));
+      files.put(task.id() + SUFFIX, ChecksummedJson.toBytes(new KeptTask(FORMAT, kept)));
     }
     write(tasks, files);
   }
@@ -159,7 +159,7 @@ public final class LocalTaskStore {
 
   /** The two copies are written one after the other, so a crash leaves at least one intact. */
   private void putFence(Path file, Fence fence) {
-    byte[] json = SummedJson.toBytes(new KeptFence(FORMAT, fence));
+    byte[] json = ChecksummedJson.toBytes(new KeptFence(FORMAT, fence));
     byte[] padded = Arrays.copyOf(json, FENCE_BYTES);
     Arrays.fill(padded, json.length, FENCE_BYTES, (byte) ' ');
     try {
@@ -243,7 +243,7 @@ public final class LocalTaskStore {
   }
 
   private void write(String name, Object content) {
-    write(directory, Map.of(name, SummedJson.toBytes(content)));
+    write(directory, Map.of(name, ChecksummedJson.toBytes(content)));
   }
 
   private static void write(Path directory, Map<String, byte[]> files) {
@@ -273,7 +273,7 @@ public final class LocalTaskStore {
 
   static <T> Optional<T> read(Path file, Class<T> type) {
     try {
-      return Optional.of(SummedJson.fromBytes(Files.readAllBytes(file), type));
+      return Optional.of(ChecksummedJson.fromBytes(Files.readAllBytes(file), type));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException | MalformedJsonException | IllegalArgumentException e) {

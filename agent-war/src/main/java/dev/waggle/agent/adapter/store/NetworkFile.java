@@ -2,7 +2,7 @@ package dev.waggle.agent.adapter.store;
 
 import dev.waggle.agent.core.network.CollectionDiff;
 import dev.waggle.agent.core.network.DesiredNetworks;
-import dev.waggle.json.SummedJson;
+import dev.waggle.json.ChecksummedJson;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Network;
@@ -122,7 +122,7 @@ public final class NetworkFile {
         append(base.orElseThrow(), changes.get(), desired);
       } else {
         base = Optional.empty();
-        byte[] all = SummedJson.toBytes(new KeptSite(LocalTaskStore.FORMAT, desired));
+        byte[] all = ChecksummedJson.toBytes(new KeptSite(LocalTaskStore.FORMAT, desired));
         WholeFile.replaceDurably(directory, Map.of(NAME, all));
         deleteChanges();
         base =
@@ -145,7 +145,7 @@ public final class NetworkFile {
   private void append(Base stored, KeptChanges changes, DesiredNetworks desired)
       throws IOException {
     String name = changeFileName(stored.stamps().size() - 1);
-    byte[] bytes = SummedJson.toBytes(changes);
+    byte[] bytes = ChecksummedJson.toBytes(changes);
     WholeFile.replaceDurably(directory, Map.of(name, bytes));
     if (changes.size() > ROW_LIMIT) {
       Map<String, String> stamps = new HashMap<>(stored.stamps());

@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.store;
 
 import dev.waggle.agent.core.volume.CsiStorage;
-import dev.waggle.json.SummedJson;
+import dev.waggle.json.ChecksummedJson;
 import dev.waggle.model.object.node.CsiInfo;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.WholeFile;
@@ -37,6 +37,7 @@ public final class VolumeFile {
         directory,
         Map.of(
             NAME,
-            SummedJson.toBytes(new KeptVolumes(LocalTaskStore.FORMAT, volumes, plugins, infos))));
+            ChecksummedJson.toBytes(
+                new KeptVolumes(LocalTaskStore.FORMAT, volumes, plugins, infos))));
   }
 }

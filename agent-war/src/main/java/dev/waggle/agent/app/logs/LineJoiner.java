@@ -1,7 +1,7 @@
 package dev.waggle.agent.app.logs;
 
 import dev.waggle.model.id.TaskId;
-import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogFrame;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Joins the parts of one log stream into lines, because a line is sent with its length first. Text
- * that exceeds one {@link LogPiece} is buffered in an unlinked temporary file.
+ * that exceeds one {@link LogFrame} is buffered in an unlinked temporary file.
  */
 final class LineJoiner implements Closeable {
   private final TaskId task;
-  private final LogPiece.Kind kind;
+  private final LogFrame.Kind kind;
   private final Path scratch;
   private final Consumer<PendingLine> out;
   private ByteBuffer first = ByteBuffer.allocate(0);
@@ -28,7 +28,7 @@ final class LineJoiner implements Closeable {
   private long nanos;
   private String details = "";
 
-  LineJoiner(TaskId task, LogPiece.Kind kind, Path scratch, Consumer<PendingLine> out) {
+  LineJoiner(TaskId task, LogFrame.Kind kind, Path scratch, Consumer<PendingLine> out) {
     this.task = task;
     this.kind = kind;
     this.scratch = scratch;
@@ -39,15 +39,15 @@ final class LineJoiner implements Closeable {
     if (!part.hasRemaining()) {
       return;
     }
-    if (length + part.remaining() > LogPiece.LINE_BYTES) {
+    if (length + part.remaining() > LogFrame.LINE_BYTES) {
       flush();
     }
     if (length == 0) {
       nanos = partNanos;
-      details = partDetails.length() > LogPiece.DETAILS_BYTES ? "" : partDetails;
+      details = partDetails.length() > LogFrame.DETAILS_BYTES ? "" : partDetails;
     }
     length += part.remaining();
-    int fits = Math.min(part.remaining(), LogPiece.TEXT_BYTES - first.remaining());
+    int fits = Math.min(part.remaining(), LogFrame.TEXT_BYTES - first.remaining());
     if (fits > 0) {
       first =
           ByteBuffer.allocate(first.remaining() + fits)
@@ -84,7 +84,7 @@ final class LineJoiner implements Closeable {
     int more = length - first.remaining();
     PendingLine line =
         new PendingLine(
-            new LogPiece(kind, task, nanos, more, details, first), Optional.ofNullable(rest));
+            new LogFrame(kind, task, nanos, more, details, first), Optional.ofNullable(rest));
     rest = null;
     close();
     out.accept(line);

@@ -5,7 +5,7 @@ import dev.waggle.agent.adapter.engine.TaskOutput.ReadResult;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.adapter.managerlink.IdleConnections;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogFrame;
 import dev.waggle.protocol.logs.LogQuestion;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -96,7 +96,7 @@ public final class LogSender implements IdleConnections.Callee {
     LogCall(NodeId self, Socket call) throws IOException {
       this.self = self;
       this.call = call;
-      this.out = new BufferedOutputStream(call.getOutputStream(), LogPiece.TEXT_BYTES);
+      this.out = new BufferedOutputStream(call.getOutputStream(), LogFrame.TEXT_BYTES);
     }
 
     /** The pause between polls doubles while no reader is busy, up to the quiet period. */
@@ -197,7 +197,7 @@ public final class LogSender implements IdleConnections.Callee {
             new TaskReader(task, question.selection(), source, scratch, lines, System::nanoTime));
       }
       send(
-          LogPiece.end(
+          LogFrame.end(
               question.task(),
               "its node already streams " + MAX_READERS + " logs: close some log clients"));
       return Optional.empty();
@@ -212,7 +212,7 @@ public final class LogSender implements IdleConnections.Callee {
     private void sendKeepAlive() {
       if (System.nanoTime() - aliveNanos > KEEP_ALIVE.toNanos()) {
         aliveNanos = System.nanoTime();
-        send(LogPiece.alive());
+        send(LogFrame.alive());
         try {
           out.flush();
         } catch (IOException e) {
@@ -221,9 +221,9 @@ public final class LogSender implements IdleConnections.Callee {
       }
     }
 
-    private void send(LogPiece piece) {
+    private void send(LogFrame logFrame) {
       try {
-        out.write(piece.encoded());
+        out.write(logFrame.encoded());
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -1,7 +1,7 @@
 package dev.waggle.agent.app.logs;
 
 import dev.waggle.model.id.TaskId;
-import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogFrame;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,9 +16,9 @@ import java.util.function.Consumer;
  *
  * @param rest the file with the text beyond the first piece
  */
-record PendingLine(LogPiece first, Optional<FileChannel> rest) implements Closeable {
+record PendingLine(LogFrame first, Optional<FileChannel> rest) implements Closeable {
   static PendingLine end(TaskId task, String fault) {
-    return new PendingLine(LogPiece.end(task, fault), Optional.empty());
+    return new PendingLine(LogFrame.end(task, fault), Optional.empty());
   }
 
   /**
@@ -26,16 +26,16 @@ record PendingLine(LogPiece first, Optional<FileChannel> rest) implements Closea
    *
    * @throws UncheckedIOException if the file cannot be read; the call cannot resume mid-line
    */
-  void sendTo(Consumer<LogPiece> out) {
+  void sendTo(Consumer<LogFrame> out) {
     try {
       out.accept(first);
       int more = first.rest();
-      for (int at = 0; at < more; at += LogPiece.TEXT_BYTES) {
-        ByteBuffer text = ByteBuffer.allocate(Math.min(LogPiece.TEXT_BYTES, more - at));
+      for (int at = 0; at < more; at += LogFrame.TEXT_BYTES) {
+        ByteBuffer text = ByteBuffer.allocate(Math.min(LogFrame.TEXT_BYTES, more - at));
         rest.orElseThrow().read(text, at);
         int left = more - at - text.capacity();
         out.accept(
-            new LogPiece(LogPiece.Kind.MORE, first.task(), first.nanos(), left, "", text.flip()));
+            new LogFrame(LogFrame.Kind.MORE, first.task(), first.nanos(), left, "", text.flip()));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,7 +1,7 @@
 package dev.waggle.agent.app.logs;
 
 import dev.waggle.agent.adapter.engine.TaskOutput;
-import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogFrame;
 import dev.waggle.protocol.logs.LogQuestion;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class SortedLines {
   }
 
   private final Readers readers;
-  private final Consumer<LogPiece> out;
+  private final Consumer<LogFrame> out;
   private final Deque<LogQuestion> unopened = new ArrayDeque<>();
   private final List<Log> needingRead = new ArrayList<>();
   private final Queue<Log> ready =
@@ -51,7 +51,7 @@ final class SortedLines {
   private boolean hasAllRequests;
   private int openedCount;
 
-  SortedLines(Readers readers, Consumer<LogPiece> out) {
+  SortedLines(Readers readers, Consumer<LogFrame> out) {
     this.readers = readers;
     this.out = out;
   }
@@ -106,7 +106,7 @@ final class SortedLines {
     Log log = ready.remove();
     PendingLine next = log.lines().removeFirst();
     // Update the bookkeeping before the write, which fails if the manager has disconnected.
-    if (next.first().kind() == LogPiece.Kind.END) {
+    if (next.first().kind() == LogFrame.Kind.END) {
       readers.release(log.reader());
     } else if (log.lines().isEmpty()) {
       needingRead.add(log);

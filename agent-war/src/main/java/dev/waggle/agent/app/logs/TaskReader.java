@@ -4,7 +4,7 @@ import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.TaskOutput.ReadResult;
 import dev.waggle.agent.adapter.engine.TaskRef;
-import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogFrame;
 import dev.waggle.protocol.logs.LogSelection;
 import java.io.Closeable;
 import java.io.IOException;
@@ -58,8 +58,8 @@ final class TaskReader {
     this.lastOutputNanos = nanoTime.getAsLong();
     this.pollNanos = lastOutputNanos;
     this.busyUntilNanos = lastOutputNanos;
-    this.stdout = new LineJoiner(task.task(), LogPiece.Kind.STDOUT, scratch, out);
-    this.stderr = new LineJoiner(task.task(), LogPiece.Kind.STDERR, scratch, out);
+    this.stdout = new LineJoiner(task.task(), LogFrame.Kind.STDOUT, scratch, out);
+    this.stderr = new LineJoiner(task.task(), LogFrame.Kind.STDERR, scratch, out);
   }
 
   boolean follows() {

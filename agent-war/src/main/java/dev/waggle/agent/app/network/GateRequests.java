@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * @param provider creates a network with a local driver; throws {@link EngineFailure}
  */
 public record GateRequests(
-    NetworkCoordinator coordinator, LeaseKeeper leases, Consumer<Network> provider) {
+    NetworkCoordinator coordinator, LeaseReconciler leases, Consumer<Network> provider) {
   /** The same as Docker's timeout for a network attachment. */
   private static final Duration BRIDGE_TIMEOUT = Duration.ofSeconds(20);
 

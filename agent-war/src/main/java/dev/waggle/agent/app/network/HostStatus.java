@@ -9,7 +9,7 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.net.Subnet;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import dev.waggle.protocol.network.NetworkReportBuilder;
 import dev.waggle.protocol.network.NetworkRow;
 import java.lang.System.Logger;
@@ -26,15 +26,15 @@ final class HostStatus {
       "overlay networks need a routable address between machines: leave the swarm, and join again with --data-path-addr";
 
   private final DataPlane plane;
-  private final Supplier<HostAddresses> survey;
+  private final Supplier<HostAddresses> hostScanner;
   private final TunnelKey key;
   private Optional<String> missingSupport = Optional.of("the node has not checked its host yet");
   private HostAddresses addresses = HostAddresses.NONE;
   private List<Subnet> usedSubnets = List.of();
 
-  HostStatus(DataPlane plane, Supplier<HostAddresses> survey, TunnelKey key) {
+  HostStatus(DataPlane plane, Supplier<HostAddresses> hostScanner, TunnelKey key) {
     this.plane = plane;
-    this.survey = survey;
+    this.hostScanner = hostScanner;
     this.key = key;
   }
 
@@ -44,7 +44,7 @@ final class HostStatus {
   void inspect(List<DesiredNetworks> tables) {
     missingSupport = missingSupport.flatMap(before -> plane.missingSupport());
     try {
-      addresses = survey.get();
+      addresses = hostScanner.get();
       // Without a table, this swarm's bridges cannot be told from another swarm's leftovers.
       usedSubnets =
           tables.isEmpty()
@@ -66,7 +66,7 @@ final class HostStatus {
 
   /** Returns why the host or the node's address cannot support overlay networks, if so. */
   Optional<String> missingSupport(Optional<Self> self) {
-    if (missingSupport.isPresent() || plane.form() != NetworkForm.MESH) {
+    if (missingSupport.isPresent() || plane.mode() != NetworkMode.MESH) {
       return missingSupport;
     }
     return self.map(Self::address)
@@ -77,7 +77,7 @@ final class HostStatus {
   /** The networks that this host cannot have, each with the reason. */
   Map<NetworkId, String> clashes(List<NetworkRow> networks) {
     Map<NetworkId, String> clashes = addresses.ipv6Clashes(networks);
-    if (plane.form() != NetworkForm.MESH) {
+    if (plane.mode() != NetworkMode.MESH) {
       clashes.putAll(addresses.clashes(networks));
     }
     return clashes;
@@ -87,14 +87,14 @@ final class HostStatus {
   NetworkReportBuilder report(Self self) {
     Optional<String> missing = missingSupport(Optional.of(self));
     return NetworkReportBuilder.builder()
-        .form(missing.isEmpty() ? Optional.of(plane.form()) : Optional.empty())
-        .lack(missing)
+        .mode(missing.isEmpty() ? Optional.of(plane.mode()) : Optional.empty())
+        .whyNotReady(missing)
         .address(self.address())
         .otherAddresses(addresses.otherAddresses(self.address()))
         .mtu(addresses.mtu(self.address()))
         .used(usedSubnets.stream().map(Subnet::toString).toList())
         .shared(
-            plane.form() == NetworkForm.MESH
+            plane.mode() == NetworkMode.MESH
                 ? addresses.sharable(usedSubnets).stream().map(Subnet::toString).toList()
                 : List.of())
         .tunnelKey(key.publicKey());

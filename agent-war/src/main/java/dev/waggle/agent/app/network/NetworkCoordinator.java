@@ -14,7 +14,7 @@ import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.NetworkReport;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /**
  * The desired and the applied state of this node's networks, shared by the agent's loop, the {@link
- * NetworkKeeper} and the tasks. Thread-safe; only the methods that say so block.
+ * NetworkReconciler} and the tasks. Thread-safe; only the methods that say so block.
  */
 public final class NetworkCoordinator {
   private Desired desired =
@@ -60,7 +60,7 @@ public final class NetworkCoordinator {
   private volatile Runnable reportListener = () -> {};
   private volatile Optional<DataPlane> plane = Optional.empty();
 
-  /** The {@link Desired#hints} count that the keeper has handled last. */
+  /** The {@link Desired#hints} count that the reconciler has handled last. */
   private long hintsHandled;
 
   /** This node's id and data path address. */
@@ -76,14 +76,14 @@ public final class NetworkCoordinator {
   }
 
   /**
-   * The desired state, which is the keeper's whole input.
+   * The desired state, which is the reconciler's whole input.
    *
    * @param fromLeader the leader's table; empty until this process has received one
    * @param index the Raft log index of that table
    * @param left whether the node is in no swarm, and its last task is gone
    * @param ended ids of this node's tasks that no longer run
    * @param stopping ids of the tasks that are about to get their stop signal
-   * @param blind whether the node cannot tell if its containers still run
+   * @param engineUnreachable whether the node cannot tell if its containers still run
    * @param reach the results of probing other machines
    * @param pathWarnings warnings about blocked paths to other machines
    * @param awaited the networks to which a client is attaching a container
@@ -97,7 +97,7 @@ public final class NetworkCoordinator {
       Optional<Self> self,
       Set<String> ended,
       Set<String> stopping,
-      boolean blind,
+      boolean engineUnreachable,
       PeerProbes reach,
       List<String> pathWarnings,
       Set<NetworkId> awaited,
@@ -110,7 +110,7 @@ public final class NetworkCoordinator {
   }
 
   /**
-   * The applied state, which is the keeper's output.
+   * The applied state, which is the reconciler's output.
    *
    * @param unsupported why the host cannot support overlay networks
    * @param networks the table in effect, without the networks that are not ready
@@ -162,7 +162,7 @@ public final class NetworkCoordinator {
         ended.add(id);
       } else if (exited.contains(task.id())) {
         ended.add(id);
-        if (desired.blind()) {
+        if (desired.engineUnreachable()) {
           stopping.add(id); // its status will be late, so report it as stopping
         }
       } else if (desired.stopping().contains(id) && !desired.ended().contains(id)) {
@@ -180,8 +180,8 @@ public final class NetworkCoordinator {
   }
 
   /** Sets whether the node cannot tell if its containers still run. */
-  public synchronized void blind(boolean blind) {
-    setDesired(desired.withBlind(blind));
+  public synchronized void engineUnreachable(boolean engineUnreachable) {
+    setDesired(desired.withEngineUnreachable(engineUnreachable));
   }
 
   /** The networks that do not work on this node, in the order of their ids. */
@@ -299,7 +299,7 @@ public final class NetworkCoordinator {
     return desired.fromLeader().filter(wanted -> !desired.hasLeft(wanted.self()));
   }
 
-  /** Publishes the lease claims at once, without waiting for the keeper. */
+  /** Publishes the lease claims at once, without waiting for the reconciler. */
   void setLeaseClaims(Set<NetworkId> awaited, Optional<LeaseClaims> claims) {
     boolean changed;
     synchronized (this) {
@@ -338,7 +338,7 @@ public final class NetworkCoordinator {
                             wanted.table().members().stream()
                                 .filter(one -> one.node().equals(wanted.self())))
                     .filter(one -> one.isLease() && one.addressOn(network).equals(Optional.of(ip)))
-                    .allMatch(lease -> lease.duty() == Duty.DRAINED),
+                    .allMatch(lease -> lease.trafficState() == TrafficState.DRAINED),
         timeout);
   }
 
@@ -403,8 +403,9 @@ public final class NetworkCoordinator {
    */
   synchronized boolean drain(TaskId task, Duration timeout) throws InterruptedException {
     if (desired.ended().contains(task.value())
-        || duty(desired.fromLeader().or(this::appliedNetworks), task).orElse(Duty.COMING)
-            == Duty.COMING) {
+        || trafficState(desired.fromLeader().or(this::appliedNetworks), task)
+                .orElse(TrafficState.NOT_YET_SERVING)
+            == TrafficState.NOT_YET_SERVING) {
       return false;
     }
     Set<String> stopping = new HashSet<>(desired.stopping());
@@ -415,7 +416,10 @@ public final class NetworkCoordinator {
         () ->
             !inSession
                 || Stream.of(desired.fromLeader(), appliedNetworks())
-                    .allMatch(wanted -> duty(wanted, task).orElse(Duty.DRAINED) == Duty.DRAINED),
+                    .allMatch(
+                        wanted ->
+                            trafficState(wanted, task).orElse(TrafficState.DRAINED)
+                                == TrafficState.DRAINED),
         timeout);
     return true;
   }
@@ -426,7 +430,7 @@ public final class NetworkCoordinator {
             .flatMap(wanted -> wanted.table().networks().stream())
             .map(NetworkRow::id)
             .collect(Collectors.toSet());
-    boolean known = duty(appliedNetworks(), task).isPresent();
+    boolean known = trafficState(appliedNetworks(), task).isPresent();
     return networks.keySet().stream()
         .filter(network -> !known || !readyNetworks.contains(network))
         .findFirst();
@@ -443,14 +447,15 @@ public final class NetworkCoordinator {
         .orElse(DataPlane.IN_PROGRESS);
   }
 
-  private static Optional<Duty> duty(Optional<DesiredNetworks> wanted, TaskId task) {
+  private static Optional<TrafficState> trafficState(
+      Optional<DesiredNetworks> wanted, TaskId task) {
     return wanted
         .flatMap(
             one ->
                 one.table().members().stream()
                     .filter(member -> member.id().equals(task.value()))
                     .findFirst())
-        .map(MemberRow::duty);
+        .map(MemberRow::trafficState);
   }
 
   private void setDesired(Desired next) {

@@ -15,7 +15,7 @@ import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.node.PluginDescription;
 import dev.waggle.protocol.AssignedTask;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,10 +42,10 @@ public final class NetworkedEngine implements Engine {
   /** The pause between drain and stop. Longer in local mode, where clients hold the task's IP. */
   private final Duration drainPause;
 
-  public NetworkedEngine(Engine engine, NetworkCoordinator coordinator, NetworkForm form) {
+  public NetworkedEngine(Engine engine, NetworkCoordinator coordinator, NetworkMode mode) {
     this.engine = engine;
     this.coordinator = coordinator;
-    this.drainPause = Duration.ofMillis(form == NetworkForm.LOCAL ? 1_000 : 300);
+    this.drainPause = Duration.ofMillis(mode == NetworkMode.LOCAL ? 1_000 : 300);
   }
 
   /** Adds the plugin {@code overlay}, which tells the scheduler that overlays work here. */

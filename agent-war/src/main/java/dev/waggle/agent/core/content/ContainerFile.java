@@ -7,13 +7,13 @@ import java.util.Optional;
 /**
  * A file that a container is to see, with the bytes of a secret or config.
  *
- * @param place the file's index in the task's {@link FilePlaces}
+ * @param index the file's index in the task's {@link FileTargets}
  * @param mode its permission bits
  * @param directory if present, the container sees this instead of the bytes
  */
 public record ContainerFile(
-    int place, int uid, int gid, int mode, Payload bytes, Optional<DirectoryArchive> directory) {
-  public ContainerFile(int place, int uid, int gid, int mode, Payload bytes) {
-    this(place, uid, gid, mode, bytes, Optional.empty());
+    int index, int uid, int gid, int mode, Payload bytes, Optional<DirectoryArchive> directory) {
+  public ContainerFile(int index, int uid, int gid, int mode, Payload bytes) {
+    this(index, uid, gid, mode, bytes, Optional.empty());
   }
 }

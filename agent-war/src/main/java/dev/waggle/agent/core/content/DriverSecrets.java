@@ -15,7 +15,7 @@ public final class DriverSecrets {
   private DriverSecrets() {}
 
   /** Returns the distinct driver secrets that the task uses. */
-  public static List<Secret> of(AssignedTask task, NodeSupply supply) {
+  public static List<Secret> of(AssignedTask task, TaskInputs taskInputs) {
     return task.spec().containerOrEmpty().secretsOrEmpty().stream()
         .flatMap(
             used ->
@@ -23,7 +23,7 @@ public final class DriverSecrets {
                     .secretId()
                     .filter(Ids::isWellFormed)
                     .map(SecretId::new)
-                    .map(supply.secrets()::get)
+                    .map(taskInputs.secrets()::get)
                     .stream())
         .filter(secret -> secret.spec().driver().isPresent())
         .distinct()
@@ -35,7 +35,7 @@ public final class DriverSecrets {
    *
    * @throws ContentFault if there is no value
    */
-  public static NodeSupply withValue(NodeSupply supply, Secret secret, SecretValue answer) {
+  public static TaskInputs withValue(TaskInputs taskInputs, Secret secret, SecretValue answer) {
     if (answer.value().isEmpty()) {
       String why = "driver " + secret.spec().driverName().orElse("") + ": " + answer.error();
       throw answer.temporary()
@@ -46,10 +46,10 @@ public final class DriverSecrets {
                   + ": "
                   + why);
     }
-    Map<SecretId, Secret> secrets = new TreeMap<>(supply.secrets());
+    Map<SecretId, Secret> secrets = new TreeMap<>(taskInputs.secrets());
     secrets.put(
         secret.id(),
         secret.withSpec(secret.spec().withDriver(Optional.empty()).withData(answer.value())));
-    return new NodeSupply(supply.node(), secrets, supply.configs());
+    return new TaskInputs(taskInputs.node(), secrets, taskInputs.configs());
   }
 }

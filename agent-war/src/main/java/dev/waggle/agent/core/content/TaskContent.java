@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.content;
 
-import dev.waggle.agent.core.content.FilePlaces.Reference;
+import dev.waggle.agent.core.content.FileTargets.Reference;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.SecretId;
@@ -34,12 +34,12 @@ public final class TaskContent {
 
   private final AssignedTask assigned;
   private final ContainerSpec container;
-  private final NodeSupply supply;
+  private final TaskInputs taskInputs;
 
-  private TaskContent(AssignedTask assigned, NodeSupply supply) {
+  private TaskContent(AssignedTask assigned, TaskInputs taskInputs) {
     this.assigned = assigned;
     this.container = assigned.spec().containerOrEmpty();
-    this.supply = supply;
+    this.taskInputs = taskInputs;
   }
 
   /**
@@ -47,20 +47,20 @@ public final class TaskContent {
    *
    * @throws ContentFault fatal for an invalid template; temporary while node facts are missing
    */
-  public static AssignedTask expanded(AssignedTask task, NodeSupply supply) {
-    return new TaskContent(task, supply).expanded();
+  public static AssignedTask expanded(AssignedTask task, TaskInputs taskInputs) {
+    return new TaskContent(task, taskInputs).expanded();
   }
 
   /**
-   * The files of the task's secrets and configs, in the order of {@link FilePlaces}.
+   * The files of the task's secrets and configs, in the order of {@link FileTargets}.
    *
    * @param task as it was assigned, with its templates
    * @throws ContentFault if a secret or config is missing, or its template or owner is invalid
    */
-  public static List<ContainerFile> files(AssignedTask task, NodeSupply supply) {
-    TaskContent content = new TaskContent(task, supply);
+  public static List<ContainerFile> files(AssignedTask task, TaskInputs taskInputs) {
+    TaskContent content = new TaskContent(task, taskInputs);
     List<ContainerFile> files = new ArrayList<>();
-    FilePlaces.references(content.container)
+    FileTargets.references(content.container)
         .forEach(reference -> files.add(content.file(files.size(), reference)));
     return List.copyOf(files);
   }
@@ -71,18 +71,19 @@ public final class TaskContent {
     }
     TaskSpec spec = assigned.spec();
     try {
-      ContainerSpec expanded = SpecTemplates.expanded(container, TaskScope.of(assigned, supply));
+      ContainerSpec expanded =
+          SpecTemplates.expanded(container, TaskScope.of(assigned, taskInputs));
       return assigned.withTask(assigned.task().withSpec(spec.withContainerSpec(expanded)));
     } catch (TemplateException e) {
       throw ContentFault.fatal(e.text());
     }
   }
 
-  private ContainerFile file(int place, Reference reference) {
+  private ContainerFile file(int index, Reference reference) {
     FileTarget file = reference.file();
     Payload bytes = reference.secret() ? secret(reference.id()) : config(reference.id());
     return new ContainerFile(
-        place,
+        index,
         parseId(file.uid()),
         parseId(file.gid()),
         (int) (file.mode().orElse(0L) & 07777),
@@ -110,7 +111,7 @@ public final class TaskContent {
                 archive,
                 ProjectPaths.relative(target, ProjectPaths.resolve("/", point)),
                 isDirectory);
-    FilePlaces.references(container)
+    FileTargets.references(container)
         .forEach(other -> add.accept(other.path(), other.file().isDirectory()));
     expanded()
         .spec()
@@ -160,7 +161,7 @@ public final class TaskContent {
     return Optional.of(id)
         .filter(Ids::isWellFormed)
         .map(SecretId::new)
-        .map(supply.secrets()::get)
+        .map(taskInputs.secrets()::get)
         .filter(secret -> secret.spec().driver().isEmpty()) // else its value was not fetched
         .orElseThrow(() -> missing("secret", id));
   }
@@ -169,7 +170,7 @@ public final class TaskContent {
     return Optional.of(id)
         .filter(Ids::isWellFormed)
         .map(ConfigId::new)
-        .map(supply.configs()::get)
+        .map(taskInputs.configs()::get)
         .orElseThrow(() -> missing("config", id));
   }
 
@@ -202,7 +203,7 @@ public final class TaskContent {
     Function<String, String> secrets = idsByTarget(true);
     Function<String, String> configs = idsByTarget(false);
     // Return the raw bytes even of a templated secret or config: expansion is not recursive.
-    return TaskScope.of(assigned, supply)
+    return TaskScope.of(assigned, taskInputs)
         .withFunctions(
             secrets.andThen(id -> bytesOf(storedSecret(id).spec().data())),
             configs.andThen(id -> bytesOf(storedConfig(id).spec().data())),
@@ -211,7 +212,7 @@ public final class TaskContent {
 
   private Function<String, String> idsByTarget(boolean secret) {
     Map<String, String> ids = new TreeMap<>();
-    FilePlaces.references(container)
+    FileTargets.references(container)
         .filter(used -> used.secret() == secret)
         .forEach(
             used -> used.file().name().ifPresent(target -> ids.putIfAbsent(target, used.id())));

@@ -12,9 +12,11 @@ import java.util.Map;
 final class TaskScope {
   private TaskScope() {}
 
-  static TemplateScope of(AssignedTask assigned, NodeSupply supply) {
-    NodeSupply.Facts node =
-        supply.node().orElseThrow(() -> ContentFault.temporary("the engine has not answered yet"));
+  static TemplateScope of(AssignedTask assigned, TaskInputs taskInputs) {
+    TaskInputs.Facts node =
+        taskInputs
+            .node()
+            .orElseThrow(() -> ContentFault.temporary("the engine has not answered yet"));
     Task task = assigned.task();
     String nodeId = task.nodeId().map(Object::toString).orElse("");
     String slot = task.slot() > 0 ? Long.toString(task.slot()) : nodeId;

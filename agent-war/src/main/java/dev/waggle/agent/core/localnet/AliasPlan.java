@@ -5,7 +5,7 @@ import dev.waggle.agent.core.localnet.TaskAliases.Reconnect;
 import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.Machine;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.ServiceRow;
 import java.util.ArrayList;
@@ -43,7 +43,8 @@ public final class AliasPlan {
    * drained: by then no forwarder sends to it, and its successor has the names.
    */
   public static boolean isDue(DesiredNetworks desired, Reconnect step) {
-    return step.task().node().equals(desired.self()) && step.task().duty() != Duty.LEAVING;
+    return step.task().node().equals(desired.self())
+        && step.task().trafficState() != TrafficState.LEAVING;
   }
 
   private static Optional<Reconnect> step(
@@ -53,10 +54,13 @@ public final class AliasPlan {
       return Optional.empty();
     }
     List<String> names = names(desired, task, network);
-    boolean serves = task.duty() == Duty.SERVING;
+    boolean serves = task.trafficState() == TrafficState.SERVING;
     List<String> current = actual.aliases().get(network.id());
     // A reconnect would close the container's host ports, and change the ephemeral ones.
-    boolean leftAlone = names.isEmpty() || task.duty() == Duty.COMING || actual.hasHostPorts();
+    boolean leftAlone =
+        names.isEmpty()
+            || task.trafficState() == TrafficState.NOT_YET_SERVING
+            || actual.hasHostPorts();
     if (current != null && (leftAlone || ServiceAliases.areAmong(current) == serves)) {
       return Optional.empty();
     }

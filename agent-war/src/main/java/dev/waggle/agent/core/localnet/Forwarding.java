@@ -58,7 +58,9 @@ public record Forwarding(String service, List<Target> targets, boolean hasTasks)
               List<Target> targets =
                   own.stream()
                       .filter(
-                          t -> t.duty() == MemberRow.Duty.SERVING && readyTasks.contains(t.id()))
+                          t ->
+                              t.trafficState() == MemberRow.TrafficState.SERVING
+                                  && readyTasks.contains(t.id()))
                       .flatMap(task -> targets(task, ingress, port))
                       .toList();
               all.put(

@@ -49,7 +49,7 @@ final class DataPathRules {
     byPort(false).forEach(this::addPlainRules);
     byPort(true).forEach(this::addEncryptedRules);
     ip.rules(
-        "nobody",
+        MeshRules.INPUT_CHAIN,
         "iifname " + ANY_TUNNEL + " tcp flags & (syn | ack) == syn reject with tcp reset");
     ip.rules("guard", "oifname " + ANY_TUNNEL + " drop");
   }
@@ -69,7 +69,7 @@ final class DataPathRules {
     }
     outer.rules("first", datagram + "fib daddr type local notrack");
     outer.rules("guard", datagram + toMachine + fromUnknownHost + "drop");
-    outer.rules("nobody", frame + fromUnknownHost + "drop");
+    outer.rules(MeshRules.INPUT_CHAIN, frame + fromUnknownHost + "drop");
     filterOutgoing(outer, frame + toMachine, datagram + toMachine);
   }
 
@@ -78,10 +78,10 @@ final class DataPathRules {
     String tunnelled = datagram + "iifname " + ANY_TUNNEL;
     ip.rules("first", tunnelled + " counter name " + TunnelCheck.ARRIVED + " notrack");
     ip.rules("last", tunnelled + " counter name " + TunnelCheck.PASSED);
-    ip.rules("nobody", datagram + "iifname != " + ANY_TUNNEL + " counter drop");
+    ip.rules(MeshRules.INPUT_CHAIN, datagram + "iifname != " + ANY_TUNNEL + " counter drop");
     Map<NetworkId, Set<String>> senders = plan.endpoints().senders();
     // WireGuard vouches for the source address. A machine sends only into its own networks.
-    ip.rules("nobody", tunnelled + " jump tunnelled-" + port);
+    ip.rules(MeshRules.INPUT_CHAIN, tunnelled + " jump tunnelled-" + port);
     for (NetworkRow network : networks) {
       Set<String> allowed = senders.getOrDefault(network.id(), Set.of());
       ip.rules(
@@ -113,7 +113,7 @@ final class DataPathRules {
   private Map<Integer, List<NetworkRow>> byPort(boolean encrypted) {
     return plan.networks().stream()
         .filter(network -> network.encrypted() == encrypted)
-        .collect(Collectors.groupingBy(Wiring::port, TreeMap::new, Collectors.toList()));
+        .collect(Collectors.groupingBy(MeshDevices::port, TreeMap::new, Collectors.toList()));
   }
 
   private static String vnis(List<NetworkRow> networks) {

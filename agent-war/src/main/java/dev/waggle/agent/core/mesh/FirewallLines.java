@@ -34,7 +34,7 @@ public record FirewallLines(List<String> found) {
   // Spelled as iptables prints them.
   private static final String FROM_BRIDGES = "-i " + Devices.BRIDGES + "+";
   private static final String TO_BRIDGES = "-o " + Devices.BRIDGES + "+";
-  private static final String TO_HOST = "-d " + Wiring.HOST + "/32 ";
+  private static final String TO_HOST = "-d " + MeshDevices.HOST + "/32 ";
   private static final String TRANSLATED = " -m conntrack --ctstate DNAT";
 
   /** What crosses from one bridge to another: load balancers, host ports, and their replies. */

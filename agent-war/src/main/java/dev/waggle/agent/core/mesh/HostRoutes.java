@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.mesh;
 
-import dev.waggle.agent.core.mesh.Wiring.DeviceAddress;
+import dev.waggle.agent.core.mesh.MeshDevices.DeviceAddress;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.protocol.network.NetworkRow;
 import java.util.HashSet;
@@ -38,7 +38,7 @@ public record HostRoutes(Set<DeviceAddress> addresses, Set<Route> routes) {
       return (local ? "local " : "")
           + to
           + (table.equals(DEAD_ENDS) ? " via " + DEAD_END_HOP + " onlink" : "")
-          + " dev %s table %s proto %s".formatted(device, table, Wiring.ROUTES);
+          + " dev %s table %s proto %s".formatted(device, table, MeshDevices.ROUTES);
     }
   }
 
@@ -49,7 +49,7 @@ public record HostRoutes(Set<DeviceAddress> addresses, Set<Route> routes) {
     for (NetworkRow network : plan.networks()) {
       String bridge = Devices.bridge(network.id());
       // A device without any address fails every reverse path filter.
-      addresses.add(new DeviceAddress(bridge, Wiring.HOST + "/32"));
+      addresses.add(new DeviceAddress(bridge, MeshDevices.HOST + "/32"));
       network.subnets().forEach(subnet -> routes.add(new Route(OVERLAYS, false, subnet, bridge)));
       routes.add(new Route(OVERLAYS, true, network.gateway(), bridge));
       routes.add(new Route(DEAD_ENDS, false, network.subnet(), bridge));

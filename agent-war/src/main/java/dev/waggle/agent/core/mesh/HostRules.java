@@ -1,8 +1,8 @@
 package dev.waggle.agent.core.mesh;
 
+import static dev.waggle.agent.core.mesh.MeshDevices.HOST;
 import static dev.waggle.agent.core.mesh.MeshRules.ANY_BRIDGE;
 import static dev.waggle.agent.core.mesh.MeshRules.device;
-import static dev.waggle.agent.core.mesh.Wiring.HOST;
 
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.protocol.network.NetworkRow;
@@ -121,13 +121,14 @@ final class HostRules {
     }
     ip.rules("forged");
     ip.rules(
-        "nobody",
+        MeshRules.INPUT_CHAIN,
         "iifname @bridges ct state new jump forged",
         "iifname @internal ct state new ip daddr " + HOST + " icmp type echo-request accept",
         "iifname @internal ct state != { established, related } drop");
     // Without IPv6 on its network, a device still has a link-local address.
     String others = plan.dualStacks().isEmpty() ? "" : " %1$s != @bridges";
-    ip6.rules("nobody", ("%1$s " + ANY_BRIDGE + others + " drop").formatted("iifname"));
+    ip6.rules(
+        MeshRules.INPUT_CHAIN, ("%1$s " + ANY_BRIDGE + others + " drop").formatted("iifname"));
     ip6.rules("leave", ("%1$s " + ANY_BRIDGE + others + " drop").formatted("oifname"));
   }
 

@@ -36,7 +36,7 @@ public record Ipv6Routes(Set<String> addresses, Set<String> routes) {
       Ipv6Pool pool = network.pool();
       addresses.add(HOST + on);
       addresses.add(pool.gateway() + "/" + pool.prefix().length() + on);
-      plan.virtualsOn(network.row().id())
+      plan.virtualIpsOn(network.row().id())
           .forEach(one -> addresses.add(pool.address(one.ip()) + "/128" + on));
       routes.add(route(pool.subnet(), "", network.bridge(), HostRoutes.OVERLAYS));
       routes.add(route(pool.subnet(), DEAD_END_HOP, network.bridge(), HostRoutes.DEAD_ENDS));
@@ -44,7 +44,7 @@ public record Ipv6Routes(Set<String> addresses, Set<String> routes) {
     returnBridge(plan)
         .ifPresent(
             bridge -> {
-              routes.add(route("default", RETURN_HOP, bridge, Wiring.ROUTES));
+              routes.add(route("default", RETURN_HOP, bridge, MeshDevices.ROUTES));
               routes.add(route(ENTRY_MACHINE, RETURN_HOP, bridge, HostRoutes.DEAD_ENDS));
             });
     return new Ipv6Routes(addresses, routes);
@@ -55,7 +55,7 @@ public record Ipv6Routes(Set<String> addresses, Set<String> routes) {
    */
   public static String route(String to, String via, String device, String table) {
     return "%s%s dev %s table %s proto %s"
-        .formatted(to, via.isEmpty() ? "" : " via " + via, device, table, Wiring.ROUTES);
+        .formatted(to, via.isEmpty() ? "" : " via " + via, device, table, MeshDevices.ROUTES);
   }
 
   /** Returns the idempotent command that adds the neighbour entry of the return route. */
@@ -64,7 +64,7 @@ public record Ipv6Routes(Set<String> addresses, Set<String> routes) {
         .map(
             bridge ->
                 "neigh replace %s dev %s lladdr %s nud permanent"
-                    .formatted(RETURN_HOP, bridge, Wiring.RETURN_MAC));
+                    .formatted(RETURN_HOP, bridge, MeshDevices.RETURN_MAC));
   }
 
   private static Optional<String> returnBridge(MeshPlan plan) {

@@ -49,7 +49,7 @@ final class Ipv6Rules {
     Consumer<String> allVips = ip6.set("answered", "type ipv6_addr");
     Balancer balancer = new Balancer(ip6, Balancer.VIRTUAL.forIpv6(), timeoutRule);
     for (DualStack network : networks) {
-      for (MeshPlan.VirtualIp one : plan.virtualsOn(network.row().id())) {
+      for (MeshPlan.VirtualIp one : plan.virtualIpsOn(network.row().id())) {
         String address = network.pool().address(one.ip());
         allVips.accept(address);
         if (!one.targets().isEmpty()) {
@@ -94,7 +94,7 @@ final class Ipv6Rules {
           "ip6 daddr " + subnet + " icmpv6 type echo-request accept");
     }
     ip6.rules(
-        "nobody",
+        MeshRules.INPUT_CHAIN,
         "iifname @bridges " + DISCOVERY + " accept",
         UNSOLICITED + "jump forged",
         "ip6 daddr @answered meta l4proto tcp reject with tcp reset",

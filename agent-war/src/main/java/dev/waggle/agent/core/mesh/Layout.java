@@ -177,7 +177,8 @@ final class Layout {
   }
 
   private boolean serves(MemberRow task) {
-    return task.duty() == MemberRow.Duty.SERVING && machines.of(task.node()).isPresent();
+    return task.trafficState() == MemberRow.TrafficState.SERVING
+        && machines.of(task.node()).isPresent();
   }
 
   private void addNeighbour(NetworkRow network, String ip, NodeId node, List<Neighbour> to) {

@@ -29,7 +29,7 @@ public record MeshPlan(
     List<NetworkRow> networks,
     List<MemberRow> localMembers,
     Endpoints endpoints,
-    List<VirtualIp> virtuals,
+    List<VirtualIp> virtualIps,
     List<Published> published,
     List<String> troubles)
     implements MeshPlanBuilder.With {
@@ -119,8 +119,8 @@ public record MeshPlan(
         : List.of();
   }
 
-  List<VirtualIp> virtualsOn(NetworkId network) {
-    return virtuals.stream().filter(one -> one.network().equals(network)).toList();
+  List<VirtualIp> virtualIpsOn(NetworkId network) {
+    return virtualIps.stream().filter(one -> one.network().equals(network)).toList();
   }
 
   public List<DualStack> dualStacks() {
@@ -151,16 +151,17 @@ public record MeshPlan(
   }
 
   /** Returns the virtual IPs and the machine's ingress address, for which the host answers ARP. */
-  List<Wiring.DeviceAddress> arpAddresses() {
-    List<Wiring.DeviceAddress> all = new ArrayList<>();
-    virtuals.forEach(
-        one -> all.add(new Wiring.DeviceAddress(Devices.bridge(one.network()), one.ip())));
+  List<MeshDevices.DeviceAddress> arpAddresses() {
+    List<MeshDevices.DeviceAddress> all = new ArrayList<>();
+    virtualIps.forEach(
+        one -> all.add(new MeshDevices.DeviceAddress(Devices.bridge(one.network()), one.ip())));
     for (NetworkRow ingress : ingresses()) {
       machines
           .here()
           .ingressAddress()
           .filter(ingress::has)
-          .ifPresent(ip -> all.add(new Wiring.DeviceAddress(Devices.bridge(ingress.id()), ip)));
+          .ifPresent(
+              ip -> all.add(new MeshDevices.DeviceAddress(Devices.bridge(ingress.id()), ip)));
     }
     return all;
   }

@@ -31,8 +31,8 @@ final class MeshPlanner {
 
   MeshPlan plan() {
     endpoints.localMembers().forEach(this::checkAddresses);
-    List<VirtualIp> virtuals = new ArrayList<>();
-    table.services().forEach(service -> addVirtuals(service, virtuals));
+    List<VirtualIp> virtualIps = new ArrayList<>();
+    table.services().forEach(service -> addVirtualIps(service, virtualIps));
     Map<HostPort, Published> published = new LinkedHashMap<>();
     if (!layout.ingress().isEmpty() && layout.machines().here().ingressAddress().isPresent()) {
       for (ServiceRow service : table.services()) {
@@ -44,7 +44,7 @@ final class MeshPlanner {
         table.networks(),
         endpoints.localMembers(),
         endpoints,
-        virtuals,
+        virtualIps,
         List.copyOf(published.values()),
         troubles);
   }
@@ -61,12 +61,13 @@ final class MeshPlanner {
     }
   }
 
-  private void addVirtuals(ServiceRow service, List<VirtualIp> virtuals) {
+  private void addVirtualIps(ServiceRow service, List<VirtualIp> virtualIps) {
     for (ServiceRow.Presence presence : service.networks()) {
       NetworkId on = presence.network();
       if (layout.network(on).filter(network -> !network.ingress()).isPresent()
           && presence.vip().isPresent()) {
-        virtuals.add(new VirtualIp(on, presence.vip().get(), endpoints.targets(service.id(), on)));
+        virtualIps.add(
+            new VirtualIp(on, presence.vip().get(), endpoints.targets(service.id(), on)));
       }
     }
   }

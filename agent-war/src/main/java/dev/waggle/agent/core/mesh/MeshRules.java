@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 
 /** Translates a plan into nftables tables for virtual IPs, DNS and network isolation. */
 public final class MeshRules {
+  /** The chain that refuses packets for the host which no listener there should get. */
+  static final String INPUT_CHAIN = "nobody";
+
   /** The families that have a table. */
   public static final List<String> FAMILIES = List.of("ip", "ip6", "bridge", "arp");
 
@@ -147,10 +150,10 @@ public final class MeshRules {
     ip.hook("leave", "type filter hook output priority 0");
     ip.hook("out", "type nat hook output priority -110");
 
-    ip.hook("nobody", "type filter hook input priority -10");
+    ip.hook(INPUT_CHAIN, "type filter hook input priority -10");
     ip.hook("lastin", "type filter hook input priority 200");
     ip.hook("last", "type filter hook input priority 100000"); // behind all firewalls
-    ip6.hook("nobody", "type filter hook input priority -10");
+    ip6.hook(INPUT_CHAIN, "type filter hook input priority -10");
     ip6.hook("leave", "type filter hook output priority 0");
     arp.hook("in", "type filter hook input priority 0");
     arp.hook("out", "type filter hook output priority 0");
@@ -197,7 +200,7 @@ public final class MeshRules {
   private void addVipRules() {
     BiConsumer<String, String> vips = ip.map("vips", "type ifname . ipv4_addr : verdict");
     Balancer balancer = new Balancer(ip, Balancer.VIRTUAL, timeoutRule);
-    for (VirtualIp one : plan.virtuals()) {
+    for (VirtualIp one : plan.virtualIps()) {
       if (!one.targets().isEmpty()) {
         String chain = "v-" + one.ip();
         vips.accept(device(one.network()) + " . " + one.ip(), "goto " + chain);
@@ -213,13 +216,13 @@ public final class MeshRules {
     ip.rules(
         "pre",
         hasPorts + "iifname . ip daddr vmap @vips",
-        "iifname . ip daddr @answered " + hasPorts + "dnat to " + Wiring.HOST + ":0",
-        "iifname . ip daddr @answered meta l4proto icmp dnat to " + Wiring.HOST);
+        "iifname . ip daddr @answered " + hasPorts + "dnat to " + MeshDevices.HOST + ":0",
+        "iifname . ip daddr @answered meta l4proto icmp dnat to " + MeshDevices.HOST);
     // A rejected datagram leaves no conntrack entry, so its sender reaches the first new task.
     ip.rules(
-        "nobody",
-        "ip daddr " + Wiring.HOST + " tcp dport 0 accept",
-        "ip daddr " + Wiring.HOST + " meta l4proto { udp, sctp } th dport 0 reject");
+        INPUT_CHAIN,
+        "ip daddr " + MeshDevices.HOST + " tcp dport 0 accept",
+        "ip daddr " + MeshDevices.HOST + " meta l4proto { udp, sctp } th dport 0 reject");
   }
 
   private void addLocalMemberRules(Audit audit) {

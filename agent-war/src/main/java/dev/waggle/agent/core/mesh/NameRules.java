@@ -1,8 +1,8 @@
 package dev.waggle.agent.core.mesh;
 
+import static dev.waggle.agent.core.mesh.MeshDevices.HOST;
 import static dev.waggle.agent.core.mesh.MeshRules.ANY_BRIDGE;
 import static dev.waggle.agent.core.mesh.MeshRules.device;
-import static dev.waggle.agent.core.mesh.Wiring.HOST;
 
 import dev.waggle.model.id.NetworkId;
 import java.util.List;
@@ -14,10 +14,10 @@ import java.util.function.Consumer;
 
 /**
  * The nftables rules that send each container's DNS queries to its resolver. Resolvers listen at
- * {@link Wiring#HOST}, and the maps' values are their ports. Nobody else can query them.
+ * {@link MeshDevices#HOST}, and the maps' values are their ports. Nobody else can query them.
  *
  * @param unknownSenders for all other senders on a network; {@code from} is unused
- * @param detours for the queries that a container's own namespace has redirected
+ * @param dnsRedirects for the queries that a container's own namespace has redirected
  * @param relays the resolvers that only forward, by the address that containers send to
  * @param running all resolvers, with those that only other resolvers query
  * @param user the id of the resolvers' user
@@ -25,16 +25,22 @@ import java.util.function.Consumer;
 public record NameRules(
     Map<QuerySource, Integer> knownSenders,
     Map<QuerySource, Integer> unknownSenders,
-    Map<QuerySource, Integer> detours,
+    Map<QuerySource, Integer> dnsRedirects,
     Map<String, Integer> relays,
     Set<Integer> running,
     int user) {
 
   /** Marks a redirected query, unlike one that the engine forwards. A DSCP for local use. */
-  public static final int DETOUR_DSCP = 59;
+  public static final int DNS_REDIRECT_DSCP = 59;
 
   /** The port on which a container with redirected DNS exposes the engine's resolver. */
   public static final int ENGINE_PORT = 61052;
+
+  // The names of the maps and the set in the kernel, where released versions have left them, too.
+  private static final String KNOWN_SENDERS = "askers";
+  private static final String UNKNOWN_SENDERS = "strangers";
+  private static final String REDIRECTED_SENDERS = "detours";
+  private static final String REDIRECTED_ADDRESSES = "detoured";
 
   private static final String QUERY = "meta l4proto { tcp, udp } th dport 53 ";
   private static final String TO = "dnat ip addr . port to ";
@@ -42,14 +48,15 @@ public record NameRules(
   /** Queries that arrive on a network's bridge, from a container's address to a nameserver's. */
   public record QuerySource(NetworkId network, String from, String to) {}
 
-  /** Appends to the chains {@code pre} and {@code nobody}. Must precede all NAT and drop rules. */
+  /** Appends to the prerouting and input chains. Must precede all NAT and drop rules. */
   void write(RuleTable ip) {
     String keyType = "ifname . ipv4_addr . ipv4_addr";
-    BiConsumer<String, Integer> ofKnownSenders = routes(ip, "askers", keyType);
+    BiConsumer<String, Integer> ofKnownSenders = routes(ip, KNOWN_SENDERS, keyType);
     knownSenders.forEach((source, port) -> ofKnownSenders.accept(key(source), port));
-    BiConsumer<String, Integer> ofDetours = routes(ip, "detours", keyType);
-    detours.forEach((source, port) -> ofDetours.accept(key(source), port));
-    BiConsumer<String, Integer> ofUnknownSenders = routes(ip, "strangers", "ifname . ipv4_addr");
+    BiConsumer<String, Integer> ofDnsRedirects = routes(ip, REDIRECTED_SENDERS, keyType);
+    dnsRedirects.forEach((source, port) -> ofDnsRedirects.accept(key(source), port));
+    BiConsumer<String, Integer> ofUnknownSenders =
+        routes(ip, UNKNOWN_SENDERS, "ifname . ipv4_addr");
     unknownSenders.forEach(
         (at, port) -> ofUnknownSenders.accept(device(at.network()) + " . " + at.to(), port));
     relays.forEach(routes(ip, "relays", "ipv4_addr"));
@@ -58,12 +65,13 @@ public record NameRules(
         "pre",
         onOverlay
             + "ip dscp "
-            + DETOUR_DSCP
+            + DNS_REDIRECT_DSCP
             + " "
             + TO
-            + "iifname . ip saddr . ip daddr map @detours",
-        onOverlay + TO + "iifname . ip saddr . ip daddr map @askers",
-        onOverlay + TO + "iifname . ip daddr map @strangers",
+            + "iifname . ip saddr . ip daddr map @"
+            + REDIRECTED_SENDERS,
+        onOverlay + TO + "iifname . ip saddr . ip daddr map @" + KNOWN_SENDERS,
+        onOverlay + TO + "iifname . ip daddr map @" + UNKNOWN_SENDERS,
         onOverlay + "iifname != @internal " + TO + "ip daddr map @relays",
         QUERY + "iifname @engine " + TO + "ip daddr map @relays");
     restrictAccess(ip);
@@ -72,22 +80,22 @@ public record NameRules(
   private void restrictAccess(RuleTable ip) {
     Consumer<String> listeners = ip.set("listeners", "type inet_service");
     new TreeSet<>(running).forEach(port -> listeners.accept(port.toString()));
-    Consumer<String> detoured = ip.set("detoured", "type ipv4_addr");
-    detours.keySet().forEach(source -> detoured.accept(source.from()));
+    Consumer<String> redirected = ip.set(REDIRECTED_ADDRESSES, "type ipv4_addr");
+    dnsRedirects.keySet().forEach(source -> redirected.accept(source.from()));
     String toResolver = "ip daddr " + HOST + " meta l4proto { tcp, udp } th dport @listeners ";
     for (String protocol : List.of("tcp", "udp")) {
       ip.rules(
-          "nobody",
+          MeshRules.INPUT_CHAIN,
           "ip daddr %s %s dport @listeners ct status dnat ct original proto-dst 53 accept"
               .formatted(HOST, protocol));
     }
-    ip.rules("nobody", toResolver + "ct state new iifname != \"lo\" drop");
+    ip.rules(MeshRules.INPUT_CHAIN, toResolver + "ct state new iifname != \"lo\" drop");
     ip.hook("resolver", "type filter hook output priority -140");
     ip.rules(
         "resolver",
         toResolver + "ct state new meta skuid != " + user + " drop",
-        "ip daddr @detoured meta l4proto { tcp, udp } th dport %d meta skuid %d %s"
-            .formatted(ENGINE_PORT, user, Marks.set(Marks.HOST)));
+        "ip daddr @%s meta l4proto { tcp, udp } th dport %d meta skuid %d %s"
+            .formatted(REDIRECTED_ADDRESSES, ENGINE_PORT, user, Marks.set(Marks.HOST)));
   }
 
   private static BiConsumer<String, Integer> routes(RuleTable ip, String name, String key) {

@@ -183,7 +183,7 @@ public final class PeerChecks {
                               ip ->
                                   new Check(
                                       other.address(),
-                                      Optional.of(Wiring.HOST),
+                                      Optional.of(MeshDevices.HOST),
                                       ip + ANY_PORT,
                                       portWarning(
                                           other, "the overlay", network.port(), CONNTRACK_HINT))))
@@ -211,7 +211,7 @@ public final class PeerChecks {
                     portWarning(other, "encrypted networks", TUNNEL_PORT, ""),
                     table.networks().stream()
                         .filter(NetworkRow::encrypted)
-                        .mapToInt(Wiring::port)
+                        .mapToInt(MeshDevices::port)
                         .findFirst()));
           }
         });

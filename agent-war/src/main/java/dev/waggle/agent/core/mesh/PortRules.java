@@ -122,7 +122,8 @@ final class PortRules {
       }
     }
     String port = "ip daddr . meta l4proto . th dport ";
-    ip.rules("firstout", "ip saddr 127.0.0.1 " + port + "@lopublished ip saddr set " + Wiring.HOST);
+    ip.rules(
+        "firstout", "ip saddr 127.0.0.1 " + port + "@lopublished ip saddr set " + MeshDevices.HOST);
     ip.rules("out", port + "vmap @loports");
     refuse(ip, port + "@lopublished");
   }
@@ -130,7 +131,9 @@ final class PortRules {
   private static void refuse(RuleTable table, String ports) {
     String unserved = "ct state new " + ports;
     table.rules(
-        "nobody", unserved + " meta l4proto tcp reject with tcp reset", unserved + " reject");
+        MeshRules.INPUT_CHAIN,
+        unserved + " meta l4proto tcp reject with tcp reset",
+        unserved + " reject");
   }
 
   /** Declares the maps that identify the entry machine by a frame's source MAC address. */
@@ -227,7 +230,7 @@ final class PortRules {
   private void addReturnRules() {
     trackEntryMachine(plan, ip, timeoutRule, plan.anyIngress(NetworkRow::subnet));
     bridge.rules(
-        "post", "ether daddr " + Wiring.RETURN_MAC + " ether daddr set meta mark map @asked");
+        "post", "ether daddr " + MeshDevices.RETURN_MAC + " ether daddr set meta mark map @asked");
     // A task's request to its own machine is bridged, not routed, and would keep the task's MAC.
     bridge.rules(
         "post",
@@ -252,7 +255,8 @@ final class PortRules {
     String translated = "ct status dnat " + to;
     ip.rules("post", translated + Marks.has(Marks.MASQUERADED) + " snat to " + onIngress);
     ip.rules(
-        "post", translated + "ct original ip daddr " + Wiring.HOST + " snat to " + IPV6_CLIENTS);
+        "post",
+        translated + "ct original ip daddr " + MeshDevices.HOST + " snat to " + IPV6_CLIENTS);
     for (String inside :
         List.of(
             "fib saddr type local",

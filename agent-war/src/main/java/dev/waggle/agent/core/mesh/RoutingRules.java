@@ -16,7 +16,7 @@ public record RoutingRules(List<Rule> found) {
   private static final int FIRST_PRIORITY = 5187;
   private static final int LAST_PRIORITY = 40187;
   public static final List<String> TABLES =
-      List.of(Wiring.ROUTES, HostRoutes.OVERLAYS, HostRoutes.DEAD_ENDS);
+      List.of(MeshDevices.ROUTES, HostRoutes.OVERLAYS, HostRoutes.DEAD_ENDS);
 
   /**
    * A rule as {@code ip rule} lists it.
@@ -69,7 +69,7 @@ public record RoutingRules(List<Rule> found) {
         new Rule(
             Math.min(FIRST_PRIORITY, ahead),
             "fwmark " + Marks.RELAYED + "/0xffff0000",
-            Wiring.ROUTES,
+            MeshDevices.ROUTES,
             true));
     wanted.add(
         new Rule(

@@ -42,7 +42,7 @@ public final class TcpFlows {
     Flow flow = tracked.inIpv4(before.ipv6Pools());
     List<HostPort> ports = HostPort.of(PortProtocol.TCP, flow);
     return released.contains(flow.translated())
-        && (before.virtuals().stream().anyMatch(virtual -> virtual.ip().equals(flow.original()))
+        && (before.virtualIps().stream().anyMatch(virtual -> virtual.ip().equals(flow.original()))
             || (isLocal.test(tracked.original())
                 && before.published().stream().anyMatch(one -> ports.contains(one.port()))));
   }

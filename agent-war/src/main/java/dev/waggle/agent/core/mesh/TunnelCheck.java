@@ -39,7 +39,7 @@ public final class TunnelCheck {
         .map(
             network ->
                 "this machine's firewall blocks encrypted networks: allow %s/udp from the interfaces %s*"
-                    .formatted(Wiring.port(network), Devices.TUNNELS));
+                    .formatted(MeshDevices.port(network), Devices.TUNNELS));
   }
 
   private boolean grew(String counter, Map<String, Long> packets) {

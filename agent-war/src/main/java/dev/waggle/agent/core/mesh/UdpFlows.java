@@ -27,7 +27,7 @@ public final class UdpFlows {
 
   public UdpFlows(MeshPlan plan) {
     ipv6.addAll(plan.ipv6Pools());
-    plan.virtuals().forEach(one -> byVip.put(one.ip(), one.targets()));
+    plan.virtualIps().forEach(one -> byVip.put(one.ip(), one.targets()));
     plan.published().stream()
         .filter(one -> one.port().protocol() == PortProtocol.UDP)
         .forEach(one -> byPort.put(one.port(), one.backends()));

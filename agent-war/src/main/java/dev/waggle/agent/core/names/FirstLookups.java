@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.names;
 
+import dev.waggle.agent.core.mesh.MeshDevices;
 import dev.waggle.agent.core.mesh.NameRules;
-import dev.waggle.agent.core.mesh.Wiring;
 import dev.waggle.agent.core.network.Devices;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -15,9 +15,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * DNS rules for a container that has just started and has no redirect ({@link Detour}) yet. Its
- * engine forwards its queries to the host's nameservers, from the host or from one of its own
- * bridges. The source no longer identifies the container, so the rules match the queried name.
+ * DNS rules for a container that has just started and has no {@link DnsRedirect} yet. Its engine
+ * forwards its queries to the host's nameservers, from the host or from one of its own bridges. The
+ * source no longer identifies the container, so the rules match the queried name.
  *
  * @param ports the port of the resolver for each name
  * @param senders the starting containers' overlay addresses; on overlays only they are matched
@@ -80,15 +80,15 @@ public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> s
     for (Map.Entry<String, Integer> name : ports.entrySet()) {
       names.append(
           "    udp dport 53 %sdnat to %s:%s\n"
-              .formatted(match(name.getKey()), Wiring.HOST, name.getValue()));
+              .formatted(match(name.getKey()), MeshDevices.HOST, name.getValue()));
     }
-    // Until a restart, a container's queries go through the detour of its present run.
+    // Until a restart, a container's queries go through the DNS redirect of its present run.
     String ofSenders =
         senders.stream()
             .map(
                 ip ->
                     "    udp dport 53 iifname \"%s*\" ip saddr %s ip dscp != %s jump names\n"
-                        .formatted(Devices.BRIDGES, ip, NameRules.DETOUR_DSCP))
+                        .formatted(Devices.BRIDGES, ip, NameRules.DNS_REDIRECT_DSCP))
             .collect(Collectors.joining());
     return REMOVAL
         + """

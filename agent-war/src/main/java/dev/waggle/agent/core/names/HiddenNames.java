@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.names;
 
 import dev.waggle.agent.core.names.NetworkNames.Claim;
-import dev.waggle.agent.core.network.PinnedName;
+import dev.waggle.agent.core.network.HostsEntry;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.protocol.network.MemberRow;
@@ -86,7 +86,7 @@ final class HiddenNames {
   }
 
   /** Returns the right addresses for names that would resolve to an unrelated container. */
-  List<PinnedName> pins(Set<NetworkId> networks, Zone zone) {
+  List<HostsEntry> overrides(Set<NetworkId> networks, Zone zone) {
     return conflicts(networks, zone)
         .filter(Conflict::unrelated)
         .map(Conflict::name)
@@ -95,7 +95,7 @@ final class HiddenNames {
             name ->
                 zone.addresses(name).stream()
                     .limit(MAX_PINS_OF_A_NAME)
-                    .map(ip -> new PinnedName(name, ip)))
+                    .map(ip -> new HostsEntry(name, ip)))
         .toList();
   }
 

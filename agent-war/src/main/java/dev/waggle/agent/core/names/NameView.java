@@ -33,7 +33,7 @@ public record NameView(
   }
 
   /** Whether it forwards to the engine's resolver in one container. */
-  public boolean isOfDetour() {
+  public boolean isOfDnsRedirect() {
     return outside.stream().anyMatch(server -> server.endsWith("#" + NameRules.ENGINE_PORT));
   }
 

@@ -4,7 +4,7 @@ import dev.waggle.agent.core.network.Bag;
 import dev.waggle.agent.core.network.CollectionDiff;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.ServiceRow;
 import java.util.ArrayList;
@@ -188,7 +188,7 @@ final class NetworkNames {
   }
 
   private void add(MemberRow member, List<Entry> to, Function<ServiceId, List<String>> tasks) {
-    Kind kind = member.duty() == Duty.SERVING ? Kind.SERVING_HOST : Kind.OTHER_HOST;
+    Kind kind = member.trafficState() == TrafficState.SERVING ? Kind.SERVING_HOST : Kind.OTHER_HOST;
     String group = member.service().map(ServiceId::value).orElse(member.id());
     Optional<String> stack = member.service().map(services::get).flatMap(ServiceRow::stack);
     for (MemberRow.Address address : member.addresses()) {
@@ -204,7 +204,7 @@ final class NetworkNames {
         Claim claim = new Claim(member.id(), group, stack, as, ip, chosen);
         addEntries(names.get(i), claim, i == 0 ? Reverse.OF_MEMBER : Reverse.NO, to);
       }
-      if (member.duty() == Duty.SERVING) {
+      if (member.trafficState() == TrafficState.SERVING) {
         member.service().ifPresent(service -> tasks.apply(service).add(address.ip()));
       }
     }

@@ -4,8 +4,8 @@ import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.mesh.NameRules.QuerySource;
 import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.DnsClients.Client;
-import dev.waggle.agent.core.network.DnsClients.Place;
-import dev.waggle.agent.core.network.PinnedName;
+import dev.waggle.agent.core.network.DnsClients.NetworkAddress;
+import dev.waggle.agent.core.network.HostsEntry;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
@@ -31,15 +31,18 @@ import java.util.stream.Stream;
  * Assigns each container of one machine a view: the DNS names that it can resolve. A view refuses
  * other names, so that the engine tries its next server. It forwards them only for a client without
  * a next server: a plain process, or a container that an older version created. Where the engine
- * would answer wrongly, a {@link Detour} sends the container's queries to the view first.
+ * would answer wrongly, a {@link DnsRedirect} sends the container's queries to the view first.
  */
 public final class Views {
   /** Validates nameservers, so that user input cannot inject resolver options. */
   private static final Pattern IPV6 =
       Pattern.compile("[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7}(%[\\w.-]+)?");
 
-  /** Each detour costs a process. Beyond this number, incomplete answers no longer justify one. */
-  private static final int MAX_DETOURS = 64;
+  /**
+   * Each DNS redirect costs a process. Beyond this number, incomplete answers no longer justify
+   * one.
+   */
+  private static final int MAX_DNS_REDIRECTS = 64;
 
   private final Map<NetworkId, NetworkRow> networks = new LinkedHashMap<>();
   private final DnsCatalog catalog;
@@ -47,11 +50,11 @@ public final class Views {
   private final HiddenNames hidden;
   private final Map<QuerySource, NameView> knownSenders = new LinkedHashMap<>();
   private final Map<NetworkRow, NameView> unknownSenders = new LinkedHashMap<>();
-  private final Map<Detour, NameView> detours = new LinkedHashMap<>();
+  private final Map<DnsRedirect, NameView> dnsRedirects = new LinkedHashMap<>();
   private final Map<String, Client> standalone = new LinkedHashMap<>();
   private final Set<String> troubles = new TreeSet<>();
   private final PairRelays pairs = new PairRelays();
-  private final Map<Client, List<PinnedName>> pins = new HashMap<>();
+  private final Map<Client, List<HostsEntry>> overrides = new HashMap<>();
   private boolean needsRefresh;
 
   /**
@@ -60,13 +63,13 @@ public final class Views {
    * @param engine empty without an engine, and until it has answered
    * @param nameservers of the host
    * @param canRefuse whether its resolver tells a known name's missing records from an unknown name
-   * @param detoured the detours that are in effect
+   * @param redirected the DNS redirects that are in effect
    */
   public record Host(
       Optional<DnsClients> engine,
       List<String> nameservers,
       boolean canRefuse,
-      Set<Detour> detoured) {}
+      Set<DnsRedirect> redirected) {}
 
   public Views(MeshPlan plan, List<ServiceRow> services, DnsCatalog catalog, Host host) {
     plan.networks().forEach(network -> networks.put(network.id(), network));
@@ -116,11 +119,11 @@ public final class Views {
     return unknownSenders;
   }
 
-  public Map<Detour, NameView> detours() {
-    return detours;
+  public Map<DnsRedirect, NameView> dnsRedirects() {
+    return dnsRedirects;
   }
 
-  /** Returns the views of the given standalone containers that will need a detour. */
+  /** Returns the views of the given standalone containers that will need a DNS redirect. */
   public Map<Client, NameView> starting(Set<String> ids) {
     Map<Client, NameView> starting = new LinkedHashMap<>();
     standalone.values().stream()
@@ -165,23 +168,26 @@ public final class Views {
     return pairs.byAddress();
   }
 
-  /** Returns the {@code /etc/hosts} pins for the tasks whose detour is not in effect. */
-  public Map<TaskId, List<PinnedName>> pins(Set<Detour> inEffect) {
-    Set<Long> detoured = inEffect.stream().map(Detour::pid).collect(Collectors.toSet());
-    return pins.entrySet().stream()
+  /** Returns the {@code /etc/hosts} overrides for the tasks whose DNS redirect is not in effect. */
+  public Map<TaskId, List<HostsEntry>> overrides(Set<DnsRedirect> inEffect) {
+    Set<Long> redirected = inEffect.stream().map(DnsRedirect::pid).collect(Collectors.toSet());
+    return overrides.entrySet().stream()
         .filter(
-            pin ->
-                pin.getKey().task()
-                    && !detoured.contains(pin.getKey().pid())
-                    && !pin.getValue().isEmpty())
-        .collect(Collectors.toMap(pin -> new TaskId(pin.getKey().id()), Map.Entry::getValue));
+            override ->
+                override.getKey().task()
+                    && !redirected.contains(override.getKey().pid())
+                    && !override.getValue().isEmpty())
+        .collect(
+            Collectors.toMap(override -> new TaskId(override.getKey().id()), Map.Entry::getValue));
   }
 
   public Set<String> troubles() {
     return troubles;
   }
 
-  /** Whether a task needs a detour, and the engine had not started it when it last answered. */
+  /**
+   * Whether a task needs a DNS redirect, and the engine had not started it when it last answered.
+   */
   public boolean needsRefresh() {
     return needsRefresh;
   }
@@ -190,7 +196,8 @@ public final class Views {
     List<Client> expected =
         standalone.values().stream()
             .filter(
-                container -> container.places().contains(new Place(network.id(), Optional.empty())))
+                container ->
+                    container.places().contains(new NetworkAddress(network.id(), Optional.empty())))
             .toList();
     NameView view =
         view(
@@ -216,13 +223,16 @@ public final class Views {
   /** Prefers the running container: a user may have connected it to further networks. */
   private void addTask(MemberRow row, Optional<Client> running, Optional<String> stack) {
     Client planned = Client.of(row);
-    boolean wantsDetour = addClient(running.orElse(planned), stack, withoutGateways(planned));
-    needsRefresh |= wantsDetour && running.isEmpty() && row.duty() != MemberRow.Duty.LEAVING;
+    boolean wantsDnsRedirect = addClient(running.orElse(planned), stack, withoutGateways(planned));
+    needsRefresh |=
+        wantsDnsRedirect
+            && running.isEmpty()
+            && row.trafficState() != MemberRow.TrafficState.LEAVING;
   }
 
   /**
    * @param configured the nameservers that the user has set for the container
-   * @return whether the container needs a detour
+   * @return whether the container needs a DNS redirect
    */
   private boolean addClient(Client client, Optional<String> stack, List<String> configured) {
     NameView view = view(overlays(client), stack).linking(client.links());
@@ -236,8 +246,8 @@ public final class Views {
           configured.isEmpty() ? host.engine().get().nameservers() : configured, addresses(client));
     }
     if (lacksGateway(client)) {
-      if (detour(client, view).filter(host.detoured()::contains).isEmpty()) {
-        // Until it has its detour: some engines send queries from the container's own address.
+      if (dnsRedirect(client, view).filter(host.redirected()::contains).isEmpty()) {
+        // Until the redirect: some engines send queries from the container's own address.
         for (String server :
             servers(configured).stream().filter(it -> Ipv4.parse(it).isPresent()).toList()) {
           addresses(client)
@@ -256,12 +266,12 @@ public final class Views {
     // Containers from an older version keep resolving the name as they always have.
     boolean wanted =
         warning.isPresent()
-            || (detours.size() < MAX_DETOURS
+            || (dnsRedirects.size() < MAX_DNS_REDIRECTS
                 && !hasOnlyGateway(client)
                 && hidden.isIncomplete(on, catalog.zone(view), client.task()));
     if (wanted && canRefuse()) {
-      pins.put(client, hidden.pins(on, catalog.zone(view)));
-      detour(client, view);
+      overrides.put(client, hidden.overrides(on, catalog.zone(view)));
+      dnsRedirect(client, view);
     }
     return wanted && canRefuse();
   }
@@ -272,21 +282,22 @@ public final class Views {
         && (client.dns().isEmpty() || withoutGateways(client).contains(client.dns().get(0)));
   }
 
-  private Optional<Detour> detour(Client client, NameView view) {
-    Optional<Detour> detour =
+  private Optional<DnsRedirect> dnsRedirect(Client client, NameView view) {
+    Optional<DnsRedirect> dnsRedirect =
         addresses(client).entrySet().stream()
             .filter(at -> canRefuse() && client.pid() > 0 && !at.getKey().ingress())
             .findFirst()
             .map(
                 at ->
-                    new Detour(
+                    new DnsRedirect(
                         client.pid(), at.getKey().id(), at.getValue(), at.getKey().gateway()));
     Zone zone = catalog.zone(view);
     // The engine still resolves the names of the container's own Compose project.
     List<String> except =
         client.neighbours().stream().filter(name -> !zone.winners(name).isEmpty()).toList();
-    detour.ifPresent(it -> detours.put(it, view.forwarding(List.of(it.engine()), except)));
-    return detour;
+    dnsRedirect.ifPresent(
+        it -> dnsRedirects.put(it, view.forwarding(List.of(it.engine()), except)));
+    return dnsRedirect;
   }
 
   private void assignView(Client client, NameView view) {
@@ -348,7 +359,7 @@ public final class Views {
 
   private Map<NetworkRow, String> addresses(Client client) {
     Map<NetworkRow, String> addresses = new LinkedHashMap<>();
-    for (Place place : client.places()) {
+    for (NetworkAddress place : client.places()) {
       Optional.ofNullable(networks.get(place.network()))
           .ifPresent(network -> place.ip().ifPresent(ip -> addresses.put(network, ip)));
     }

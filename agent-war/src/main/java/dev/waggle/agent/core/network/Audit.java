@@ -3,7 +3,7 @@ package dev.waggle.agent.core.network;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
 import java.util.ArrayList;
@@ -85,7 +85,8 @@ public record Audit(
   }
 
   private static boolean shouldRun(MemberRow task) {
-    return task.duty() == Duty.COMING || task.duty() == Duty.SERVING;
+    return task.trafficState() == TrafficState.NOT_YET_SERVING
+        || task.trafficState() == TrafficState.SERVING;
   }
 
   private static String unreachable(MemberRow task, NetworkRow network, String ip) {

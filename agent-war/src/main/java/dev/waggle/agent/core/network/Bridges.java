@@ -67,10 +67,10 @@ public interface Bridges {
   }
 
   /**
-   * Pins these names in the tasks' {@code /etc/hosts}, and removes all other pins. May be called on
-   * another thread. Never waits for the runtime, and never throws.
+   * Overrides these names in the tasks' {@code /etc/hosts}, and removes all other overrides. May be
+   * called on another thread. Never waits for the runtime, and never throws.
    */
-  default void pinNames(Map<TaskId, List<PinnedName>> pins) {}
+  default void overrideNames(Map<TaskId, List<HostsEntry>> overrides) {}
 
   /** Whether the runtime, unlike a Docker Engine, installs no firewall rules of its own. */
   boolean needsFirewallRules();

@@ -3,7 +3,7 @@ package dev.waggle.agent.core.network;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +44,7 @@ public interface DataPlane {
     }
   }
 
-  NetworkForm form();
+  NetworkMode mode();
 
   /** Describes what this host lacks for overlay networks, and the fix. Changes nothing. */
   Optional<String> missingSupport();

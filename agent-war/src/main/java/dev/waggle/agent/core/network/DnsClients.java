@@ -33,7 +33,7 @@ public record DnsClients(List<String> nameservers, List<Client> containers) {
       String id,
       boolean task,
       long pid,
-      List<Place> places,
+      List<NetworkAddress> places,
       List<String> dns,
       boolean wayOut,
       List<String> neighbours,
@@ -52,7 +52,7 @@ public record DnsClients(List<String> nameservers, List<Client> containers) {
           member.service().isPresent(),
           0,
           member.addresses().stream()
-              .map(at -> new Place(at.network(), Optional.of(at.ip())))
+              .map(at -> new NetworkAddress(at.network(), Optional.of(at.ip())))
               .toList(),
           member.nameservers(),
           false,
@@ -66,5 +66,5 @@ public record DnsClients(List<String> nameservers, List<Client> containers) {
    *
    * @param ip empty if the engine chooses it at the start
    */
-  public record Place(NetworkId network, Optional<String> ip) {}
+  public record NetworkAddress(NetworkId network, Optional<String> ip) {}
 }

@@ -24,13 +24,13 @@ final class MemberRanks {
   private final NodeId self;
   private final Predicate<NodeRow> isHere;
   private final boolean hasIngress;
-  private final boolean localDoubted;
+  private final boolean localSuspect;
   private final PeerProbes reach;
 
-  /** Best first. DOUBTED means that nobody can confirm that the task still runs. */
+  /** Best first. SUSPECT means that nobody can confirm that the task still runs. */
   private enum Rank {
     HEALTHY,
-    DOUBTED,
+    SUSPECT,
     UNREACHABLE
   }
 
@@ -39,13 +39,13 @@ final class MemberRanks {
    */
   private record Group(Optional<ServiceId> service, Optional<NetworkId> network) {}
 
-  MemberRanks(DesiredNetworks desired, boolean localDoubted, PeerProbes reach) {
+  MemberRanks(DesiredNetworks desired, boolean localSuspect, PeerProbes reach) {
     desired.table().nodes().forEach(node -> nodes.put(node.id(), node));
     desired.table().networks().forEach(network -> networks.put(network.id(), network));
     this.self = desired.self();
     this.isHere = Machine.has(desired);
     this.hasIngress = desired.table().networks().stream().anyMatch(NetworkRow::ingress);
-    this.localDoubted = localDoubted;
+    this.localSuspect = localSuspect;
     this.reach = reach;
   }
 
@@ -65,7 +65,7 @@ final class MemberRanks {
     }
     for (int i = 0; i < members.size(); i++) {
       MemberRow member = members.get(i);
-      if (member.duty() != MemberRow.Duty.SERVING) {
+      if (member.trafficState() != MemberRow.TrafficState.SERVING) {
         continue;
       }
       if (!ended.isEmpty() && ended.contains(member.id())) {
@@ -91,7 +91,7 @@ final class MemberRanks {
       MemberRow member = members.get(i);
       Set<Group> groups = unresolved.get(member.service());
       if (groups != null
-          && member.duty() == MemberRow.Duty.SERVING
+          && member.trafficState() == MemberRow.TrafficState.SERVING
           && !ended.contains(member.id())) {
         add(member);
         groups.removeIf(group -> best.get(group) == Rank.HEALTHY);
@@ -104,10 +104,10 @@ final class MemberRanks {
 
   /** False only if {@link #rank} gives the node's members the best rank on every network. */
   private boolean isImpaired(NodeRow node) {
-    return node.doubted()
+    return node.suspect()
         || !node.broken().isEmpty()
         || (hasIngress && node.ingressAddress().isEmpty())
-        || (localDoubted && isHere.test(node))
+        || (localSuspect && isHere.test(node))
         || !reach.reachesOnAllNetworks(node);
   }
 
@@ -158,10 +158,10 @@ final class MemberRanks {
     if (!node.id().equals(self) && (!reach.reaches(node, network) || (lacksNetwork && !here))) {
       return Rank.UNREACHABLE;
     }
-    // Standalone containers are never doubted: nothing can replace them. For local tasks this
+    // Standalone containers are never suspect: nothing can replace them. For local tasks this
     // node's own view counts, not the leader's.
-    return member.service().isPresent() && (here ? localDoubted : node.doubted())
-        ? Rank.DOUBTED
+    return member.service().isPresent() && (here ? localSuspect : node.suspect())
+        ? Rank.SUSPECT
         : Rank.HEALTHY;
   }
 }

@@ -3,7 +3,7 @@ package dev.waggle.agent.core.network;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public final class TableCorrections {
     }
     Set<Optional<ServiceId>> served =
         table.members().stream()
-            .filter(member -> member.duty() == Duty.SERVING)
+            .filter(member -> member.trafficState() == TrafficState.SERVING)
             .filter(member -> !ended.contains(member.id()) && !stopping.contains(member.id()))
             .map(MemberRow::service)
             .collect(Collectors.toSet());
@@ -77,7 +77,7 @@ public final class TableCorrections {
       next = at + 1;
       MemberRow member = fromLeader.get(at);
       if (ended.contains(member.id())) {
-        members.add(member.withDuty(Duty.LEAVING));
+        members.add(member.withTrafficState(TrafficState.LEAVING));
       } else {
         split(member, ranks, members);
       }
@@ -94,12 +94,16 @@ public final class TableCorrections {
     if (outranked.isEmpty()) {
       rows.add(member);
     } else if (rest.stream().noneMatch(at -> ranks.hasNetwork(at.network()))) {
-      rows.add(member.withDuty(Duty.LEAVING));
+      rows.add(member.withTrafficState(TrafficState.LEAVING));
     } else if (ranks.isHere(member)) {
       rows.add(member); // the rules for local containers need a single row
     } else {
       rows.add(member.withAddresses(rest));
-      rows.add(member.withId(member.id() + "/cut").withAddresses(outranked).withDuty(Duty.LEAVING));
+      rows.add(
+          member
+              .withId(member.id() + "/cut")
+              .withAddresses(outranked)
+              .withTrafficState(TrafficState.LEAVING));
     }
   }
 }

@@ -90,7 +90,7 @@ public final class Handover {
 
   private boolean isReplacementStarting(NetworkTable table) {
     return table.members().stream()
-        .filter(member -> member.duty() == MemberRow.Duty.COMING)
+        .filter(member -> member.trafficState() == MemberRow.TrafficState.NOT_YET_SERVING)
         .anyMatch(member -> member.service().filter(movedServices::contains).isPresent());
   }
 }

@@ -9,7 +9,7 @@ public sealed interface SessionAction {
   record Connect() implements SessionAction {}
 
   /** Send a heartbeat in the open session; {@link SessionStepper#heartbeatDone} is to follow. */
-  record Beat() implements SessionAction {}
+  record SendHeartbeat() implements SessionAction {}
 
   /** Wait for an event, at most {@code millis}. {@link Long#MAX_VALUE} means no timeout. */
   record Await(long millis) implements SessionAction {}

@@ -16,10 +16,10 @@ import java.util.function.LongBinaryOperator;
  * no session, none asked for      pause not over       Await its end
  *                                 pause over           Connect
  * a manager is asked                                   Await its answer
- * session open                    a beat is under way  Await its answer
- *                                 the period is over   Beat
- *                                 urgent beat wanted   Beat, 50 ms after the last one
- *                                 early beat requested Beat, 1 s after the last one
+ * session open                    heartbeat under way  Await its answer
+ *                                 the period is over   Send
+ *                                 urgent heartbeat due Send, 50 ms after the last one
+ *                                 early heartbeat due  Send, 1 s after the last one
  *
  * how the last attempt ended      pause before the next one
  * redirected to the leader        none
@@ -34,10 +34,10 @@ public final class SessionStepper {
   /** The read timeout of a session's stream, which carries a message every second. */
   public static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
-  public static final Duration BEAT_TIMEOUT = Duration.ofSeconds(2);
+  public static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(2);
 
-  /** The retry interval of the farewell, the last report that says the node stops or leaves. */
-  public static final long FAREWELL_RETRY_MILLIS = 50;
+  /** The retry interval of the stop notice, the last report that says the node stops or leaves. */
+  public static final long STOP_NOTICE_RETRY_MILLIS = 50;
 
   /** The longest pause between connection attempts in a small swarm. */
   public static final long LONGEST_PAUSE_MILLIS = 1_000;
@@ -59,7 +59,7 @@ public final class SessionStepper {
   /** After an election all agents reconnect within this multiple of the {@link #leeway}. */
   private static final int RECONNECT_LEEWAYS = 8;
 
-  private static final long URGENT_BEAT_MILLIS = 50;
+  private static final long URGENT_HEARTBEAT_MILLIS = 50;
   private static final long ALIGN_STEP_MILLIS = 100;
 
   /**
@@ -78,13 +78,13 @@ public final class SessionStepper {
   private long pauseMillis = FIRST_PAUSE_MILLIS;
   private long spreadMillis;
   private int failures;
-  private boolean beatInFlight;
-  private long beatAtMillis;
+  private boolean heartbeatInFlight;
+  private long heartbeatAtMillis;
   private long periodMillis;
   private long streamAtMillis;
   private long attemptMillis;
   private long retryLeaderUntilMillis = Long.MIN_VALUE;
-  private long earlyBeatDelayMillis = Long.MAX_VALUE;
+  private long earlyHeartbeatDelayMillis = Long.MAX_VALUE;
 
   private enum Phase {
     DISCONNECTED,
@@ -127,10 +127,10 @@ public final class SessionStepper {
       attemptMillis = nowMillis;
       return new SessionAction.Connect();
     }
-    if (phase == Phase.OPEN && !beatInFlight && nowMillis >= beatDueMillis()) {
-      earlyBeatDelayMillis = Long.MAX_VALUE;
-      beatInFlight = true;
-      return new SessionAction.Beat();
+    if (phase == Phase.OPEN && !heartbeatInFlight && nowMillis >= heartbeatDueMillis()) {
+      earlyHeartbeatDelayMillis = Long.MAX_VALUE;
+      heartbeatInFlight = true;
+      return new SessionAction.SendHeartbeat();
     }
     return new SessionAction.Await(waitMillis(nowMillis));
   }
@@ -139,16 +139,18 @@ public final class SessionStepper {
     if (phase == Phase.DISCONNECTED) {
       return connectAtMillis - nowMillis;
     }
-    return phase == Phase.OPEN && !beatInFlight ? beatDueMillis() - nowMillis : Long.MAX_VALUE;
+    return phase == Phase.OPEN && !heartbeatInFlight
+        ? heartbeatDueMillis() - nowMillis
+        : Long.MAX_VALUE;
   }
 
-  private long beatDueMillis() {
-    return beatAtMillis - Math.max(0, periodMillis - earlyBeatDelayMillis);
+  private long heartbeatDueMillis() {
+    return heartbeatAtMillis - Math.max(0, periodMillis - earlyHeartbeatDelayMillis);
   }
 
   /** Sends the next heartbeat early, because its content has changed since the last one. */
-  public void requestUrgentBeat() {
-    earlyBeatDelayMillis = URGENT_BEAT_MILLIS;
+  public void requestUrgentHeartbeat() {
+    earlyHeartbeatDelayMillis = URGENT_HEARTBEAT_MILLIS;
   }
 
   /**
@@ -157,17 +159,17 @@ public final class SessionStepper {
    * once, instead of one by one.
    */
   public void onKeepAlive(int nodes, long nowMillis) {
-    long untilBeat = beatAtMillis - nowMillis;
+    long untilHeartbeat = heartbeatAtMillis - nowMillis;
     if (!leeway(nodes).isZero()
-        && untilBeat > 0
-        && untilBeat < CONFIRM_MILLIS - ALIGN_STEP_MILLIS) {
-      beatAtMillis -= Math.min(untilBeat, ALIGN_STEP_MILLIS);
+        && untilHeartbeat > 0
+        && untilHeartbeat < CONFIRM_MILLIS - ALIGN_STEP_MILLIS) {
+      heartbeatAtMillis -= Math.min(untilHeartbeat, ALIGN_STEP_MILLIS);
     }
   }
 
   /** Sends the next heartbeat within a second, to confirm a network table or report usage. */
-  public void requestEarlyBeat() {
-    earlyBeatDelayMillis = Math.min(earlyBeatDelayMillis, CONFIRM_MILLIS);
+  public void requestEarlyHeartbeat() {
+    earlyHeartbeatDelayMillis = Math.min(earlyHeartbeatDelayMillis, CONFIRM_MILLIS);
   }
 
   /** Picks the manager that node {@code self} tries now; empty if no manager is known. */
@@ -187,7 +189,7 @@ public final class SessionStepper {
     retryLeaderUntilMillis = Long.MIN_VALUE;
     currentRoute.ifPresent(picker::onSuccess);
     periodMillis = period.toMillis();
-    beatAtMillis = nowMillis;
+    heartbeatAtMillis = nowMillis;
     long reconnectMillis = RECONNECT_LEEWAYS * spreadMillis;
     streamAtMillis =
         nowMillis
@@ -260,8 +262,8 @@ public final class SessionStepper {
 
   /** Records the end of a heartbeat, even a failed one: only the stream can end the session. */
   public void heartbeatDone(long nowMillis) {
-    beatInFlight = false;
-    beatAtMillis = nowMillis + periodMillis;
+    heartbeatInFlight = false;
+    heartbeatAtMillis = nowMillis + periodMillis;
   }
 
   public void close() {
@@ -273,7 +275,7 @@ public final class SessionStepper {
   }
 
   /**
-   * Whether the farewell should stop waiting for a leader. During an election managers hold each
+   * Whether the stop notice should stop waiting for a leader. During an election managers hold each
    * request for seconds, so this many attempts fail only if all managers are stopping too.
    */
   public boolean managersAreGone() {

@@ -16,7 +16,7 @@ import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.MeshPort;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.testing.FreePorts;
@@ -47,7 +47,7 @@ class LocalPlaneTest {
 
   private MemberRow serving(int number, ServerSocket task) {
     return LocalTables.member(
-            number, Duty.SERVING, new MeshPort(PortProtocol.TCP, port, task.getLocalPort()))
+            number, TrafficState.SERVING, new MeshPort(PortProtocol.TCP, port, task.getLocalPort()))
         .withAddresses(
             List.of(
                 MemberRow.Address.of(INGRESS.id(), Loopback.HERE),
@@ -89,7 +89,10 @@ class LocalPlaneTest {
     plane.apply(desired(serving(5, stays), leaves), false);
     engine.silent = true;
     assertThatThrownBy(
-            () -> plane.apply(desired(serving(5, stays), leaves.withDuty(Duty.LEAVING)), true))
+            () ->
+                plane.apply(
+                    desired(serving(5, stays), leaves.withTrafficState(TrafficState.LEAVING)),
+                    true))
         .isInstanceOf(NetworkFailure.class);
     net.assertForwards(port, stays);
     net.assertForwards(port, stays);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 class HttpManagersTest {
   private static final int CALLS = 500;
   private static final int LATEST_INTERRUPT_NANOS = 2_000_000;
-  private static final Heartbeat BEAT =
+  private static final Heartbeat HEARTBEAT =
       new Heartbeat(
           0, Optional.empty(), Optional.empty(), List.of(), Optional.empty(), Optional.empty());
 
@@ -59,7 +59,7 @@ class HttpManagersTest {
 
   @Test
   void interrupted_heartbeats_leave_no_thread() throws InterruptedException {
-    awaitEnd(selectorAfterInterrupts((managers, in) -> managers.heartbeat(in, BEAT)));
+    awaitEnd(selectorAfterInterrupts((managers, in) -> managers.heartbeat(in, HEARTBEAT)));
   }
 
   @Test
@@ -75,7 +75,7 @@ class HttpManagersTest {
     List.of(0, 2, 3, 8).forEach(seconds -> managers.extendTimeouts(Duration.ofSeconds(seconds)));
 
     assertThat(selectors()).filteredOn(thread -> !before.contains(thread)).hasSize(1);
-    managers.heartbeat(session, BEAT);
+    managers.heartbeat(session, HEARTBEAT);
   }
 
   /** Interrupts a new client's calls at random moments and returns its selector thread. */

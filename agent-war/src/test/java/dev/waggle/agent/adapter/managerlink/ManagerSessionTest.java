@@ -17,12 +17,12 @@ import dev.waggle.model.task.TaskState;
 import dev.waggle.node.Packing;
 import dev.waggle.protocol.AgentMessage;
 import dev.waggle.protocol.AssignmentSet;
-import dev.waggle.protocol.Farewell;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.SecretValue;
-import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.StopNotice;
+import dev.waggle.protocol.compact.TableBase;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.protocol.network.NodeRow;
@@ -91,7 +91,7 @@ class ManagerSessionTest {
   }
 
   @Test
-  void a_session_is_opened_beats_and_hands_on_what_it_is_told() throws IOException {
+  void a_session_is_opened_sends_heartbeats_and_hands_on_what_it_is_told() throws IOException {
     TestManager manager = manager('a');
     sessionWith(manager.address());
     eventually(() -> assertThat(events.opened).hasSize(1));
@@ -138,7 +138,8 @@ class ManagerSessionTest {
   }
 
   @Test
-  void a_lean_table_refers_to_what_its_stream_has_brought_or_ends_the_session() throws Exception {
+  void a_compact_table_refers_to_what_its_stream_has_brought_or_ends_the_session()
+      throws Exception {
     ManagerMessage.Networks first =
         new ManagerMessage.Networks(fence(1, 2), true, NetworkFixtures.tableOfOneTask(), List.of());
     MemberRow task = first.put().members().get(0);
@@ -146,18 +147,19 @@ class ManagerSessionTest {
         new ManagerMessage.Networks(
             fence(1, 3),
             false,
-            NetworkTable.EMPTY.withMembers(List.of(task.withDuty(MemberRow.Duty.SERVING))),
+            NetworkTable.EMPTY.withMembers(
+                List.of(task.withTrafficState(MemberRow.TrafficState.SERVING))),
             List.of());
     ManagerMessage gone =
         new ManagerMessage.Networks(fence(1, 4), false, NetworkTable.EMPTY, List.of(task.id()));
     List<NodeId> nodes = List.of(task.node());
     ManagerMessage patch =
-        Packing.lean(serves, new TableBase(nodes, Map.of(task.id(), task))).orElseThrow();
+        Packing.compact(serves, new TableBase(nodes, Map.of(task.id(), task))).orElseThrow();
     TestManager manager = manager('a');
     sessionWith(manager.address());
     eventually(() -> assertThat(events.opened).hasSize(1));
 
-    manager.send(Packing.lean(first, new TableBase(nodes, Map.of())).orElseThrow());
+    manager.send(Packing.compact(first, new TableBase(nodes, Map.of())).orElseThrow());
     manager.send(patch);
     manager.send(gone);
     manager.send(patch);
@@ -199,8 +201,8 @@ class ManagerSessionTest {
     }
 
     @Override
-    public void heartbeat(Session session, AgentMessage.Heartbeat beat) {
-      real.heartbeat(session, beat);
+    public void heartbeat(Session session, AgentMessage.Heartbeat heartbeat) {
+      real.heartbeat(session, heartbeat);
     }
 
     @Override
@@ -219,12 +221,12 @@ class ManagerSessionTest {
     private volatile boolean interrupted;
 
     @Override
-    public void heartbeat(Session session, AgentMessage.Heartbeat beat) {
+    public void heartbeat(Session session, AgentMessage.Heartbeat heartbeat) {
       if (!interrupted) {
         interrupted = true;
         undeclared(new InterruptedException("sleep interrupted"));
       }
-      super.heartbeat(session, beat);
+      super.heartbeat(session, heartbeat);
     }
 
     @SuppressWarnings("unchecked")
@@ -273,9 +275,9 @@ class ManagerSessionTest {
     }
 
     @Override
-    public void heartbeat(Session session, AgentMessage.Heartbeat beat) {
+    public void heartbeat(Session session, AgentMessage.Heartbeat heartbeat) {
       call("heartbeat");
-      super.heartbeat(session, beat);
+      super.heartbeat(session, heartbeat);
     }
 
     @Override
@@ -341,8 +343,8 @@ class ManagerSessionTest {
     sessionWith(manager.address());
     eventually(() -> assertThat(manager.heartbeats).isNotEmpty());
     events.table = tableOf(400);
-    int beats = manager.heartbeats.size();
-    eventually(() -> assertThat(manager.heartbeats).hasSizeGreaterThan(beats + 10));
+    int heartbeats = manager.heartbeats.size();
+    eventually(() -> assertThat(manager.heartbeats).hasSizeGreaterThan(heartbeats + 10));
     manager.fallSilent(true);
 
     eventually(() -> assertThat(events.ended).anyMatch(why -> why.contains("no message for 5 s")));
@@ -353,12 +355,12 @@ class ManagerSessionTest {
     AtomicInteger answered = new AtomicInteger();
     events.table = tableOf(2_000);
     TestManager manager = manager('a');
-    manager.answerHeartbeatsAfter(SessionStepper.BEAT_TIMEOUT.plusMillis(500));
+    manager.answerHeartbeatsAfter(SessionStepper.HEARTBEAT_TIMEOUT.plusMillis(500));
     sessionOver(
         new Forwarding() {
           @Override
-          public void heartbeat(Session session, AgentMessage.Heartbeat beat) {
-            super.heartbeat(session, beat);
+          public void heartbeat(Session session, AgentMessage.Heartbeat heartbeat) {
+            super.heartbeat(session, heartbeat);
             answered.incrementAndGet();
           }
         },
@@ -458,9 +460,9 @@ class ManagerSessionTest {
     assertThat(manager.reports).containsExactly(statuses);
   }
 
-  /** A leader that stops before it responds may not have stored the farewell. */
+  /** A leader that stops before it responds may not have stored the stop notice. */
   @Test
-  void a_farewell_is_told_until_a_leader_has_written_it() throws Exception {
+  void a_stop_notice_is_told_until_a_leader_has_written_it() throws Exception {
     TestManager first = manager('a');
     TestManager next = manager('b');
     first.refuseReports(true);
@@ -468,7 +470,7 @@ class ManagerSessionTest {
     next.redirectTo(first.address());
     eventually(() -> assertThat(events.opened).hasSize(1));
     CompletableFuture<Boolean> known =
-        CompletableFuture.supplyAsync(() -> session.sendFarewell(Farewell.STOPPING, BUDGET));
+        CompletableFuture.supplyAsync(() -> session.sendStopNotice(StopNotice.STOPPING, BUDGET));
     Thread.sleep(200);
     assertThat(known).isNotDone();
 
@@ -476,13 +478,13 @@ class ManagerSessionTest {
     first.close();
     assertThat(known.get(BUDGET.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(next.reports)
-        .extracting(AgentMessage.Statuses::farewell)
-        .containsExactly(Optional.of(Farewell.STOPPING));
+        .extracting(AgentMessage.Statuses::stopNotice)
+        .containsExactly(Optional.of(StopNotice.STOPPING));
   }
 
   /** A request to a machine that lost power hangs until it times out. */
   @Test
-  void a_farewell_without_an_answer_is_told_to_the_next_leader() throws Exception {
+  void a_stop_notice_without_an_answer_is_told_to_the_next_leader() throws Exception {
     TestManager first = manager('a');
     TestManager next = manager('b');
     Unanswered managers = new Unanswered(first.address());
@@ -490,7 +492,7 @@ class ManagerSessionTest {
     next.redirectTo(first.address());
     eventually(() -> assertThat(events.opened).hasSize(1));
     CompletableFuture<Boolean> known =
-        CompletableFuture.supplyAsync(() -> session.sendFarewell(Farewell.STOPPING, BUDGET));
+        CompletableFuture.supplyAsync(() -> session.sendStopNotice(StopNotice.STOPPING, BUDGET));
     await().atMost(BUDGET).until(() -> managers.asked);
 
     next.redirectTo(next.address());
@@ -525,9 +527,9 @@ class ManagerSessionTest {
   }
 
   @Test
-  void a_farewell_that_nobody_hears_is_not_waited_for_longer_than_said() throws IOException {
+  void a_stop_notice_that_nobody_hears_is_not_waited_for_longer_than_said() throws IOException {
     ManagerSession session = sessionWith(nobody());
-    assertThat(session.sendFarewell(Farewell.STOPPING, Duration.ofMillis(100))).isFalse();
+    assertThat(session.sendStopNotice(StopNotice.STOPPING, Duration.ofMillis(100))).isFalse();
   }
 
   @Test

@@ -47,7 +47,7 @@ public final class TestManager implements AutoCloseable {
   private volatile BlockingQueue<ManagerMessage> stream = new LinkedBlockingQueue<>();
   private volatile Optional<ManagerAddress> leader = Optional.empty();
   private volatile OptionalLong laterEpoch = OptionalLong.empty();
-  private volatile Duration beatDelay = Duration.ZERO;
+  private volatile Duration heartbeatDelay = Duration.ZERO;
   private volatile boolean silent;
   private volatile boolean refusing;
   private volatile boolean refusingKey;
@@ -107,7 +107,7 @@ public final class TestManager implements AutoCloseable {
   }
 
   void answerHeartbeatsAfter(Duration delay) {
-    beatDelay = delay;
+    heartbeatDelay = delay;
   }
 
   private SessionId session() {
@@ -133,7 +133,7 @@ public final class TestManager implements AutoCloseable {
         streamAssignments(exchange);
       } else if (path.endsWith("/heartbeat")) {
         heartbeats.add((Heartbeat) read(exchange));
-        LockSupport.parkNanos(beatDelay.toNanos());
+        LockSupport.parkNanos(heartbeatDelay.toNanos());
         answer(exchange, 200, Optional.empty());
       } else if (refusing) {
         answer(exchange, 503, Optional.empty());

@@ -86,7 +86,7 @@ class BridgeRequestsTest {
   }
 
   @Test
-  void from_a_broken_watch_until_the_engine_has_answered_the_keeper_is_woken_again_and_again() {
+  void from_a_broken_watch_until_the_engine_has_answered_the_reconciler_is_woken_again_and_again() {
     AtomicInteger woken = new AtomicInteger();
     orders.watch(woken::incrementAndGet);
     assertThat(orders.mayBeRestarting()).isFalse();

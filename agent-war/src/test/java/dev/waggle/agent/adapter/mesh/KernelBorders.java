@@ -3,7 +3,7 @@ package dev.waggle.agent.adapter.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.NetworkTable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,7 @@ interface KernelBorders {
 
   @Test
   default void a_desk_is_answered_through_a_machine_that_does_not_have_the_tasks_network() {
-    applyEverywhere(Shop.with("web1", Duty.LEAVING));
+    applyEverywhere(Shop.with("web1", TrafficState.LEAVING));
     sh("host3", "nft delete element ip waggle nets { 10.200.1.0/24 }");
     String answer = peer("desk", "ask 10.71.0.3 8080");
     machines().apply(3, Shop.TABLE, true);
@@ -120,7 +120,7 @@ interface KernelBorders {
 
   @Test
   default void a_sender_of_udp_is_refused_by_a_virtual_address_and_reaches_its_first_task() {
-    applyEverywhere(Shop.with("shopdb", Duty.COMING));
+    applyEverywhere(Shop.with("shopdb", TrafficState.NOT_YET_SERVING));
     assertThat(peer("web2", "open first udp 10.200.1.3 80")).isEqualTo("refused");
     applyEverywhere(Shop.TABLE);
 

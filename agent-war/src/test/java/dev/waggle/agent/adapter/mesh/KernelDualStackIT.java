@@ -11,7 +11,7 @@ import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.spec.network.IpamConfig;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
 import java.io.IOException;
@@ -184,7 +184,7 @@ class KernelDualStackIT extends MeshContract {
 
   @Test
   void long_answers_reach_a_client_outside_and_the_tasks_own_machine() {
-    applyTable(Shop.with("web1", Duty.LEAVING));
+    applyTable(Shop.with("web1", TrafficState.LEAVING));
     for (int client : List.of(9, 2)) {
       assertThat(world.peer("host" + client, "open big tcp fd71::3 8080"))
           .isEqualTo("web2 sees fd71::" + client);
@@ -194,10 +194,10 @@ class KernelDualStackIT extends MeshContract {
 
   @Test
   void a_sender_of_udp_moves_on_when_its_task_is_gone() {
-    applyTable(Shop.with("web1", Duty.LEAVING));
+    applyTable(Shop.with("web1", TrafficState.LEAVING));
     assertThat(world.peer("host9", "open flow udp fd71::3 8080")).isEqualTo("web2 sees fd71::9");
     assertThat(world.peer("blogdb", "open flow udp fd20:11::2 80")).startsWith("web2");
-    applyTable(Shop.with("web2", Duty.LEAVING));
+    applyTable(Shop.with("web2", TrafficState.LEAVING));
     for (String client : List.of("host9", "blogdb")) {
       assertThat(world.peer(client, "again flow")).startsWith("web1");
     }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.core.network.Keepalive;
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.NetworkTable;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +38,7 @@ class KernelKeepaliveIT {
       Namespaces world = machines.world();
       Keepalive.defaults(Map.of())
           .forEach((key, value) -> world.sh("blogdb", "sysctl -qw " + key + "=" + value));
-      apply(machines, ShopMachines.ALL, Shop.with("web1", Duty.LEAVING));
+      apply(machines, ShopMachines.ALL, Shop.with("web1", TrafficState.LEAVING));
       ROUTES.forEach(
           (name, to) -> {
             assertThat(world.peer("blogdb", "open " + name + " tcp " + to)).startsWith("web2");

@@ -8,7 +8,7 @@ import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.Shop;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.MeshPort;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.protocol.network.ServiceRow;
@@ -111,7 +111,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
   @Test
   void a_container_that_was_connected_later_has_the_swarms_names_and_its_engines()
       throws IOException {
-    new NameScenes(machines).detour();
+    new NameScenes(machines).dnsRedirect();
   }
 
   @Test
@@ -136,7 +136,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
 
   @Test
   void one_source_port_towards_all_machines_makes_as_many_connections_to_one_task() {
-    applyTable(Shop.with("web1", Duty.LEAVING));
+    applyTable(Shop.with("web1", TrafficState.LEAVING));
     for (int asked = 1; asked <= 3; asked++) {
       assertThat(
               world.peer(
@@ -150,7 +150,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
 
   @Test
   void a_machine_reaches_its_own_task_through_another_one_from_any_of_its_addresses() {
-    applyTable(Shop.with("web1", Duty.LEAVING));
+    applyTable(Shop.with("web1", TrafficState.LEAVING));
 
     assertThat(world.peer("host2", "open second tcp 10.71.0.3 8080 10.71.0.102 0"))
         .isEqualTo("web2 sees 10.71.0.3");
@@ -164,14 +164,14 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
             world.sh(
                 "host" + machine,
                 "sysctl -qw net.netfilter.nf_conntrack_tcp_timeout_established=1"));
-    applyTable(Shop.with("web1", Duty.LEAVING));
+    applyTable(Shop.with("web1", TrafficState.LEAVING));
     assertThat(world.peer("host9", "open kept tcp 10.71.0.3 8080")).startsWith("web2");
     assertThat(world.peer("blogdb", "open kept tcp 10.200.1.2 80")).startsWith("web2");
 
     machines.host(3).close();
     assertThat(resolve("blogdb", "web")).containsOnly("10.200.1.2");
     machines.start(3);
-    applyTable(Shop.with("web2", Duty.LEAVING));
+    applyTable(Shop.with("web2", TrafficState.LEAVING));
     assertThat(world.peer("host9", "again kept")).startsWith("web2");
     Thread.sleep(2_000);
 
@@ -181,7 +181,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
 
   @Test
   void a_sender_of_udp_moves_on_when_its_task_is_gone_also_after_the_last_one() {
-    NetworkTable one = Shop.with("web1", Duty.LEAVING);
+    NetworkTable one = Shop.with("web1", TrafficState.LEAVING);
     applyTable(one);
     assertThat(world.peer("host9", "open flow udp 10.71.0.3 8080"))
         .isEqualTo("web2 sees 10.71.0.9");
@@ -189,7 +189,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
 
     applyTable(one.apply(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
     assertThat(world.peer("host9", "again flow")).isEqualTo(REFUSED);
-    applyTable(Shop.with("web2", Duty.LEAVING));
+    applyTable(Shop.with("web2", TrafficState.LEAVING));
 
     assertThat(world.peer("host9", "again flow")).startsWith("web1");
     assertThat(world.peer("blogdb", "again flow")).startsWith("web1");
@@ -200,14 +200,14 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
   void a_connect_that_a_dead_task_never_answered_does_not_tie_its_source_port_to_that_task() {
     String byPort = "open tied tcp 10.71.0.3 8080 10.71.0.9 20001";
     String byVip = "open tied tcp 10.200.1.2 80 0.0.0.0 20001";
-    applyTable(Shop.with("web1", Duty.LEAVING));
+    applyTable(Shop.with("web1", TrafficState.LEAVING));
     whileSilent(
         "web2",
         () -> {
           assertThat(world.peer("host9", byPort)).isEqualTo(SILENCE);
           assertThat(world.peer("blogdb", byVip)).isEqualTo(SILENCE);
 
-          applyTable(Shop.with("web2", Duty.LEAVING));
+          applyTable(Shop.with("web2", TrafficState.LEAVING));
 
           await().atMost(BUDGET).until(() -> world.peer("host9", byPort).startsWith("web1"));
           await().atMost(BUDGET).until(() -> world.peer("blogdb", byVip).startsWith("web1"));
@@ -216,7 +216,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
 
   @Test
   void a_connection_to_a_task_that_has_ended_without_closing_it_is_reset() {
-    applyTable(Shop.with("web1", Duty.LEAVING));
+    applyTable(Shop.with("web1", TrafficState.LEAVING));
     assertThat(world.peer("host9", "open left tcp 10.71.0.3 8080")).startsWith("web2");
     assertThat(world.peer("blogdb", "open left tcp 10.200.1.2 80")).startsWith("web2");
     whileSilent(
@@ -415,7 +415,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
         name,
         Optional.empty(),
         Shop.node(3),
-        Duty.SERVING,
+        TrafficState.SERVING,
         List.of(address),
         List.of(name),
         List.of(),

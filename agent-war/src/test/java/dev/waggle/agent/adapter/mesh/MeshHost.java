@@ -187,10 +187,10 @@ final class MeshHost implements AutoCloseable {
     engine.audit = Optional.of(Audit.CLEAN.with(List.of(PROXIED), List.of(PROJECT)));
     MeshPlane plane = new MeshPlane(engine, directory.resolve("key"));
     AtomicReference<DesiredNetworks> last = new AtomicReference<>();
-    Executor keeper = Executors.newSingleThreadExecutor(work -> Threads.daemon("keeper", work));
+    Executor reconciler = Executors.newSingleThreadExecutor(work -> Threads.daemon("keeper", work));
     plane.watch(
         () ->
-            keeper.execute(
+            reconciler.execute(
                 () -> {
                   synchronized (plane) {
                     if (engine.isStopped()) {
@@ -219,7 +219,7 @@ final class MeshHost implements AutoCloseable {
             due.removeAll(TcpProbes.probe(due));
             due.forEach(check -> System.out.println(check.to()));
           }
-          case IPV6_MTUS -> HostSurvey.scan().ipv6().forEach(own -> System.out.println(own.mtu()));
+          case IPV6_MTUS -> HostScanner.scan().ipv6().forEach(own -> System.out.println(own.mtu()));
           case STOP_ENGINE -> engine.stop();
           case START_ENGINE -> engine.start();
         }

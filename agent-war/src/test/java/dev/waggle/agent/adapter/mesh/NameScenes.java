@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.DnsClients.Client;
-import dev.waggle.agent.core.network.DnsClients.Place;
+import dev.waggle.agent.core.network.DnsClients.NetworkAddress;
 import dev.waggle.agent.core.network.Shop;
 import dev.waggle.agent.os.Programs;
 import dev.waggle.model.id.ServiceId;
@@ -67,7 +67,8 @@ final class NameScenes {
           assertThat(world.sh("host1", FILES + "grep -rl alias999 names-*").lines()).hasSize(1);
           List<String> before = files();
 
-          NetworkTable less = Shop.with(large, "web2", row -> row.withDuty(MemberRow.Duty.LEAVING));
+          NetworkTable less =
+              Shop.with(large, "web2", row -> row.withTrafficState(MemberRow.TrafficState.LEAVING));
           awaitAnswer(less, "tasks.web A", "NOERROR 10.200.1.11");
           assertThat(files().stream().filter(file -> !before.contains(file)))
               .singleElement()
@@ -130,7 +131,7 @@ final class NameScenes {
         row -> row.withAddresses(List.of(MemberRow.Address.of(Shop.FRONT.id(), ip))));
   }
 
-  void detour() throws IOException {
+  void dnsRedirect() throws IOException {
     MemberRow late =
         Shop.member(Shop.TABLE, "web1")
             .withNames(List.of("late"))
@@ -149,7 +150,7 @@ final class NameScenes {
             "late",
             false,
             world.pid("late"),
-            List.of(new Place(Shop.FRONT.id(), Optional.of("10.200.1.77"))),
+            List.of(new NetworkAddress(Shop.FRONT.id(), Optional.of("10.200.1.77"))),
             List.of(),
             true,
             List.of("db"),

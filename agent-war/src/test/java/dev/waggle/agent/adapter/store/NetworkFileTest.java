@@ -20,7 +20,8 @@ class NetworkFileTest {
   private static final NetworkTable LARGE = Shop.withServices(260);
   private static final DesiredNetworks FIRST = Shop.desired(1, LARGE);
   private static final DesiredNetworks SECOND =
-      FIRST.with(Shop.with(LARGE, "web1", row -> row.withDuty(MemberRow.Duty.LEAVING)));
+      FIRST.with(
+          Shop.with(LARGE, "web1", row -> row.withTrafficState(MemberRow.TrafficState.LEAVING)));
   private static final DesiredNetworks THIRD =
       FIRST.with(SECOND.table().apply(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
 

@@ -3,7 +3,7 @@ package dev.waggle.agent.app.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.model.id.TaskId;
-import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogFrame;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LineJoinerTest {
   @ParameterizedTest
-  @ValueSource(ints = {1, 16_384, 16_385, 100_000, LogPiece.LINE_BYTES + 5})
+  @ValueSource(ints = {1, 16_384, 16_385, 100_000, LogFrame.LINE_BYTES + 5})
   void a_line_is_whole_up_to_the_limit_and_no_byte_is_lost_beyond(int length, @TempDir Path scratch)
       throws IOException {
     byte[] line = new byte[length];
@@ -25,18 +25,18 @@ class LineJoinerTest {
     }
     ByteBuffer got = ByteBuffer.allocate(length);
     List<Integer> announced = new ArrayList<>();
-    Consumer<LogPiece> manager =
+    Consumer<LogFrame> manager =
         sent -> {
-          LogPiece piece = LogPiece.decode(ByteBuffer.wrap(sent.encoded())).orElseThrow();
-          if (piece.kind() == LogPiece.Kind.STDOUT) {
-            announced.add(piece.text().remaining() + piece.rest());
+          LogFrame logFrame = LogFrame.decode(ByteBuffer.wrap(sent.encoded())).orElseThrow();
+          if (logFrame.kind() == LogFrame.Kind.STDOUT) {
+            announced.add(logFrame.text().remaining() + logFrame.rest());
           }
-          got.put(piece.text());
+          got.put(logFrame.text());
         };
     try (LineJoiner joiner =
         new LineJoiner(
             new TaskId("t".repeat(25)),
-            LogPiece.Kind.STDOUT,
+            LogFrame.Kind.STDOUT,
             scratch,
             whole -> whole.sendTo(manager))) {
       for (int at = 0; at < length; at += 4_096) {
@@ -47,6 +47,6 @@ class LineJoinerTest {
     assertThat(got.flip().mismatch(ByteBuffer.wrap(line))).isNegative();
     assertThat(announced)
         .isEqualTo(
-            length > LogPiece.LINE_BYTES ? List.of(LogPiece.LINE_BYTES, 5) : List.of(length));
+            length > LogFrame.LINE_BYTES ? List.of(LogFrame.LINE_BYTES, 5) : List.of(length));
   }
 }

@@ -7,7 +7,7 @@ import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.TaskOutput.ReadResult;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogFrame;
 import dev.waggle.protocol.logs.LogQuestion;
 import dev.waggle.protocol.logs.LogSelection;
 import java.io.IOException;
@@ -97,15 +97,15 @@ class LogSenderTest {
       }
       ByteBuffer heard = ByteBuffer.allocate(1 << 20).limit(0);
       for (int ends = 0; ends < tasks; ) {
-        Optional<LogPiece> piece = LogPiece.decode(heard);
-        if (piece.isEmpty()) {
+        Optional<LogFrame> logFrame = LogFrame.decode(heard);
+        if (logFrame.isEmpty()) {
           int at = heard.limit();
           heard.limit(at + manager.getInputStream().read(heard.array(), at, 1 << 10));
           continue;
         }
-        piece.filter(LogPiece::beginsLine).ifPresent(line -> times.add(line.nanos()));
-        bytes += piece.get().text().remaining();
-        ends += piece.get().kind() == LogPiece.Kind.END ? 1 : 0;
+        logFrame.filter(LogFrame::beginsLine).ifPresent(line -> times.add(line.nanos()));
+        bytes += logFrame.get().text().remaining();
+        ends += logFrame.get().kind() == LogFrame.Kind.END ? 1 : 0;
       }
       manager.shutdownOutput();
       answered.get();

@@ -2,7 +2,7 @@ package dev.waggle.agent.app.network;
 
 import com.sun.management.ThreadMXBean;
 import dev.waggle.agent.adapter.engine.process.ProcessEngine;
-import dev.waggle.agent.adapter.mesh.HostSurvey;
+import dev.waggle.agent.adapter.mesh.HostScanner;
 import dev.waggle.agent.adapter.mesh.MeshPlane;
 import dev.waggle.agent.adapter.store.NetworkFile;
 import dev.waggle.agent.core.network.Bridges;
@@ -17,7 +17,7 @@ import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.MeshPort;
 import dev.waggle.protocol.network.NetworkReport;
 import dev.waggle.protocol.network.NetworkRow;
@@ -77,7 +77,8 @@ public final class TableBenchmark {
         true,
         List.of(),
         Set.of());
-    new NetworkKeeper(coordinator, new MeshPlane(bridges, file.tunnelKey()), file, HostSurvey::scan)
+    new NetworkReconciler(
+            coordinator, new MeshPlane(bridges, file.tunnelKey()), file, HostScanner::scan)
         .start();
     Cost begin = Cost.now();
     applyChange(true, table(), List.of());
@@ -106,9 +107,9 @@ public final class TableBenchmark {
   private void replace(int turn) throws IOException, InterruptedException {
     MemberRow old = task(1 + turn);
     MemberRow fresh = task(nodes * TASKS_OF_A_NODE + 1 + turn);
-    put(fresh.withDuty(Duty.COMING));
+    put(fresh.withTrafficState(TrafficState.NOT_YET_SERVING));
     put(fresh);
-    put(old.withDuty(Duty.LEAVING));
+    put(old.withTrafficState(TrafficState.LEAVING));
     applyChange(false, NetworkTable.EMPTY, List.of(old.id()));
   }
 
@@ -195,7 +196,7 @@ public final class TableBenchmark {
         id,
         Optional.of(service.id()),
         new NodeId(id("node", number % nodes)),
-        Duty.SERVING,
+        TrafficState.SERVING,
         List.of(
             MemberRow.Address.of(new NetworkId(id("ingress", 0)), address(INGRESS, 4_000 + number)),
             MemberRow.Address.of(new NetworkId(id("shared", 0)), address(SHARED, 4_000 + number))),

@@ -36,7 +36,7 @@ class TaskContentTest {
   private static final SecretId PW = new SecretId("1".repeat(25));
   private static final SecretId TEMPLATED = new SecretId("2".repeat(25));
   private static final ConfigId CONF = new ConfigId("3".repeat(25));
-  private static final NodeSupply.Facts HOST = new NodeSupply.Facts("host1", "linux", "x86_64");
+  private static final TaskInputs.Facts HOST = new TaskInputs.Facts("host1", "linux", "x86_64");
 
   private static Payload bytes(String text) {
     return Payload.of(text.getBytes(StandardCharsets.UTF_8));
@@ -57,11 +57,11 @@ class TaskContentTest {
             Extra.NONE));
   }
 
-  private static NodeSupply supply(Secret... secrets) {
-    return supply(bytes("listen=80"), secrets);
+  private static TaskInputs taskInputs(Secret... secrets) {
+    return taskInputs(bytes("listen=80"), secrets);
   }
 
-  private static NodeSupply supply(Payload data, Secret... secrets) {
+  private static TaskInputs taskInputs(Payload data, Secret... secrets) {
     Config config =
         new Config(
             CONF,
@@ -76,7 +76,7 @@ class TaskContentTest {
                 Extra.NONE));
     Map<SecretId, Secret> held = new java.util.TreeMap<>();
     List.of(secrets).forEach(secret -> held.put(secret.id(), secret));
-    return new NodeSupply(Optional.of(HOST), held, Map.of(CONF, config));
+    return new TaskInputs(Optional.of(HOST), held, Map.of(CONF, config));
   }
 
   private static FileTarget target(String name, String uid, long mode) {
@@ -122,9 +122,9 @@ class TaskContentTest {
     return new String(file.bytes().bytes(), StandardCharsets.UTF_8);
   }
 
-  private static String failure(AssignedTask task, NodeSupply supply) {
+  private static String failure(AssignedTask task, TaskInputs taskInputs) {
     try {
-      TaskContent.files(task, supply);
+      TaskContent.files(task, taskInputs);
       return "none";
     } catch (ContentFault fault) {
       assertThat(fault.isTemporary()).isFalse();
@@ -137,13 +137,13 @@ class TaskContentTest {
     AssignedTask task = using(use(PW, target("db", "5", 256)));
     Secret other = secret(TEMPLATED, bytes("other"), Optional.empty());
     Secret mine = secret(PW, bytes("hunter2"), Optional.empty());
-    List<ContainerFile> files = TaskContent.files(task, supply(mine, other));
+    List<ContainerFile> files = TaskContent.files(task, taskInputs(mine, other));
 
     assertThat(files).extracting(TaskContentTest::text).containsExactly("hunter2", "listen=80");
     assertThat(files.get(0)).isEqualTo(new ContainerFile(0, 5, 7, 256, bytes("hunter2")));
-    assertThat(FilePlaces.of(task.task().spec().orElseThrow().containerOrEmpty()))
+    assertThat(FileTargets.of(task.task().spec().orElseThrow().containerOrEmpty()))
         .containsExactly("/run/secrets/db", "/etc/app.conf");
-    assertThat(files.toString() + supply(mine)).doesNotContain("hunter2", "104, 117");
+    assertThat(files.toString() + taskInputs(mine)).doesNotContain("hunter2", "104, 117");
   }
 
   @Test
@@ -164,18 +164,18 @@ class TaskContentTest {
             Extra.NONE);
     ContainerSpec container = ContainerSpec.of("a").withConfigs(List.of(runtime, relative));
 
-    assertThat(FilePlaces.of(container)).containsExactly("/app.conf");
-    assertThat(TaskContent.files(task(container), supply())).hasSize(1);
+    assertThat(FileTargets.of(container)).containsExactly("/app.conf");
+    assertThat(TaskContent.files(task(container), taskInputs())).hasSize(1);
   }
 
   @Test
   void what_is_missing_or_malformed_ends_the_task_in_dockers_words() {
-    assertThat(failure(using(use(PW, target("db", "0", 292))), supply()))
+    assertThat(failure(using(use(PW, target("db", "0", 292))), taskInputs()))
         .isEqualTo("unable to get secret from secret store: secret " + PW + " not found");
     assertThat(
             failure(
                 using(use(PW, target("db", "bob", 292))),
-                supply(secret(PW, bytes("x"), Optional.empty()))))
+                taskInputs(secret(PW, bytes("x"), Optional.empty()))))
         .isEqualTo("strconv.Atoi: parsing \"bob\": invalid syntax");
   }
 
@@ -188,7 +188,7 @@ class TaskContentTest {
     List<ContainerFile> files =
         TaskContent.files(
             using(use(PW, target("db", "0", 292)), use(TEMPLATED, target("t", "0", 292))),
-            supply(
+            taskInputs(
                 secret(PW, bytes("{{hunter2}}"), Optional.empty()),
                 secret(TEMPLATED, bytes(text), Optional.of("golang"))));
 
@@ -212,13 +212,14 @@ class TaskContentTest {
             "{{template \"hush\"}}",
             "hush{{secret (secret \"t\")}}",
             "hush{{range secret \"t\"}}{{end}}")) {
-      assertThat(failure(task, supply(secret(TEMPLATED, bytes(text), Optional.of("golang")))))
+      assertThat(failure(task, taskInputs(secret(TEMPLATED, bytes(text), Optional.of("golang")))))
           .startsWith(prefix + TEMPLATED + ": template: expansion:")
           .doesNotContain("hush");
     }
-    assertThat(failure(task, supply(secret(TEMPLATED, bytes("a\n{{.B}}"), Optional.of("golang")))))
+    assertThat(
+            failure(task, taskInputs(secret(TEMPLATED, bytes("a\n{{.B}}"), Optional.of("golang")))))
         .endsWith(": template: expansion:2:2: it names a field that does not exist");
-    assertThat(failure(task, supply(secret(TEMPLATED, bytes("x"), Optional.of("nosuch")))))
+    assertThat(failure(task, taskInputs(secret(TEMPLATED, bytes("x"), Optional.of("nosuch")))))
         .isEqualTo(prefix + TEMPLATED + ": unrecognized template type");
   }
 
@@ -227,7 +228,8 @@ class TaskContentTest {
     Payload binary = Payload.of(new byte[] {0, (byte) 0xff, 10, (byte) 0xc3});
     List<ContainerFile> files =
         TaskContent.files(
-            using(use(PW, target("db", "0", 292))), supply(secret(PW, binary, Optional.empty())));
+            using(use(PW, target("db", "0", 292))),
+            taskInputs(secret(PW, binary, Optional.empty())));
     assertThat(files.get(0).bytes()).isEqualTo(binary);
   }
 
@@ -239,7 +241,7 @@ class TaskContentTest {
                 .withEnv(List.of("A={{.Node.ID}}/{{.Task.Name}}", "{{.Service.Name}}", "B=c"))
                 .withHostname("{{.Node.Hostname}}-{{.Task.Slot}}"));
     ContainerSpec expanded =
-        TaskContent.expanded(task, supply()).task().spec().orElseThrow().containerOrEmpty();
+        TaskContent.expanded(task, taskInputs()).task().spec().orElseThrow().containerOrEmpty();
 
     assertThat(expanded.env().orElseThrow())
         .containsExactly("A=" + TestTasks.NODE + "/web.3." + task.id(), "{{.Service.Name}}", "B=c");
@@ -250,11 +252,11 @@ class TaskContentTest {
   @Test
   void a_task_with_templates_waits_until_its_node_is_known() {
     AssignedTask task = task(ContainerSpec.of("a").withHostname("{{.Node.Hostname}}"));
-    assertThatThrownBy(() -> TaskContent.expanded(task, NodeSupply.NOTHING))
+    assertThatThrownBy(() -> TaskContent.expanded(task, TaskInputs.NOTHING))
         .isInstanceOfSatisfying(
             ContentFault.class, fault -> assertThat(fault.isTemporary()).isTrue());
     AssignedTask plain = task(ContainerSpec.of("a"));
-    assertThat(TaskContent.expanded(plain, NodeSupply.NOTHING)).isSameAs(plain);
+    assertThat(TaskContent.expanded(plain, TaskInputs.NOTHING)).isSameAs(plain);
   }
 
   /** The work limit counts a lookup as one step. With a linear search, this takes minutes. */
@@ -267,7 +269,7 @@ class TaskContentTest {
                 .withEnv(Collections.nCopies(100_000, "A=b"))
                 .withSecrets(List.of(use(TEMPLATED, target("t", "0", 292)))));
     Payload loop = bytes("{{range 999999}}{{env `NO`}}{{end}}");
-    assertThat(failure(task, supply(secret(TEMPLATED, loop, Optional.of("golang")))))
+    assertThat(failure(task, taskInputs(secret(TEMPLATED, loop, Optional.of("golang")))))
         .contains("too much work");
   }
 
@@ -286,7 +288,7 @@ class TaskContentTest {
                     ContainerSpec.class));
     Payload empty = new DirectoryArchive("conf", new TreeMap<>()).pack();
     assertThat(
-            TaskContent.files(task, supply(empty))
+            TaskContent.files(task, taskInputs(empty))
                 .get(0)
                 .directory()
                 .orElseThrow()
@@ -294,6 +296,6 @@ class TaskContentTest {
                 .entrySet())
         .extracting(entry -> entry.getKey() + " " + entry.getValue().kind())
         .containsExactly("key FILE", "var DIRECTORY", "var/cache DIRECTORY");
-    assertThat(failure(task, supply())).contains("/c is no directory");
+    assertThat(failure(task, taskInputs())).contains("/c is no directory");
   }
 }

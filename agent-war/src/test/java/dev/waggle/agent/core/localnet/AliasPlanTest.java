@@ -9,7 +9,7 @@ import dev.waggle.agent.core.localnet.TaskAliases.Connected;
 import dev.waggle.agent.core.localnet.TaskAliases.Reconnect;
 import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,8 +27,8 @@ class AliasPlanTest {
       delimiter = '|',
       textBlock =
           """
-      COMING  | false | false | []
-      COMING  | true  | false | []
+      NOT_YET_SERVING | false | false | []
+      NOT_YET_SERVING | true  | false | []
       SERVING | false | false | [[web, tasks.web, www, tasks.www]]
       SERVING | true  | false | []
       LEAVING | true  | false | []
@@ -36,8 +36,9 @@ class AliasPlanTest {
       DRAINED | false | false | []
       DRAINED | true  | true  | []
       """)
-  void aliases_follow_the_duty(Duty duty, boolean named, boolean hostPorts, String given) {
-    MemberRow task = member(5, duty);
+  void aliases_follow_the_traffic_state(
+      TrafficState trafficState, boolean named, boolean hostPorts, String given) {
+    MemberRow task = member(5, trafficState);
     DesiredNetworks desired = LocalTables.web(List.of(), task);
     List<Reconnect> steps =
         AliasPlan.steps(desired, Map.of(task.id(), connected(named, hostPorts)));
@@ -51,8 +52,8 @@ class AliasPlanTest {
 
   @Test
   void the_successor_gets_the_names_before_its_predecessor_loses_them() {
-    MemberRow old = member(5, Duty.DRAINED);
-    MemberRow next = member(6, Duty.SERVING);
+    MemberRow old = member(5, TrafficState.DRAINED);
+    MemberRow next = member(6, TrafficState.SERVING);
     Map<String, Connected> running =
         Map.of(old.id(), connected(true, false), next.id(), connected(false, false));
     assertThat(AliasPlan.steps(LocalTables.web(List.of(), old, next), running))

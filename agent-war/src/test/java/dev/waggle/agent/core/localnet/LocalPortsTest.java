@@ -13,7 +13,7 @@ import dev.waggle.agent.core.network.Shop;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.MeshPort;
 import dev.waggle.protocol.network.NetworkTable;
 import java.util.List;
@@ -33,12 +33,12 @@ class LocalPortsTest {
     DesiredNetworks desired =
         LocalTables.web(
             List.of(WEB),
-            member(2, Duty.SERVING, WEB, new MeshPort(PortProtocol.UDP, 80, 53)),
-            member(3, Duty.SERVING, new MeshPort(PortProtocol.TCP, 80, 9000))
+            member(2, TrafficState.SERVING, WEB, new MeshPort(PortProtocol.UDP, 80, 53)),
+            member(3, TrafficState.SERVING, new MeshPort(PortProtocol.TCP, 80, 9000))
                 .withNode(LocalTables.MATE),
-            member(4, Duty.SERVING, WEB).withNode(FAR),
-            member(5, Duty.COMING, WEB),
-            member(6, Duty.LEAVING, WEB));
+            member(4, TrafficState.SERVING, WEB).withNode(FAR),
+            member(5, TrafficState.NOT_YET_SERVING, WEB),
+            member(6, TrafficState.LEAVING, WEB));
     Set<String> all =
         desired.table().members().stream().map(MemberRow::id).collect(Collectors.toSet());
     List<Target> targets = List.of(new Target("10.9.0.2", 8000), new Target("10.9.0.3", 9000));

@@ -82,12 +82,13 @@ public final class LocalTables {
   }
 
   /** A task of {@code web} on this node, whose addresses end in its number. */
-  public static MemberRow member(int number, MemberRow.Duty duty, MeshPort... ports) {
+  public static MemberRow member(
+      int number, MemberRow.TrafficState trafficState, MeshPort... ports) {
     return new MemberRow(
         TestTasks.id(number).value(),
         Optional.of(WEB),
         TestTasks.NODE,
-        duty,
+        trafficState,
         List.of(
             MemberRow.Address.of(INGRESS.id(), "10.9.0." + number),
             MemberRow.Address.of(APP.id(), "10.9.1." + number)),

@@ -8,7 +8,7 @@ import dev.waggle.agent.core.network.Shop;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.MeshPort;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.protocol.network.ServiceRow;
@@ -29,10 +29,10 @@ class MeshChangesTest {
     return PlainRules.of(plan(table), PlainRules.host(true, true, Audit.CLEAN)).get(0);
   }
 
-  private static Rewiring rewiring(NetworkTable after) {
-    return new Rewiring(
-        Wiring.of(plan(Shop.TABLE), true, Optional.empty()),
-        Wiring.of(plan(after), true, Optional.empty()));
+  private static DeviceChanges changes(NetworkTable after) {
+    return new DeviceChanges(
+        MeshDevices.of(plan(Shop.TABLE), true, Optional.empty()),
+        MeshDevices.of(plan(after), true, Optional.empty()));
   }
 
   private static NetworkTable withStandalone(int machine, String ip) {
@@ -41,7 +41,7 @@ class MeshChangesTest {
             "guest",
             Optional.empty(),
             Shop.node(machine),
-            Duty.SERVING,
+            TrafficState.SERVING,
             List.of(MemberRow.Address.of(Shop.FRONT.id(), ip)),
             List.of("guest"),
             List.of("192.0.2.53"),
@@ -60,7 +60,7 @@ class MeshChangesTest {
                 .filter(line -> line.startsWith("flush"))
                 .map(line -> line.replaceFirst(".* ", "")))
         .containsOnly("v-10.200.1.2", "p-tcp-8080", "p-udp-8080");
-    assertThat(rewiring(after).ip())
+    assertThat(changes(after).ip())
         .containsOnly(
             "neigh del 10.200.0.12 dev wx-ingress00000",
             "neigh del 10.200.1.12 dev wx-front0000000");
@@ -106,8 +106,8 @@ class MeshChangesTest {
 
   @Test
   void an_older_table_of_the_same_size_is_told_from_the_present_one() {
-    assertThat(rules(Shop.with("web1", Duty.LEAVING)).expectedCounts())
-        .isNotEqualTo(rules(Shop.with("web2", Duty.LEAVING)).expectedCounts());
+    assertThat(rules(Shop.with("web1", TrafficState.LEAVING)).expectedCounts())
+        .isNotEqualTo(rules(Shop.with("web2", TrafficState.LEAVING)).expectedCounts());
   }
 
   @Test
@@ -116,7 +116,7 @@ class MeshChangesTest {
         Shop.TABLE.apply(
             NetworkTable.EMPTY.withNetworks(List.of(Shop.FRONT.withMtu(1370))), List.of());
 
-    assertThat(rewiring(after).ip()).isEmpty();
+    assertThat(changes(after).ip()).isEmpty();
     assertThat(rules(after).updateScript(rules(Shop.TABLE)))
         .containsPattern("wb-front.*maxseg size set 1330");
   }
@@ -142,11 +142,11 @@ class MeshChangesTest {
 
   @Test
   void a_standalone_container_may_choose_any_address_but_one_of_another_machines_slice() {
-    assertThat(rewiring(withStandalone(2, "10.200.1.99")).bridge())
+    assertThat(changes(withStandalone(2, "10.200.1.99")).bridge())
         .singleElement()
         .asString()
         .contains("dst 10.71.0.2 ");
-    assertThat(rewiring(withStandalone(2, "10.200.1.250")).bridge()).isEmpty();
+    assertThat(changes(withStandalone(2, "10.200.1.250")).bridge()).isEmpty();
     assertThat(plan(withStandalone(1, "10.200.1.250")).troubles())
         .singleElement()
         .asString()
@@ -157,9 +157,9 @@ class MeshChangesTest {
   void connections_to_a_task_are_kept_while_it_stops() {
     MeshPlan before = plan(Shop.TABLE);
 
-    assertThat(new TcpFlows(before, plan(Shop.with("web1", Duty.LEAVING))).mayHaveStale())
+    assertThat(new TcpFlows(before, plan(Shop.with("web1", TrafficState.LEAVING))).mayHaveStale())
         .isFalse();
-    assertThat(new TcpFlows(before, plan(Shop.with("web2", Duty.LEAVING))).mayHaveStale())
+    assertThat(new TcpFlows(before, plan(Shop.with("web2", TrafficState.LEAVING))).mayHaveStale())
         .isFalse();
   }
 
@@ -200,7 +200,7 @@ class MeshChangesTest {
   @Test
   void flows_to_the_same_port_of_another_host_are_left_alone() {
     UdpFlows before = new UdpFlows(plan(Shop.TABLE));
-    UdpFlows now = new UdpFlows(plan(Shop.with("web2", Duty.LEAVING)));
+    UdpFlows now = new UdpFlows(plan(Shop.with("web2", TrafficState.LEAVING)));
     Flow stranded = new Flow("10.71.0.1", 8080, "10.200.0.12");
 
     assertThat(
@@ -232,7 +232,7 @@ class MeshChangesTest {
   void a_udp_port_on_loopback_leaves_the_other_addresses_to_the_host() {
     assertThat(
             staleOnLoopback(
-                Shop.onLoopback(Shop.TABLE, "127.0.0.1"), Shop.with("web2", Duty.LEAVING)))
+                Shop.onLoopback(Shop.TABLE, "127.0.0.1"), Shop.with("web2", TrafficState.LEAVING)))
         .containsOnly("127.0.0.1");
   }
 

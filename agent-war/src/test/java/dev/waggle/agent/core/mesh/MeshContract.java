@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.network.Shop;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.NetworkTable;
 import java.util.List;
 import java.util.Set;
@@ -138,8 +138,8 @@ public abstract class MeshContract {
 
   @Test
   protected void a_task_that_comes_or_leaves_is_reached_by_its_own_address_only() {
-    for (Duty duty : List.of(Duty.COMING, Duty.LEAVING)) {
-      applyTable(Shop.with("web2", duty));
+    for (TrafficState trafficState : List.of(TrafficState.NOT_YET_SERVING, TrafficState.LEAVING)) {
+      applyTable(Shop.with("web2", trafficState));
 
       assertThat(ask("host9", "10.71.0.2", 8080)).containsOnly("web1 sees 10.71.0.9");
       assertThat(ask("blogdb", "10.200.1.2", 80)).containsOnly("web1 sees 10.200.1.14");
@@ -173,7 +173,7 @@ public abstract class MeshContract {
     assertThat(resolve("blogdb", "db")).containsOnly("10.200.1.4");
     assertThat(resolve("web2", "blog_db")).containsOnly("10.200.1.4");
 
-    applyTable(Shop.with("shopdb", Duty.COMING));
+    applyTable(Shop.with("shopdb", TrafficState.NOT_YET_SERVING));
 
     assertThat(resolve("web2", "tasks.db")).isEmpty();
   }

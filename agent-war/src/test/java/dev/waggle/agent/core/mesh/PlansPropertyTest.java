@@ -2,7 +2,7 @@ package dev.waggle.agent.core.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.agent.core.mesh.Wiring.DeviceAddress;
+import dev.waggle.agent.core.mesh.MeshDevices.DeviceAddress;
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.PeerProbes;
@@ -54,11 +54,11 @@ class PlansPropertyTest {
       MeshPlan next = plan.next(desired);
       RuleTable nextRules = rules(next, Optional.of(rules));
       kernel.load(nextRules.updateScript(rules));
-      PlannedWiring before = wiring(plan);
+      PlannedDevices before = meshDevices(plan);
       kernel.run(
-          wiring(next)
+          meshDevices(next)
               .stepsFrom(before, before.devices())
-              .orElseGet(() -> new Rewiring(before.full(), wiring(next).full())));
+              .orElseGet(() -> new DeviceChanges(before.full(), meshDevices(next).full())));
 
       MeshPlan anew = MeshPlan.of(desired);
       RuleTable rulesAnew = rules(anew, Optional.empty());
@@ -108,15 +108,15 @@ class PlansPropertyTest {
 
   @Test
   void entries_that_a_listing_doubts_are_set_as_they_should_be_by_now() {
-    PlannedWiring listed = wiring(MeshPlan.of(Shop.desired(1, Shop.TABLE)));
+    PlannedDevices listed = meshDevices(MeshPlan.of(Shop.desired(1, Shop.TABLE)));
     Map<DeviceAddress, String> arp = new HashMap<>(listed.full().arp());
     arp.remove(new DeviceAddress("wx-front0000000", "10.200.1.12"));
     arp.remove(new DeviceAddress("wx-front0000000", "10.200.1.14"));
     arp.put(new DeviceAddress("eth0", "192.0.2.1"), "02:00:00:00:00:01");
     NetworkTable later = Shop.TABLE.apply(NetworkTable.EMPTY, List.of(Shop.id("web2")));
 
-    Rewiring steps =
-        wiring(MeshPlan.of(Shop.desired(1, later)))
+    DeviceChanges steps =
+        meshDevices(MeshPlan.of(Shop.desired(1, later)))
             .repairSteps(listed.differences(arp, listed.full().fdb()));
 
     assertThat(steps.ip())
@@ -128,8 +128,8 @@ class PlansPropertyTest {
 
   private static boolean loses(MeshPlan before, MeshPlan after) {
     Map<String, List<String>> now = new HashMap<>();
-    after.virtuals().forEach(one -> now.put(one.ip(), one.targets()));
-    return before.virtuals().stream()
+    after.virtualIps().forEach(one -> now.put(one.ip(), one.targets()));
+    return before.virtualIps().stream()
         .anyMatch(one -> !now.getOrDefault(one.ip(), List.of()).containsAll(one.targets()));
   }
 
@@ -137,8 +137,8 @@ class PlansPropertyTest {
     return MeshRules.of(plan, PlainRules.NO_NAMES, HOST, before.stream().toList()).get(0);
   }
 
-  private static PlannedWiring wiring(MeshPlan plan) {
-    return new PlannedWiring(plan, true, TUNNEL);
+  private static PlannedDevices meshDevices(MeshPlan plan) {
+    return new PlannedDevices(plan, true, TUNNEL);
   }
 
   /** A fake kernel. Like a real one, it rejects duplicate adds and deletes of missing entries. */
@@ -149,7 +149,7 @@ class PlansPropertyTest {
 
     Kernel(MeshPlan plan, RuleTable rules) {
       load(rules.rewriteScript(RuleTable.KernelTable.NOTHING));
-      run(new Rewiring(Wiring.NOTHING, wiring(plan).full()));
+      run(new DeviceChanges(MeshDevices.NOTHING, meshDevices(plan).full()));
     }
 
     void load(String script) {
@@ -178,14 +178,14 @@ class PlansPropertyTest {
       }
     }
 
-    void run(Rewiring steps) {
+    void run(DeviceChanges steps) {
       for (String line : Stream.concat(steps.ip().stream(), steps.bridge().stream()).toList()) {
         String[] words = line.split(" ", 6);
         if (line.startsWith("link del")) {
           entries.keySet().removeIf(at -> at.device().equals(words[2]));
         } else if (line.startsWith("neigh del") || line.startsWith("fdb del")) {
           assertThat(entries.remove(new DeviceAddress(words[4], words[2]))).as(line).isNotNull();
-        } else if (line.endsWith("permanent") && !words[2].equals(Wiring.RETURN_HOP)) {
+        } else if (line.endsWith("permanent") && !words[2].equals(MeshDevices.RETURN_HOP)) {
           entries.put(new DeviceAddress(words[4], words[2]), words[5]);
         }
       }

@@ -90,7 +90,7 @@ class PlayedMeshTest extends MeshContract {
     Optional<String> own =
         Shop.member(table, task).addressOn(network.id()).filter(ip -> !network.ingress());
     Optional<List<String>> targets =
-        plan.virtuals().stream()
+        plan.virtualIps().stream()
             .filter(one -> one.ip().equals(address))
             .map(MeshPlan.VirtualIp::targets)
             .findFirst();
@@ -104,11 +104,11 @@ class PlayedMeshTest extends MeshContract {
   }
 
   private String deliver(MeshPlan from, String ip, String source) {
-    Wiring wiring = Wiring.of(from, true, Optional.of("tunnel"));
+    MeshDevices meshDevices = MeshDevices.of(from, true, Optional.of("tunnel"));
     String device = Devices.vxlan(networkOf(ip).id());
     MeshPlan there =
-        Optional.ofNullable(wiring.arp().get(new Wiring.DeviceAddress(device, ip)))
-            .map(mac -> wiring.fdb().get(new Wiring.DeviceAddress(device, mac)))
+        Optional.ofNullable(meshDevices.arp().get(new MeshDevices.DeviceAddress(device, ip)))
+            .map(mac -> meshDevices.fdb().get(new MeshDevices.DeviceAddress(device, mac)))
             .flatMap(via -> planAt(via.split(" ")[0]))
             .orElse(from);
     return there.localMembers().stream()

@@ -9,8 +9,8 @@ import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.mesh.NameRules.QuerySource;
 import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.DnsClients.Client;
-import dev.waggle.agent.core.network.DnsClients.Place;
-import dev.waggle.agent.core.network.PinnedName;
+import dev.waggle.agent.core.network.DnsClients.NetworkAddress;
+import dev.waggle.agent.core.network.HostsEntry;
 import dev.waggle.agent.core.network.Shop;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.ServerPair;
@@ -110,27 +110,27 @@ class ViewsTest {
 
   @Test
   void
-      a_standalone_container_that_was_connected_later_gets_a_detour_that_spares_its_projects_names() {
+      a_standalone_container_that_was_connected_later_gets_a_dns_redirect_that_spares_its_projects_names() {
     Client late = standalone(7, List.of("192.0.2.53"), at(FRONT, "10.200.1.99"));
-    Detour detour = new Detour(7, FRONT.id(), "10.200.1.99", FRONT.gateway());
+    DnsRedirect dnsRedirect = new DnsRedirect(7, FRONT.id(), "10.200.1.99", FRONT.gateway());
     QuerySource toItsServer = new QuerySource(FRONT.id(), "10.200.1.99", "192.0.2.53");
     Optional<DnsClients> engine = Optional.of(new DnsClients(List.of(), List.of(late)));
 
     Views before = views(TABLE, late);
 
-    assertThat(before.detours().get(detour).except()).containsExactly("db");
+    assertThat(before.dnsRedirects().get(dnsRedirect).except()).containsExactly("db");
     assertThat(before.knownSenders()).containsKey(toItsServer);
-    assertThat(views(TABLE, engine, true, Set.of(detour)).knownSenders())
+    assertThat(views(TABLE, engine, true, Set.of(dnsRedirect)).knownSenders())
         .doesNotContainKey(toItsServer);
   }
 
   @Test
-  void a_standalone_container_with_the_gateway_first_needs_no_detour() {
+  void a_standalone_container_with_the_gateway_first_needs_no_dns_redirect() {
     Views views =
         views(
             TABLE, standalone(7, List.of(FRONT.gateway(), "192.0.2.53"), at(FRONT, "10.200.1.99")));
 
-    assertThat(views.detours()).isEmpty();
+    assertThat(views.dnsRedirects()).isEmpty();
     assertThat(views.knownSenders().get(STANDALONE).outside()).isEmpty();
   }
 
@@ -141,7 +141,8 @@ class ViewsTest {
     Views views = views(hiding, task("web2", FRONT.gateway(), "192.0.2.2"));
 
     assertThat(views.troubles()).singleElement().asString().contains("vpn1", "\"db\"");
-    assertThat(views.detours()).containsOnlyKeys(new Detour(5, FRONT.id(), WEB.from(), WEB.to()));
+    assertThat(views.dnsRedirects())
+        .containsOnlyKeys(new DnsRedirect(5, FRONT.id(), WEB.from(), WEB.to()));
     assertThat(views.needsRefresh()).isFalse();
     assertThat(views(hiding).needsRefresh()).isTrue();
   }
@@ -161,22 +162,22 @@ class ViewsTest {
     NetworkTable both = Shop.with(here, "web1", row -> row.withNames(List.of("web1", "pool")));
     Client running = task("web2", FRONT.gateway(), "192.0.2.2");
 
-    assertThat(views(here, running).detours()).isEmpty();
-    assertThat(views(both, running).detours()).hasSize(1);
+    assertThat(views(here, running).dnsRedirects()).isEmpty();
+    assertThat(views(both, running).dnsRedirects()).hasSize(1);
     assertThat(views(both, running).troubles()).isEmpty();
-    assertThat(views(both, task("web2", FRONT.gateway())).detours()).isEmpty();
+    assertThat(views(both, task("web2", FRONT.gateway())).dnsRedirects()).isEmpty();
   }
 
   @Test
-  void a_hidden_name_is_pinned_from_before_the_start_until_the_detour() {
+  void a_hidden_name_is_overridden_from_before_the_start_until_the_dns_redirect() {
     NetworkTable hiding = Shop.with(TABLE, "vpn1", row -> row.withNames(List.of("vpn1", "db")));
     TaskId web = new TaskId(Shop.id("web2"));
     Views running = views(hiding, task("web2", FRONT.gateway(), "192.0.2.2"));
 
-    assertThat(views(hiding).pins(Set.of()).get(web))
-        .containsExactly(new PinnedName("db", "10.200.1.3"));
-    assertThat(running.pins(Set.of())).containsKey(web);
-    assertThat(running.pins(running.detours().keySet())).doesNotContainKey(web);
+    assertThat(views(hiding).overrides(Set.of()).get(web))
+        .containsExactly(new HostsEntry("db", "10.200.1.3"));
+    assertThat(running.overrides(Set.of())).containsKey(web);
+    assertThat(running.overrides(running.dnsRedirects().keySet())).doesNotContainKey(web);
   }
 
   @Test
@@ -240,7 +241,7 @@ class ViewsTest {
 
   @Test
   void a_task_that_a_user_has_connected_sees_the_further_network() {
-    List<Place> places = List.of(at(FRONT, WEB.from()), at(SECRET, "10.200.3.99"));
+    List<NetworkAddress> places = List.of(at(FRONT, WEB.from()), at(SECRET, "10.200.3.99"));
     List<String> dns = List.of(FRONT.gateway(), "192.0.2.2");
     Client connected =
         new Client(Shop.id("web2"), true, 5, places, dns, false, List.of(), Map.of());
@@ -290,7 +291,7 @@ class ViewsTest {
         row.id(), true, 5, Client.of(row).places(), List.of(dns), false, List.of(), Map.of());
   }
 
-  private static Client standalone(long pid, List<String> dns, Place... places) {
+  private static Client standalone(long pid, List<String> dns, NetworkAddress... places) {
     return new Client(
         "guest",
         false,
@@ -302,8 +303,8 @@ class ViewsTest {
         Map.of("site", "shop_web"));
   }
 
-  private static Place at(NetworkRow network, @Nullable String ip) {
-    return new Place(network.id(), Optional.ofNullable(ip));
+  private static NetworkAddress at(NetworkRow network, @Nullable String ip) {
+    return new NetworkAddress(network.id(), Optional.ofNullable(ip));
   }
 
   private static Views views(NetworkTable table, Client... clients) {
@@ -311,11 +312,14 @@ class ViewsTest {
   }
 
   private static Views views(
-      NetworkTable table, Optional<DnsClients> engine, boolean canRefuse, Set<Detour> detoured) {
+      NetworkTable table,
+      Optional<DnsClients> engine,
+      boolean canRefuse,
+      Set<DnsRedirect> redirected) {
     return new Views(
         MeshPlan.of(Shop.desired(2, table)),
         table.services(),
         DnsCatalog.EMPTY.next(table),
-        new Views.Host(engine, OF_HOST, canRefuse, detoured));
+        new Views.Host(engine, OF_HOST, canRefuse, redirected));
   }
 }

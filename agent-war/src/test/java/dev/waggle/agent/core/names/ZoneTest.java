@@ -5,7 +5,7 @@ import static dev.waggle.agent.core.network.Shop.FRONT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
 import java.util.List;
@@ -32,7 +32,10 @@ class ZoneTest {
   @Test
   void a_host_name_resolves_before_its_task_is_healthy() {
     NetworkTable table =
-        Shop.with(named("web1", "web.1.abc", "pg-1"), "web1", row -> row.withDuty(Duty.COMING));
+        Shop.with(
+            named("web1", "web.1.abc", "pg-1"),
+            "web1",
+            row -> row.withTrafficState(TrafficState.NOT_YET_SERVING));
     Zone zone = zone(table, view("shop", FRONT));
 
     assertThat(zone.addresses("pg-1")).containsExactly("10.200.1.11");
@@ -67,7 +70,7 @@ class ZoneTest {
 
   @Test
   void an_own_service_without_a_task_is_not_looked_for_in_the_shared_one() {
-    DnsCatalog catalog = DnsCatalog.EMPTY.next(Shop.with("blogdb", Duty.LEAVING));
+    DnsCatalog catalog = DnsCatalog.EMPTY.next(Shop.with("blogdb", TrafficState.LEAVING));
 
     ZoneFiles files =
         catalog
@@ -96,7 +99,7 @@ class ZoneTest {
 
   @Test
   void a_task_changes_only_the_part_of_its_address_and_the_zones_of_its_networks() {
-    DnsCatalog next = SHOP.next(Shop.with("web2", Duty.LEAVING));
+    DnsCatalog next = SHOP.next(Shop.with("web2", TrafficState.LEAVING));
 
     assertThat(next.zone(view(null, FRONT)).partsSince(SHOP.zone(view(null, FRONT))).orElseThrow())
         .containsOnlyKeys(ZoneFiles.part("10.200.1.12"));
@@ -117,7 +120,7 @@ class ZoneTest {
   }
 
   @Test
-  void a_detour_passes_on_the_other_records_of_an_aliased_domain() {
+  void a_dns_redirect_passes_on_the_other_records_of_an_aliased_domain() {
     ZoneFiles files = SHOP.zone(view(null, BACK)).files();
 
     assertThat(files.localOnlyLines(true, false)).contains("server=/bank.example/");

@@ -3,7 +3,7 @@ package dev.waggle.agent.core.network;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.MeshPort;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
@@ -64,7 +64,9 @@ public final class RandomTables {
         case 6, 7 -> put(NetworkTable.EMPTY.withNetworks(List.of(varied(network))));
         case 8, 9 -> remove(memberId(random.nextInt(MEMBERS)));
         case 10, 11 ->
-            put(NetworkTable.EMPTY.withMembers(List.of(any(table.members()).withDuty(duty()))));
+            put(
+                NetworkTable.EMPTY.withMembers(
+                    List.of(any(table.members()).withTrafficState(trafficState()))));
         default -> put(NetworkTable.EMPTY.withMembers(List.of(member(random.nextInt(MEMBERS)))));
       }
     }
@@ -88,7 +90,7 @@ public final class RandomTables {
             Optional.of("10.200.0." + (rarely() ? number + 1 : 240 + number))
                 .filter(any -> !rarely()))
         .withReachable(!rarely())
-        .withDoubted(rarely())
+        .withSuspect(rarely())
         .withBroken(rarely() ? List.of(any(NETWORKS).id()) : List.of());
   }
 
@@ -126,7 +128,7 @@ public final class RandomTables {
         memberId(number),
         Optional.of(serviceId(service)).filter(any -> random.nextInt(12) > 0),
         Shop.node(1 + random.nextInt(NODES)),
-        duty(),
+        trafficState(),
         NETWORKS.stream()
             .filter(any -> !rarely())
             .map(
@@ -160,8 +162,8 @@ public final class RandomTables {
     return Shop.id("m" + number + "x");
   }
 
-  private Duty duty() {
-    return rarely() ? any(List.of(Duty.values())) : Duty.SERVING;
+  private TrafficState trafficState() {
+    return rarely() ? any(List.of(TrafficState.values())) : TrafficState.SERVING;
   }
 
   private String name() {

@@ -7,7 +7,7 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.MeshPort;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkRowBuilder;
@@ -96,8 +96,8 @@ public final class Shop {
         NetworkTable.EMPTY.withMembers(List.of(change.apply(member(table, name)))), List.of());
   }
 
-  public static NetworkTable with(String name, Duty duty) {
-    return with(TABLE, name, row -> row.withDuty(duty));
+  public static NetworkTable with(String name, TrafficState trafficState) {
+    return with(TABLE, name, row -> row.withTrafficState(trafficState));
   }
 
   public static NetworkTable with(NodeRow... nodes) {
@@ -132,14 +132,14 @@ public final class Shop {
                         Map.of(),
                         Map.of(OverlayLabels.EXTENSION, "true"))));
     MemberRow.Address front = MemberRow.Address.of(FRONT.id(), "10.200.1.17");
-    return with("web2", Duty.LEAVING)
+    return with("web2", TrafficState.LEAVING)
         .apply(
             new NetworkTable(
                 List.of(machine(3).withIngressAddress(Optional.of("10.200.4.253"))),
                 List.of(more),
                 List.of(),
                 List.of(
-                    member(TABLE, "vpn1").withDuty(Duty.LEAVING),
+                    member(TABLE, "vpn1").withTrafficState(TrafficState.LEAVING),
                     task("web3", SHOP_WEB, 3, 17)
                         .withAddresses(
                             List.of(MemberRow.Address.of(more.id(), "10.200.4.17"), front)),
@@ -212,7 +212,7 @@ public final class Shop {
         id(name),
         Optional.of(service.id()),
         node(machine),
-        Duty.SERVING,
+        TrafficState.SERVING,
         service.networks().stream()
             .map(on -> MemberRow.Address.of(on.network(), address(on.network(), last)))
             .toList(),

@@ -3,7 +3,7 @@ package dev.waggle.agent.core.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.NetworkTable;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ class TableCorrectionsTest {
             Shop.desired(1, table), ended, false, new PeerProbes(alive, alive))
         .members()
         .stream()
-        .filter(member -> member.duty() == Duty.LEAVING)
+        .filter(member -> member.trafficState() == TrafficState.LEAVING)
         .map(member -> member.names().get(0))
         .toList();
   }
@@ -47,7 +47,7 @@ class TableCorrectionsTest {
   }
 
   @Test
-  void what_the_node_has_found_out_beats_the_table_and_it_never_doubts_itself() {
+  void what_the_node_has_found_out_beats_the_table_and_it_never_suspects_itself() {
     NetworkTable told =
         Shop.with(Shop.machine(1).withReachable(false), Shop.machine(2).withReachable(false));
 
@@ -55,18 +55,20 @@ class TableCorrectionsTest {
     assertThat(leaving(Shop.TABLE, Set.of(), Map.of("10.71.0.2", false))).containsOnly("web2");
   }
 
-  private static List<String> serving(NetworkTable table, boolean blind, PeerProbes reach) {
-    return TableCorrections.withBestMembers(Shop.desired(1, table), Set.of(), blind, reach)
+  private static List<String> serving(
+      NetworkTable table, boolean engineUnreachable, PeerProbes reach) {
+    return TableCorrections.withBestMembers(
+            Shop.desired(1, table), Set.of(), engineUnreachable, reach)
         .members()
         .stream()
-        .filter(member -> member.duty() == Duty.SERVING)
+        .filter(member -> member.trafficState() == TrafficState.SERVING)
         .flatMap(member -> member.addresses().stream().map(MemberRow.Address::ip))
         .toList();
   }
 
   @Test
   void tasks_that_nobody_vouches_for_serve_only_where_there_are_no_better_ones() {
-    NetworkTable told = Shop.with(Shop.machine(2).withDoubted(true));
+    NetworkTable told = Shop.with(Shop.machine(2).withSuspect(true));
     assertThat(leaving(told, Set.of(), Map.of())).containsOnly("web2");
 
     assertThat(serving(Shop.TABLE, true, PeerProbes.UNKNOWN))
@@ -90,17 +92,17 @@ class TableCorrectionsTest {
         .doesNotContain("10.200.0.12");
   }
 
-  /** A task on a healthy node is ranked only if it could displace one on a doubted node. */
+  /** A task on a healthy node is ranked only if it could displace one on a suspect node. */
   @Test
-  void a_doubted_task_leaves_wherever_its_better_stands_in_the_table() {
-    assertThat(leaving(Shop.with(Shop.machine(1).withDoubted(true)), Set.of(), Map.of())).isEmpty();
-    for (String doubted : List.of("web1", "web2")) {
+  void a_suspect_task_leaves_wherever_its_better_stands_in_the_table() {
+    assertThat(leaving(Shop.with(Shop.machine(1).withSuspect(true)), Set.of(), Map.of())).isEmpty();
+    for (String suspect : List.of("web1", "web2")) {
       NetworkTable told =
           Shop.with(
-              Shop.with(Shop.machine(3).withDoubted(true)),
-              doubted,
+              Shop.with(Shop.machine(3).withSuspect(true)),
+              suspect,
               row -> row.withNode(Shop.node(3)));
-      assertThat(leaving(told, Set.of(), Map.of())).containsOnly(doubted);
+      assertThat(leaving(told, Set.of(), Map.of())).containsOnly(suspect);
     }
   }
 

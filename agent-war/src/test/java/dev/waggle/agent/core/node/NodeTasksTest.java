@@ -539,7 +539,7 @@ class NodeTasksTest {
 
   /** The managers of the node's own epoch may only be partitioned, and still have a leader. */
   @Test
-  void another_life_is_followed_after_a_minute_in_which_it_alone_had_a_leader() {
+  void another_epoch_is_followed_after_a_minute_in_which_it_alone_had_a_leader() {
     assertThat(node.requiredEpoch(now())).as("a new node").isEmpty();
     set(assigned(1, TaskState.RUNNING));
     node.refusedByLaterEpoch(now());

@@ -3,9 +3,9 @@ package dev.waggle.agent.core.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.session.SessionAction.Await;
-import dev.waggle.agent.core.session.SessionAction.Beat;
 import dev.waggle.agent.core.session.SessionAction.Connect;
 import dev.waggle.agent.core.session.SessionAction.Nothing;
+import dev.waggle.agent.core.session.SessionAction.SendHeartbeat;
 import dev.waggle.agent.core.session.SessionStepper.Ending;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.ManagerAddress;
@@ -90,22 +90,22 @@ class SessionStepperTest {
   @Test
   void a_heartbeat_is_sent_at_once_and_then_a_period_after_the_last_one_ended() {
     open();
-    assertThat(stepper.next(now)).isEqualTo(new Beat());
+    assertThat(stepper.next(now)).isEqualTo(new SendHeartbeat());
     assertThat(stepper.next(now + 10_000)).isEqualTo(ANSWER);
     stepper.heartbeatDone(now);
     assertThat(stepper.next(now)).isEqualTo(new Await(PERIOD.toMillis()));
-    assertThat(stepper.next(now + PERIOD.toMillis())).isEqualTo(new Beat());
+    assertThat(stepper.next(now + PERIOD.toMillis())).isEqualTo(new SendHeartbeat());
   }
 
   @Test
   void news_are_told_soon_after_the_heartbeat_that_is_under_way_and_only_once() {
     open();
-    assertThat(stepper.next(now)).isEqualTo(new Beat());
-    stepper.requestUrgentBeat();
+    assertThat(stepper.next(now)).isEqualTo(new SendHeartbeat());
+    stepper.requestUrgentHeartbeat();
     stepper.heartbeatDone(now);
 
     assertThat(pause()).isEqualTo(50);
-    assertThat(stepper.next(now)).isEqualTo(new Beat());
+    assertThat(stepper.next(now)).isEqualTo(new SendHeartbeat());
     stepper.heartbeatDone(now);
     assertThat(pause()).isEqualTo(PERIOD.toMillis());
   }
@@ -113,7 +113,7 @@ class SessionStepperTest {
   @Test
   void a_heartbeat_without_an_answer_does_not_delay_the_next_session() {
     open();
-    assertThat(stepper.next(now)).isEqualTo(new Beat());
+    assertThat(stepper.next(now)).isEqualTo(new SendHeartbeat());
     stepper.onEnded(Ending.BROKEN, now);
     pause();
     connect();
@@ -145,7 +145,7 @@ class SessionStepperTest {
     assertThat(stepper.managersAreGone()).isFalse();
   }
 
-  /** Otherwise an agent that stops during this session would send no farewell. */
+  /** Otherwise an agent that stops during this session would send no stop notice. */
   @Test
   void with_a_session_the_managers_are_not_gone() {
     for (int i = 0; i < 6; i++) {
@@ -195,7 +195,7 @@ class SessionStepperTest {
 
     stepper.onKeepAlive(nodes, now);
 
-    assertThat(stepper.next(now)).isEqualTo(then == 0 ? new Beat() : new Await(then));
+    assertThat(stepper.next(now)).isEqualTo(then == 0 ? new SendHeartbeat() : new Await(then));
   }
 
   @ParameterizedTest

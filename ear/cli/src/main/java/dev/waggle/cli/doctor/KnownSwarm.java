@@ -1,8 +1,8 @@
 package dev.waggle.cli.doctor;
 
+import dev.waggle.json.ChecksummedJson;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
-import dev.waggle.json.SummedJson;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.AgentSocket;
@@ -11,7 +11,7 @@ import dev.waggle.node.LocalHttp;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.NodeIdentity;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.protocol.network.NodeRow;
@@ -77,7 +77,7 @@ record KnownSwarm(
   private static NetworkTable savedTable(Path data) {
     try {
       Path file = data.resolve(AgentDirectory.NAME).resolve(AgentDirectory.NETWORKS);
-      return SummedJson.fromBytes(Files.readAllBytes(file), KeptSite.class).site().table();
+      return ChecksummedJson.fromBytes(Files.readAllBytes(file), KeptSite.class).site().table();
     } catch (IOException | MalformedJsonException e) {
       return NetworkTable.EMPTY;
     }
@@ -106,7 +106,11 @@ record KnownSwarm(
 
   /** Returns a manager's Raft address. Empty on a worker, which does not use Raft. */
   Optional<Endpoint> raftOf(NodeId manager) {
-    return self.flatMap(NodeIdentity::raftMember).map(RaftSeat::voters).orElse(List.of()).stream()
+    return self
+        .flatMap(NodeIdentity::raftMember)
+        .map(RaftMembership::voters)
+        .orElse(List.of())
+        .stream()
         .filter(voter -> voter.raftId().startsWith(manager.value() + "."))
         .map(voter -> Endpoint.of(voter.addr()))
         .findFirst();

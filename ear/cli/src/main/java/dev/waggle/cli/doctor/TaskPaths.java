@@ -109,7 +109,9 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
   private Stream<Probe> tcpProbes(String pid, NetworkRow network) {
     Stream<MemberRow> serving =
         swarm.table().members().stream()
-            .filter(member -> member.duty() == MemberRow.Duty.SERVING && !member.isLease());
+            .filter(
+                member ->
+                    member.trafficState() == MemberRow.TrafficState.SERVING && !member.isLease());
     if (network.ingress()) { // the ingress network reaches only published ports
       return serving
           .flatMap(member -> member.ports().stream())

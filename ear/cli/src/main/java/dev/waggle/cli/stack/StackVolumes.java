@@ -70,7 +70,7 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
               .or(() -> otherUser(row, names))
               .or(() -> isOwn ? Optional.empty() : Optional.of(NOT_MOUNTED));
       if (reason.isPresent()) {
-        found.spared.add(shown(row) + " stays: " + reason.get());
+        found.spared.add(describe(row) + " stays: " + reason.get());
       } else if (row.state() == Presence.PRESENT || row.state() == Presence.EMPTY) {
         found.doomed.add(row);
       }
@@ -126,7 +126,8 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
       return;
     }
     terminal.print("This deletes the stack, and for good the data in:");
-    doomed.forEach(row -> terminal.print("  " + shown(row) + (row.old() ? " (an old copy)" : "")));
+    doomed.forEach(
+        row -> terminal.print("  " + describe(row) + (row.old() ? " (an old copy)" : "")));
     if (!yes) {
       terminal.requireConsent("Delete " + Words.count(doomed.size(), "volume") + "?");
     }
@@ -138,7 +139,7 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
     for (Copy row : doomed) {
       try {
         RemoveCommand.remove(api.connection(), row.name(), row.nodes().names().get(0));
-        terminal.print("Removed " + shown(row) + ".");
+        terminal.print("Removed " + describe(row) + ".");
       } catch (Failure e) {
         problems.add(e.line());
       }
@@ -150,7 +151,7 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
     return problems.isEmpty() ? Exit.DONE : Exit.UNKNOWN;
   }
 
-  private static String shown(Copy row) {
+  private static String describe(Copy row) {
     return "volume " + row.name() + " on " + String.join(", ", row.nodes().names());
   }
 }

@@ -23,12 +23,12 @@ public final class RemoveCommand extends DataCommand {
   void run(Terminal terminal, Connection connection) {
     VolumeRemoval plan = request(connection, "GET", name, node, !oldOnly);
     if (!plan.old() && !yes) {
-      terminal.print(shown(plan) + " may be the only copy of its data.");
+      terminal.print(describe(plan) + " may be the only copy of its data.");
       terminal.requireConsent("Delete it for good?");
     }
     // A copy that the plan has called old must still be so.
     VolumeRemoval removed = request(connection, "POST", name, plan.nodeId(), !plan.old());
-    terminal.print("Removed " + (plan.old() ? "the old copy of " : "") + shown(removed) + ".");
+    terminal.print("Removed " + (plan.old() ? "the old copy of " : "") + describe(removed) + ".");
   }
 
   /** Deletes the copy on that node, old or not. The caller has asked. */
@@ -42,7 +42,7 @@ public final class RemoveCommand extends DataCommand {
     return EngineJson.api().fromJson(send(connection, method, path), VolumeRemoval.class);
   }
 
-  private static String shown(VolumeRemoval copy) {
+  private static String describe(VolumeRemoval copy) {
     String directory = copy.directory().orElse(copy.name());
     return copy.name()
         + (directory.equals(copy.name()) ? "" : " with its directory " + directory)

@@ -46,7 +46,7 @@ class AttachmentTest {
   }
 
   @Test
-  void a_reset_is_no_end_of_the_output() throws IOException {
+  void a_connection_reset_is_not_the_end_of_the_output() throws IOException {
     assertThat(attach("\1\0", broken, () -> {}, false)).isPresent();
     assertThat(attach("", broken, () -> {}, false)).isPresent();
   }

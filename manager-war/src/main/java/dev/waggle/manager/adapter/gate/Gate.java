@@ -124,7 +124,7 @@ public final class Gate implements AutoCloseable {
             new Trust(
                 config.managers(),
                 config.clients(),
-                config.people(),
+                config.consoleUsers(),
                 config.certificates(),
                 config.serverTls()),
             backends,

@@ -31,7 +31,7 @@ import javax.net.ssl.SSLContext;
  * @param clientTls like {@code serverTls}, for connections to the leader
  * @param certificates checks the certificates that callers present
  * @param clients the remote clients that may use the API
- * @param people the console's sessions
+ * @param consoleUsers the console's sessions
  * @param swarm the id of this node's swarm; empty outside of one
  * @param data the node's data directory; empty for a gate without an agent
  */
@@ -47,6 +47,6 @@ public record GateConfig(
     Supplier<Optional<SSLContext>> clientTls,
     Certificates certificates,
     Clients clients,
-    ConsoleUsers people,
+    ConsoleUsers consoleUsers,
     Supplier<Optional<String>> swarm,
     Optional<Path> data) {}

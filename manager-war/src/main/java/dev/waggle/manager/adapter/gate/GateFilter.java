@@ -68,7 +68,7 @@ public final class GateFilter implements Filter {
     actor(http).ifPresent(actor -> http.setAttribute(ACTOR, actor));
     Optional<Caller> caller = caller(http);
     Optional<Runnable> release =
-        caller.orElse(null) instanceof Caller.Person person
+        caller.orElse(null) instanceof Caller.ConsoleUser person
             ? threads.acquire(person)
             : Optional.of(() -> {});
     if (release.isEmpty()) {

@@ -13,18 +13,18 @@ import java.util.stream.Stream;
 
 /** Keeps the newest few damaged Raft logs, each with its key in a timestamped directory. */
 final class DamagedLogs {
-  private static final String PREFIX = NodeHome.RAFT + ".damaged-";
+  private static final String PREFIX = DataDirectory.RAFT + ".damaged-";
   private static final String LOCK = "lock";
-  private static final String NEXT_KEY = "." + NodeHome.RAFT_KEY + ".next";
+  private static final String NEXT_KEY = "." + DataDirectory.RAFT_KEY + ".next";
   private static final int MAX_KEPT = 3;
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  private final Path home;
+  private final Path dataDirectory;
   private final Disk disk;
 
-  DamagedLogs(Path home, Disk disk) {
-    this.home = home;
+  DamagedLogs(Path dataDirectory, Disk disk) {
+    this.dataDirectory = dataDirectory;
     this.disk = disk;
   }
 
@@ -37,9 +37,9 @@ final class DamagedLogs {
     if (hasNoLog(log)) {
       return Optional.empty();
     }
-    Path logDir = home.resolve(PREFIX + STAMP.format(now));
+    Path logDir = dataDirectory.resolve(PREFIX + STAMP.format(now));
     disk.rename(log, logDir);
-    disk.sync(home);
+    disk.sync(dataDirectory);
     Disk.ensureDirectory(log);
     if (key.isPresent()) {
       putKey(nameOf(logDir), key.get());
@@ -73,22 +73,23 @@ final class DamagedLogs {
   /** The key beside the log of that name; empty if none can be read there. */
   Optional<byte[]> key(String name) {
     try {
-      return Optional.of(Files.readAllBytes(home.resolve(name).resolve(NodeHome.RAFT_KEY)));
+      return Optional.of(
+          Files.readAllBytes(dataDirectory.resolve(name).resolve(DataDirectory.RAFT_KEY)));
     } catch (IOException e) {
       return Optional.empty();
     }
   }
 
   void putKey(String name, byte[] key) throws IOException {
-    Path logDir = home.resolve(name);
+    Path logDir = dataDirectory.resolve(name);
     disk.create(logDir.resolve(NEXT_KEY), key);
-    disk.rename(logDir.resolve(NEXT_KEY), logDir.resolve(NodeHome.RAFT_KEY));
+    disk.rename(logDir.resolve(NEXT_KEY), logDir.resolve(DataDirectory.RAFT_KEY));
     disk.sync(logDir);
   }
 
   void deleteKeys() throws IOException {
     for (Path logDir : logDirs()) {
-      for (String name : List.of(NodeHome.RAFT_KEY, NEXT_KEY)) {
+      for (String name : List.of(DataDirectory.RAFT_KEY, NEXT_KEY)) {
         if (Files.exists(logDir.resolve(name))) {
           disk.delete(logDir.resolve(name));
           disk.sync(logDir);
@@ -110,7 +111,7 @@ final class DamagedLogs {
 
   /** Returns the kept logs, oldest first. */
   private List<Path> logDirs() throws IOException {
-    try (Stream<Path> entries = Files.list(home)) {
+    try (Stream<Path> entries = Files.list(dataDirectory)) {
       return entries.filter(entry -> isDamagedLogName(nameOf(entry))).sorted().toList();
     }
   }

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.node;
 
-import dev.waggle.protocol.NodeIdentity.Place;
+import dev.waggle.protocol.NodeIdentity.DiskIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,15 +24,15 @@ final class DiskIdentities {
     }
   }
 
-  static Place of(Path directory, String machine) throws IOException {
-    return new Place(machine, number(directory, "unix:dev"), number(directory, "unix:ino"));
+  static DiskIdentity of(Path directory, String machine) throws IOException {
+    return new DiskIdentity(machine, number(directory, "unix:dev"), number(directory, "unix:ino"));
   }
 
   /**
    * Whether both are one directory. The device does not count: the kernel numbers disks in the
    * order in which it finds them, so a reboot may change it.
    */
-  static boolean same(Place one, Place other) {
+  static boolean same(DiskIdentity one, DiskIdentity other) {
     return one.machine().equals(other.machine()) && one.inode() == other.inode();
   }
 

@@ -70,7 +70,7 @@ final class FileSet {
         return;
       }
     } catch (IOException e) {
-      damage = Optional.of(HomeCheck.reason(e));
+      damage = Optional.of(DataDirectoryCheck.reason(e));
     }
     rebuildFromMirrors(isFormat1, damage);
   }
@@ -92,7 +92,7 @@ final class FileSet {
       }
       requireIdentity(contents);
     } catch (IOException e) {
-      lossReason = Optional.of(HomeCheck.reason(e));
+      lossReason = Optional.of(DataDirectoryCheck.reason(e));
       return;
     }
     if (contents.isEmpty() && !isFormat1 && damage.isEmpty()) {
@@ -223,7 +223,7 @@ final class FileSet {
           "cannot update the files that mirror "
               + MembershipFile.NAME
               + ": "
-              + HomeCheck.reason(e));
+              + DataDirectoryCheck.reason(e));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.node;
 
-import dev.waggle.json.SummedJson;
+import dev.waggle.json.ChecksummedJson;
 import dev.waggle.node.MembershipFile;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -37,7 +37,7 @@ final class KeySeal {
       byte[] plain =
           cipher(Cipher.DECRYPT_MODE, unlockKey, sealed)
               .doFinal(sealed, NONCE, sealed.length - NONCE);
-      return Optional.of(SummedJson.fromBytes(plain, MembershipFile.class));
+      return Optional.of(ChecksummedJson.fromBytes(plain, MembershipFile.class));
     } catch (GeneralSecurityException e) {
       return Optional.empty();
     }

@@ -37,7 +37,7 @@ final class SealedFiles {
   /** The sealed entry that lists the unlock keys that the operator may hold, one per line. */
   private static final String HELD = "held";
 
-  private static final List<String> KEYS = List.of(NodeDirectory.KEY, NodeHome.RAFT_KEY);
+  private static final List<String> KEYS = List.of(NodeDirectory.KEY, DataDirectory.RAFT_KEY);
   private static final MembershipFile NO_KEYS =
       new MembershipFile(MembershipFile.FORMAT, true, Map.of());
 

@@ -13,7 +13,7 @@ public final class SocketGroup {
 
   /**
    * @param name of a group, or its number
-   * @throws HomeRefused if there is no such group
+   * @throws DataDirectoryRefused if there is no such group
    */
   public static GroupPrincipal named(String name) {
     try {
@@ -21,20 +21,21 @@ public final class SocketGroup {
           .getUserPrincipalLookupService()
           .lookupPrincipalByGroupName(name);
     } catch (IOException e) {
-      throw new HomeRefused(
+      throw new DataDirectoryRefused(
           "the socket's group " + name + " does not exist: create it with groupadd " + name, e);
     }
   }
 
   /** Lets the group pass through the data directory, but not list it. */
-  static void allowTraversal(GroupPrincipal group, Path home) {
+  static void allowTraversal(GroupPrincipal group, Path dataDirectory) {
     try {
-      Files.setAttribute(home, "posix:group", group);
-      Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwx--x---"));
+      Files.setAttribute(dataDirectory, "posix:group", group);
+      Files.setPosixFilePermissions(dataDirectory, PosixFilePermissions.fromString("rwx--x---"));
     } catch (IOException e) {
-      throw new HomeRefused(
+      throw new DataDirectoryRefused(
           "cannot give the socket to the group %1$s (%2$s): run usermod -aG %1$s %3$s and restart"
-              .formatted(group.getName(), HomeCheck.reason(e), System.getProperty("user.name")),
+              .formatted(
+                  group.getName(), DataDirectoryCheck.reason(e), System.getProperty("user.name")),
           e);
     }
   }

@@ -13,15 +13,15 @@ final class WipeMarker {
   private WipeMarker() {}
 
   /** Deletes a marker that is older than the node's identity. */
-  static void dropIfOutdated(Path home, Disk disk) throws IOException {
-    Path marker = home.resolve(NodeHome.WIPING);
-    Path node = home.resolve(NodeDirectory.NAME);
+  static void dropIfOutdated(Path dataDirectory, Disk disk) throws IOException {
+    Path marker = dataDirectory.resolve(DataDirectory.WIPING);
+    Path node = dataDirectory.resolve(NodeDirectory.NAME);
     Path identity = node.resolve(NodeDirectory.IDENTITY);
     if (Files.exists(marker)
         && Files.exists(identity)
         && Files.getLastModifiedTime(identity).compareTo(Files.getLastModifiedTime(marker)) > 0) {
       disk.delete(marker);
-      disk.sync(home);
+      disk.sync(dataDirectory);
     }
   }
 }

@@ -26,9 +26,9 @@ final class LossAtStart {
       return;
     }
     LostRecord lost = log.lostRecord().get();
-    String option = config.acceptCut().orElse("");
+    String option = config.acceptedLostRecord().orElse("");
     boolean soleVoter = isOnlyVoter(config, log);
-    if (option.equals(lost.name()) || (soleVoter && option.equals(RaftConfig.ANY_CUT))) {
+    if (option.equals(lost.name()) || (soleVoter && option.equals(RaftConfig.ANY_LOST_RECORD))) {
       log.abandonLost("--accept-cut was given; remove the option before the next start");
     } else if (soleVoter || forcing) {
       throw new RaftStartException(

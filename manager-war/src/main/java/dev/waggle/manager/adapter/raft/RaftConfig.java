@@ -21,8 +21,8 @@ import javax.net.ssl.SSLContext;
  * @param managers Raft addresses of all managers; this member's own may be missing
  * @param group the JGroups cluster name, from {@link #group}; members of other groups do not merge
  * @param tls both sides must show a manager's certificate; the context checks chain and role
- * @param acceptCut the name of the damaged log record that the operator agrees to lose (rule R14),
- *     or {@link #ANY_CUT}
+ * @param acceptedLostRecord the name of the damaged log record that the operator agrees to lose
+ *     (rule R14), or {@link #ANY_LOST_RECORD}
  * @param mayBeNew whether there may be no log yet: false for a member that has voted, which must
  *     not vote again with an empty log
  */
@@ -36,11 +36,11 @@ public record RaftConfig(
     String group,
     Optional<SSLContext> tls,
     RaftTuning tuning,
-    Optional<String> acceptCut,
+    Optional<String> acceptedLostRecord,
     boolean mayBeNew)
     implements RaftConfigBuilder.With {
   /** The value of a bare {@code --accept-cut}, which is enough only for a sole voter. */
-  public static final String ANY_CUT = "true";
+  public static final String ANY_LOST_RECORD = "true";
 
   public RaftConfig {
     voters = List.copyOf(voters);

@@ -22,9 +22,9 @@ import dev.waggle.manager.adapter.rest.monitor.MetricsResource;
 import dev.waggle.manager.adapter.rest.network.IngressResource;
 import dev.waggle.manager.adapter.rest.network.NetworksResource;
 import dev.waggle.manager.adapter.rest.peer.AdmissionResource;
+import dev.waggle.manager.adapter.rest.peer.LiveStatusResource;
 import dev.waggle.manager.adapter.rest.peer.MoveChangesResource;
 import dev.waggle.manager.adapter.rest.peer.ProbeResource;
-import dev.waggle.manager.adapter.rest.peer.ShownResource;
 import dev.waggle.manager.adapter.rest.site.SitesResource;
 import dev.waggle.manager.adapter.rest.stack.RunsResource;
 import dev.waggle.manager.adapter.rest.stack.ServiceComposeResource;
@@ -78,7 +78,7 @@ public class EngineApiApplication extends Application {
         RunsResource.class,
         ServiceExplainResource.class,
         ViewResource.class,
-        ShownResource.class,
+        LiveStatusResource.class,
         NetworksResource.class,
         VolumesResource.class,
         IngressResource.class,

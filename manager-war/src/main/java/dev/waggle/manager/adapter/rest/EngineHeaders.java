@@ -10,7 +10,7 @@ import jakarta.ws.rs.core.MultivaluedMap;
 /** The headers that every answer of an engine carries, errors too. */
 public final class EngineHeaders implements ContainerResponseFilter {
   /** The request attribute with the Raft index of the state that served a stale read. */
-  public static final String SHOWN_INDEX = "dev.waggle.shown-index";
+  public static final String READ_INDEX = "dev.waggle.shown-index";
 
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
@@ -19,7 +19,7 @@ public final class EngineHeaders implements ContainerResponseFilter {
     headers.putSingle("Docker-Experimental", "false");
     headers.putSingle("Ostype", "linux");
     headers.putSingle("Server", EngineVersion.SERVER);
-    if (request.getProperty(SHOWN_INDEX) instanceof Long index) {
+    if (request.getProperty(READ_INDEX) instanceof Long index) {
       headers.putSingle(Headers.INDEX, Long.toString(index));
     }
   }

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.deciders.schedule.PlacementReport;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.membership.cluster.ManagerView;
@@ -35,10 +35,10 @@ public class ExplainResource {
   @GET
   public PlacementReport explain(@PathParam("id") String id, @Context SecurityContext caller) {
     ClusterState state = proposals.read();
-    SortedMap<NodeId, ShownStatus> statuses = managers.liveStatuses();
+    SortedMap<NodeId, LiveStatus> statuses = managers.liveStatuses();
     Task task = References.task(state, id).orThrow();
     PlacementReport report =
-        PlacementReport.of(state, task, node -> ShownStatus.isReady(statuses, node));
+        PlacementReport.of(state, task, node -> LiveStatus.isReady(statuses, node));
     // An engine's error may quote the environment or the arguments.
     return caller.isUserInRole(ConsoleRole.ADMINISTRATOR.apiName())
         ? report

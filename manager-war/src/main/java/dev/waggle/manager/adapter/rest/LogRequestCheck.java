@@ -128,7 +128,7 @@ final class LogRequestCheck {
   }
 
   private boolean flag(String name) {
-    return QueryFlag.loose(value(name));
+    return QueryFlag.lenient(value(name));
   }
 
   private String value(String name) {

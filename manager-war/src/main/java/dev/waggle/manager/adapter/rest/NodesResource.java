@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.write.NodeWrite;
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.membership.cluster.ManagerView;
 import dev.waggle.manager.core.reading.lists.NodeList;
 import dev.waggle.manager.core.state.decision.Proposals;
@@ -47,7 +47,7 @@ public class NodesResource {
   }
 
   private Node toApi(Node node) {
-    ShownStatus live = managers.liveStatuses().get(node.id());
+    LiveStatus live = managers.liveStatuses().get(node.id());
     Node current = live == null ? node : node.withStatus(live.applyTo(node.status()));
     return ManagerNodes.withManagerStatus(current, managers);
   }

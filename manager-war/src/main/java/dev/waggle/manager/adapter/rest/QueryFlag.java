@@ -10,8 +10,8 @@ public final class QueryFlag {
   private QueryFlag() {}
 
   /** True for everything but empty, {@code 0}, {@code no}, {@code false} and {@code none}. */
-  public static boolean loose(String value) {
-    return GoBoolean.loose(value);
+  public static boolean lenient(String value) {
+    return GoBoolean.lenient(value);
   }
 
   /**

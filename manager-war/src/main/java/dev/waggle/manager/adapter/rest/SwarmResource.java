@@ -82,7 +82,7 @@ public class SwarmResource {
   @POST
   @Path("leave")
   public Response leave(@QueryParam("force") @DefaultValue("") String force) {
-    membership.leave(QueryFlag.loose(force));
+    membership.leave(QueryFlag.lenient(force));
     return EmptyAnswer.ok();
   }
 

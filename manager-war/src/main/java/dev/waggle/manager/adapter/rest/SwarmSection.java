@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.core.agents.dispatch.ImageCleanup;
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.commands.payload.OutdatedUsers;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.membership.backup.RefusedCalls;
@@ -96,7 +96,7 @@ public class SwarmSection {
     }
     QuorumMargin.warning(state, view.log()).ifPresent(warning -> warn(section, warning));
     RestoreHold.warning(state).ifPresent(warning -> warn(section, warning));
-    Map<NodeId, ShownStatus> others = new TreeMap<>(view.liveStatuses());
+    Map<NodeId, LiveStatus> others = new TreeMap<>(view.liveStatuses());
     view.leaderNode().ifPresent(others::remove); // the leader has a separate warning
     RefusedCalls.firstWarning(others).ifPresent(warning -> warn(section, warning));
     ImageCleanup.warnings(state, views.liveStatuses()).forEach(warning -> warn(section, warning));

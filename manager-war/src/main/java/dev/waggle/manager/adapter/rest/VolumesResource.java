@@ -96,7 +96,7 @@ public class VolumesResource {
   public Response remove(
       @PathParam("name") String name, @QueryParam("force") @DefaultValue("") String force) {
     proposals.submit(
-        QueryFlag.loose(force) ? VolumeCommands.forceRemove(name) : VolumeCommands.remove(name));
+        QueryFlag.lenient(force) ? VolumeCommands.forceRemove(name) : VolumeCommands.remove(name));
     return Response.noContent().build();
   }
 

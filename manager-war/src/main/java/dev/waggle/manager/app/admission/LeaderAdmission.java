@@ -13,7 +13,7 @@ import dev.waggle.manager.core.membership.cluster.NewNode;
 import dev.waggle.manager.core.membership.cluster.OlderNodes;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.membership.cluster.RootCommands;
-import dev.waggle.manager.core.membership.lifecycle.ManagerRoster;
+import dev.waggle.manager.core.membership.lifecycle.ManagerList;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
@@ -35,7 +35,7 @@ import dev.waggle.protocol.JoinRequest;
 import dev.waggle.protocol.LockSetting;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import dev.waggle.protocol.RenewGrant;
 import dev.waggle.protocol.RenewRequest;
 import dev.waggle.protocol.ReportLimits;
@@ -51,20 +51,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Admits nodes on the leader, using {@link LeaderSeats} and {@link LeaderCertificates}. */
+/** Admits nodes on the leader, using {@link LeaderVoters} and {@link LeaderCertificates}. */
 public final class LeaderAdmission implements Admission {
   private static final Logger LOG = System.getLogger(LeaderAdmission.class.getName());
   private static final long EXPIRY_CHECK_NANOS = TimeUnit.HOURS.toNanos(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final AdmittingNode runtime;
-  private final LeaderSeats seats;
+  private final LeaderVoters leaderVoters;
   private final LeaderCertificates certificates;
   private long checkedNanos = System.nanoTime() - EXPIRY_CHECK_NANOS;
 
   public LeaderAdmission(AdmittingNode runtime) {
     this.runtime = runtime;
-    this.seats = new LeaderSeats(runtime.current());
+    this.leaderVoters = new LeaderVoters(runtime.current());
     this.certificates =
         new LeaderCertificates(runtime.current(), runtime.clock(), runtime.externalCa());
   }
@@ -131,7 +131,7 @@ public final class LeaderAdmission implements Admission {
                     cluster,
                     OlderNodes.withFormatCheck(
                         role, request.readsFormat(), admitOnce(joining, sameKey))));
-    ManagerRoster roster = ManagerRoster.of(runtime.current().stale());
+    ManagerList managerList = ManagerList.of(runtime.current().stale());
     return new JoinGrant(
         id,
         cluster.id(),
@@ -139,8 +139,10 @@ public final class LeaderAdmission implements Admission {
         certificate + cluster.bookkeeping().intermediates(),
         addr,
         epoch(),
-        roster.managers(),
-        admitted.raftId().map(raftId -> new RaftSeat(raftId, seats.currentVoters(roster))),
+        managerList.managers(),
+        admitted
+            .raftId()
+            .map(raftId -> new RaftMembership(raftId, leaderVoters.currentVoters(managerList))),
         admitted.raftId().map(raftId -> LockSetting.of(cluster)));
   }
 
@@ -188,19 +190,19 @@ public final class LeaderAdmission implements Admission {
   public RenewGrant renew(NodeId id, RenewRequest request) {
     ClusterState state = runtime.current().read();
     Cluster cluster = cluster(state);
-    Node node = LeaderSeats.node(state, id);
+    Node node = LeaderVoters.node(state, id);
     request.raftAddr().ifPresent(LeaderAdmission::requireAddress);
     String certificate = certificates.renew(state, node, request, runtime::isOwnCertificate);
-    ManagerRoster roster = ManagerRoster.of(runtime.current().stale());
+    ManagerList managerList = ManagerList.of(runtime.current().stale());
     return new RenewGrant(
         node.role(),
         certificate + cluster.bookkeeping().intermediates(),
         cluster.bookkeeping().caCertPem(),
         epoch(),
-        roster.managers(),
+        managerList.managers(),
         node.bookkeeping()
             .raftId()
-            .map(raftId -> new RaftSeat(raftId, seats.currentVoters(roster))),
+            .map(raftId -> new RaftMembership(raftId, leaderVoters.currentVoters(managerList))),
         node.bookkeeping().raftId().map(raftId -> LockSetting.of(cluster)),
         OptionalLong.of(node.bookkeeping().demotedEpoch().orElse(0)));
   }
@@ -281,18 +283,18 @@ public final class LeaderAdmission implements Admission {
   }
 
   @Override
-  public void takeSeat(NodeId manager) {
-    seats.addVoter(manager);
+  public void joinVoters(NodeId manager) {
+    leaderVoters.addVoter(manager);
   }
 
   @Override
-  public RaftSeat readmit(NodeId manager) {
-    return seats.readmit(manager);
+  public RaftMembership readmit(NodeId manager) {
+    return leaderVoters.readmit(manager);
   }
 
   @Override
-  public void leaveSeat(NodeId manager) {
-    seats.removeVoter(manager);
+  public void leaveVoters(NodeId manager) {
+    leaderVoters.removeVoter(manager);
   }
 
   private static Cluster cluster(ClusterState state) {

@@ -94,7 +94,8 @@ public final class OldSwarm {
             () ->
                 managers.stream()
                     // Older versions do not report their last log index.
-                    .filter(one -> one.status().lastIndex() > 0 || one.status().led().isEmpty())
+                    .filter(
+                        one -> one.status().lastIndex() > 0 || one.status().knowsLeader().isEmpty())
                     .findFirst()
                     .map(
                         one ->

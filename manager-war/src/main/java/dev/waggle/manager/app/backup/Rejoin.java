@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.backup;
 
+import dev.waggle.manager.adapter.node.DataDirectory;
 import dev.waggle.manager.adapter.node.LockedGreeting;
-import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.manager.adapter.security.RestoreClient;
 import dev.waggle.manager.adapter.security.RestoreClient.ManagerEpoch;
@@ -41,7 +41,7 @@ public final class Rejoin implements AutoCloseable {
   private static final Logger LOG = System.getLogger(Rejoin.class.getName());
   private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(1);
 
-  private final NodeHome home;
+  private final DataDirectory dataDirectory;
   private final RejoinFiles files;
   private final Owner owner;
   private final Rounds checks = new Rounds();
@@ -54,9 +54,9 @@ public final class Rejoin implements AutoCloseable {
     void replace(NodeIdentity expected, NodeIdentity next);
   }
 
-  public Rejoin(NodeHome home, Owner owner) {
-    this.home = home;
-    this.files = new RejoinFiles(home.directory());
+  public Rejoin(DataDirectory dataDirectory, Owner owner) {
+    this.dataDirectory = dataDirectory;
+    this.files = new RejoinFiles(dataDirectory.directory());
     this.owner = owner;
   }
 
@@ -138,7 +138,7 @@ public final class Rejoin implements AutoCloseable {
     if (status.removed()) {
       throw conflict(EpochRule.REMOVED);
     }
-    if (!status.led().orElse(true)) { // older versions do not report it
+    if (!status.knowsLeader().orElse(true)) { // older versions do not report it
       throw conflict(
           "manager "
               + address
@@ -198,8 +198,8 @@ public final class Rejoin implements AutoCloseable {
    * electing or restarting at the time, and the restored manager may never ask again.
    */
   void poll() {
-    Optional<NodeIdentity> self = home.identity();
-    if (self.isPresent() && !home.isLocked()) {
+    Optional<NodeIdentity> self = dataDirectory.identity();
+    if (self.isPresent() && !dataDirectory.isLocked()) {
       files
           .pendingRestore(self.get().nodeId())
           .ifPresent(pending -> checks.startIfIdle(() -> check(self.get(), pending)));
@@ -219,7 +219,8 @@ public final class Rejoin implements AutoCloseable {
 
   /** Returns the {@code docker info} warning about a trial restore or a refused one. */
   Optional<String> warning() {
-    return home.identity()
+    return dataDirectory
+        .identity()
         .flatMap(
             self ->
                 self.rehearsal()
@@ -231,10 +232,11 @@ public final class Rejoin implements AutoCloseable {
   }
 
   private NodeIdentity self() {
-    if (home.isLocked()) {
+    if (dataDirectory.isLocked()) {
       throw new RejectedException(Rejection.unavailable(LocalSwarm.IS_LOCKED));
     }
-    return home.identity()
+    return dataDirectory
+        .identity()
         .orElseThrow(
             () -> new RejectedException(Rejection.unavailable("This node is not part of a swarm")));
   }

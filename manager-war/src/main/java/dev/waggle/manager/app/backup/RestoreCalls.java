@@ -6,7 +6,7 @@ import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.membership.backup.BackupCommands;
 import dev.waggle.manager.core.membership.backup.CallList;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
@@ -109,7 +109,7 @@ public final class RestoreCalls implements AutoCloseable {
               .flatMap(one -> one.bookkeeping().clusterAddr().stream());
       detectOldLeader(client, node, Stream.concat(oldManagers, managersOf(client, refusing)));
     } finally {
-      boolean awaited = absent.stream().anyMatch(NodeStanding::mustRejoin);
+      boolean awaited = absent.stream().anyMatch(NodeConditions::mustRejoin);
       dueNanos =
           System.nanoTime()
               + TimeUnit.SECONDS.toNanos(awaited ? FAST_RETRY_SECONDS : SLOW_RETRY_SECONDS);

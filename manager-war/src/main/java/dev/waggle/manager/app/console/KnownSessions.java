@@ -123,8 +123,8 @@ public final class KnownSessions implements ConsoleUsers {
     distrustedIds = Set.copyOf(ids);
   }
 
-  Caller.Person person(ConsoleSession session) {
-    return new Caller.Person(
+  Caller.ConsoleUser consoleUser(ConsoleSession session) {
+    return new Caller.ConsoleUser(
         session.name(), session.role(), session.id(), hostname, isLocal(session.id()));
   }
 
@@ -146,23 +146,23 @@ public final class KnownSessions implements ConsoleUsers {
   }
 
   @Override
-  public Optional<Caller.Person> identify(String cookie, String key) {
+  public Optional<Caller.ConsoleUser> identify(String cookie, String key) {
     Optional<String> proof = Optional.of(Secrets.proof(cookie, key));
     return all()
         .filter(session -> session.proofHash().equals(proof))
         .filter(session -> !distrustedIds.contains(session.key()))
         .findFirst()
-        .map(this::person);
+        .map(this::consoleUser);
   }
 
   @Override
-  public boolean isValid(Caller.Person person) {
-    return find(person.session())
+  public boolean isValid(Caller.ConsoleUser consoleUser) {
+    return find(consoleUser.session())
         .filter(
             one ->
                 one.isOpened()
-                    && one.name().equals(person.name())
-                    && one.role().includes(person.role()))
+                    && one.name().equals(consoleUser.name())
+                    && one.role().includes(consoleUser.role()))
         .isPresent();
   }
 

@@ -182,7 +182,7 @@ public final class LoginService implements ConsoleLogins {
           .leader()
           .accept(
               new SessionChange.Open(
-                  link.id(), proof, sessions.person(link).actor().orElseThrow()));
+                  link.id(), proof, sessions.consoleUser(link).actor().orElseThrow()));
       session = awaitApplied(link.id(), ConsoleSession::isOpened);
     }
     return new Opened(

@@ -5,7 +5,7 @@ import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.images.Images;
 import dev.waggle.manager.adapter.images.BlobStore;
 import dev.waggle.manager.adapter.images.LayerFiles;
-import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.adapter.node.DataDirectory;
 import dev.waggle.manager.adapter.rest.RejectionMapper;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.manager.PeerHttp;
@@ -42,28 +42,28 @@ import java.util.function.UnaryOperator;
 public final class ImageStore implements Images, AutoCloseable {
   private static final long CHECK_MILLIS = 10;
 
-  private final NodeHome home;
+  private final DataDirectory dataDirectory;
   private final CurrentManager manager;
   private final UnaryOperator<String> qualifyActor;
   private final BlobStore store;
   private final Optional<EngineSource> engine;
   private final ImagePeers peers;
-  private final CopyKeeper keeper;
+  private final CopyReconciler reconciler;
   private final KeptFiles kept = new KeptFiles();
 
   public ImageStore(
-      NodeHome home,
+      DataDirectory dataDirectory,
       Optional<Path> engine,
       CurrentManager manager,
       PeerHttp http,
       UnaryOperator<String> qualifyActor) {
-    this.home = home;
+    this.dataDirectory = dataDirectory;
     this.manager = manager;
     this.qualifyActor = qualifyActor;
-    this.store = new BlobStore(home.directory().resolve("images"));
+    this.store = new BlobStore(dataDirectory.directory().resolve("images"));
     this.engine = engine.map(socket -> new EngineSource(socket, store));
     this.peers = new ImagePeers(manager, http);
-    this.keeper = new CopyKeeper(store, kept, manager, peers, home::identity);
+    this.reconciler = new CopyReconciler(store, kept, manager, peers, dataDirectory::identity);
   }
 
   public ImageFiles files() {
@@ -71,7 +71,7 @@ public final class ImageStore implements Images, AutoCloseable {
   }
 
   public void start() {
-    keeper.start();
+    reconciler.start();
   }
 
   @Override
@@ -82,7 +82,10 @@ public final class ImageStore implements Images, AutoCloseable {
     try {
       ClusterState state = manager.stale();
       NodeId self =
-          home.identity().orElseThrow(() -> new Refusal(503, LocalSwarm.IN_NO_SWARM)).nodeId();
+          dataDirectory
+              .identity()
+              .orElseThrow(() -> new Refusal(503, LocalSwarm.IN_NO_SWARM))
+              .nodeId();
       String name = repository(source, repository);
       Optional<Rejection> refusal = ImageCommands.refusal(state, name, self);
       if (refusal.isPresent()) {
@@ -107,14 +110,14 @@ public final class ImageStore implements Images, AutoCloseable {
       throw new Refusal(500, "cannot store " + source + ": " + e.getMessage());
     } finally {
       lock.unlock();
-      keeper.wake();
+      reconciler.wake();
     }
   }
 
   @Override
   public OptionalLong freeBytes() {
     return manager.localState().isPresent()
-        ? DiskSpace.free(home.directory())
+        ? DiskSpace.free(dataDirectory.directory())
         : OptionalLong.empty();
   }
 
@@ -223,20 +226,21 @@ public final class ImageStore implements Images, AutoCloseable {
         .filter(image -> image.content().blobs().contains(blob))
         .anyMatch(
             image ->
-                home.identity()
+                dataDirectory
+                    .identity()
                     .filter(self -> image.holders().contains(self.nodeId()))
                     .isPresent())) {
-      keeper.wake();
+      reconciler.wake();
     }
   }
 
   @Override
   public CopyStatus copyStatus(String name) {
-    return keeper.status(name);
+    return reconciler.status(name);
   }
 
   @Override
   public void close() {
-    keeper.close();
+    reconciler.close();
   }
 }

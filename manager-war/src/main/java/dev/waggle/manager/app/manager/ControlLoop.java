@@ -3,10 +3,10 @@ package dev.waggle.manager.app.manager;
 import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.agents.dispatch.ProbeRequest;
 import dev.waggle.manager.core.agents.dispatch.ProbeResult;
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
-import dev.waggle.manager.core.agents.dispatch.UnreadBeats;
+import dev.waggle.manager.core.agents.dispatch.UnreadHeartbeats;
 import dev.waggle.manager.core.agents.dispatch.WriteBudget;
 import dev.waggle.manager.core.agents.nettable.SwarmThrottle;
 import dev.waggle.manager.core.leader.ClusterClock;
@@ -60,7 +60,7 @@ final class ControlLoop implements AutoCloseable {
   private static final int BATCH = 1_024;
 
   /** Batches heartbeats in a large swarm, because waking up costs more than handling one. */
-  private static final long BEATS_READ_EVERY_MILLIS = 50;
+  private static final long HEARTBEATS_READ_EVERY_MILLIS = 50;
 
   /** The pause after a fault, which may recur until another manager leads. */
   private static final long AFTER_FAULT_MILLIS = 100;
@@ -87,7 +87,7 @@ final class ControlLoop implements AutoCloseable {
   private final Leader leader;
   private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
 
-  private final UnreadBeats unreadBeats = new UnreadBeats(); // guarded by itself
+  private final UnreadHeartbeats unreadHeartbeats = new UnreadHeartbeats(); // guarded by itself
 
   /** Whether a turn is already scheduled to process the unread heartbeats. */
   private final AtomicBoolean readScheduled = new AtomicBoolean();
@@ -95,7 +95,7 @@ final class ControlLoop implements AutoCloseable {
   private final Thread thread;
   private long nextTurnMillis;
   private long readAtMillis = Long.MAX_VALUE;
-  private volatile SortedMap<NodeId, ShownStatus> liveStatuses = new TreeMap<>();
+  private volatile SortedMap<NodeId, LiveStatus> liveStatuses = new TreeMap<>();
   private volatile UsageSnapshot usage = UsageSnapshot.NONE;
   private volatile long highestEpoch;
   private volatile long lastTurnMillis;
@@ -143,7 +143,7 @@ final class ControlLoop implements AutoCloseable {
   }
 
   /** Returns the nodes' live statuses that differ from the stored ones, as of the last turn. */
-  SortedMap<NodeId, ShownStatus> liveStatuses() {
+  SortedMap<NodeId, LiveStatus> liveStatuses() {
     return liveStatuses;
   }
 
@@ -235,26 +235,29 @@ final class ControlLoop implements AutoCloseable {
    * its stream.
    */
   void heartbeat(
-      NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.HeartbeatResult> answer) {
+      NodeId node,
+      SessionId session,
+      Heartbeat heartbeat,
+      Consumer<Dispatcher.HeartbeatResult> answer) {
     if (isLargeSwarm) {
-      queueHeartbeat(node, session, beat, true);
+      queueHeartbeat(node, session, heartbeat, true);
       answer.accept(Dispatcher.HeartbeatResult.ACCEPTED);
     } else {
       post(
           () -> {
-            readBeats(); // keep the order of arrival
-            answer.accept(leader.heartbeat(node, session, beat, clock.millis()));
+            readHeartbeats(); // keep the order of arrival
+            answer.accept(leader.heartbeat(node, session, heartbeat, clock.millis()));
           });
     }
   }
 
   /** Queues a heartbeat for the next turn, and schedules that turn if it reports a change. */
-  void queueHeartbeat(NodeId node, SessionId session, Heartbeat beat, boolean hasChanges) {
-    synchronized (unreadBeats) {
-      unreadBeats.add(node, session, beat, processMillis());
+  void queueHeartbeat(NodeId node, SessionId session, Heartbeat heartbeat, boolean hasChanges) {
+    synchronized (unreadHeartbeats) {
+      unreadHeartbeats.add(node, session, heartbeat, processMillis());
     }
     if (hasChanges && !readScheduled.getAndSet(true)) {
-      post(() -> readAtMillis = clock.millis() + (isLargeSwarm ? BEATS_READ_EVERY_MILLIS : 0));
+      post(() -> readAtMillis = clock.millis() + (isLargeSwarm ? HEARTBEATS_READ_EVERY_MILLIS : 0));
     }
   }
 
@@ -290,13 +293,13 @@ final class ControlLoop implements AutoCloseable {
       readAtMillis = Long.MAX_VALUE;
       readScheduled.set(false);
     }
-    readBeats();
+    readHeartbeats();
   }
 
-  private void readBeats() {
-    Collection<UnreadBeats.Unread> unread;
-    synchronized (unreadBeats) {
-      unread = unreadBeats.drain();
+  private void readHeartbeats() {
+    Collection<UnreadHeartbeats.Unread> unread;
+    synchronized (unreadHeartbeats) {
+      unread = unreadHeartbeats.drain();
     }
     leader.heartbeats(unread, processMillis(), clock.millis());
   }

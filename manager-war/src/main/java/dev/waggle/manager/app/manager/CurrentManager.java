@@ -7,7 +7,7 @@ import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher;
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.agents.dispatch.WriteBudget;
 import dev.waggle.manager.core.leader.Leader;
 import dev.waggle.manager.core.membership.cluster.FormerManagers;
@@ -120,8 +120,8 @@ public final class CurrentManager
   }
 
   /** Stores the managers' last polled conditions, for {@link #whyNoLeader}. */
-  public void setSurvey(List<NoLeaderAdvice.Voter> managers) {
-    runtime.ifPresent(running -> running.setSurvey(managers));
+  public void setPolledManagers(List<NoLeaderAdvice.Voter> managers) {
+    runtime.ifPresent(running -> running.setPolledManagers(managers));
   }
 
   /** Triggers a reconciliation of the Raft voters with the managers in the state. */
@@ -315,7 +315,7 @@ public final class CurrentManager
   }
 
   @Override
-  public SortedMap<NodeId, ShownStatus> liveStatuses() {
+  public SortedMap<NodeId, LiveStatus> liveStatuses() {
     return runtime.map(running -> running.control().liveStatuses()).orElseGet(TreeMap::new);
   }
 
@@ -351,17 +351,21 @@ public final class CurrentManager
   /** Handles a node's heartbeat. Only the leader has sessions. */
   @Override
   public void receive(
-      NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.HeartbeatResult> answer) {
+      NodeId node,
+      SessionId session,
+      Heartbeat heartbeat,
+      Consumer<Dispatcher.HeartbeatResult> answer) {
     leaderLoop()
         .ifPresentOrElse(
-            control -> control.heartbeat(node, session, beat, answer),
+            control -> control.heartbeat(node, session, heartbeat, answer),
             () -> answer.accept(Dispatcher.HeartbeatResult.NO_SESSION));
   }
 
   @Override
-  public boolean receiveOneWay(NodeId node, SessionId session, Heartbeat beat, boolean hasChanges) {
+  public boolean receiveOneWay(
+      NodeId node, SessionId session, Heartbeat heartbeat, boolean hasChanges) {
     Optional<ControlLoop> control = leaderLoop();
-    control.ifPresent(loop -> loop.queueHeartbeat(node, session, beat, hasChanges));
+    control.ifPresent(loop -> loop.queueHeartbeat(node, session, heartbeat, hasChanges));
     return control.isPresent();
   }
 

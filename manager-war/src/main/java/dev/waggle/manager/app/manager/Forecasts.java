@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.manager;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.leader.Forecast;
 import dev.waggle.manager.core.reading.forecast.Forecaster;
 import dev.waggle.manager.core.reading.forecast.Outage;
@@ -60,13 +60,13 @@ public final class Forecasts implements Forecaster {
     ClusterState state = manager.read();
     ControlLoop control =
         manager.leaderLoop().orElseThrow(() -> new RejectedException(LeaderErrors.NO_LEADER));
-    SortedMap<NodeId, ShownStatus> statuses = control.liveStatuses();
+    SortedMap<NodeId, LiveStatus> statuses = control.liveStatuses();
     long startNanos = processorNanos();
     return new Forecast(
         state,
         new Forecast.Environment(
             control.lastTurnContext(),
-            node -> ShownStatus.isReady(statuses, node),
+            node -> LiveStatus.isReady(statuses, node),
             ControlLoop.limits(),
             ControlLoop::entryBytes,
             EngineJson::fieldName,

@@ -2,8 +2,8 @@ package dev.waggle.manager.app.manager;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
-import dev.waggle.manager.core.agents.dispatch.ShownAnswer;
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatusAnswer;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Threads;
 import dev.waggle.protocol.ManagerAddress;
@@ -36,10 +36,10 @@ final class LeaderStatusCache {
 
   /** Queries a leader, and blocks. The result is empty if the query fails. */
   interface Fetcher {
-    Optional<Map<NodeId, ShownStatus>> fetch(ManagerAddress leader);
+    Optional<Map<NodeId, LiveStatus>> fetch(ManagerAddress leader);
   }
 
-  private record Cached(ManagerAddress leader, long atNanos, Map<NodeId, ShownStatus> nodes) {}
+  private record Cached(ManagerAddress leader, long atNanos, Map<NodeId, LiveStatus> nodes) {}
 
   private final Fetcher fetcher;
   private final LongSupplier nanos;
@@ -70,7 +70,8 @@ final class LeaderStatusCache {
         return peers
             .send(leader.addr(), Paths.LIVE_STATUS, TIMEOUT, HttpRequest.newBuilder())
             .filter(answer -> answer.status() == 200)
-            .map(answer -> EngineJson.api().fromJson(answer.body(), ShownAnswer.class).nodes());
+            .map(
+                answer -> EngineJson.api().fromJson(answer.body(), LiveStatusAnswer.class).nodes());
       } catch (IOException | MalformedJsonException e) {
         return Optional.empty();
       } catch (InterruptedException e) {
@@ -81,7 +82,7 @@ final class LeaderStatusCache {
   }
 
   /** Returns the leader's last answer; empty if it has expired or the leader's version is old. */
-  Map<NodeId, ShownStatus> of(ManagerAddress leader) {
+  Map<NodeId, LiveStatus> of(ManagerAddress leader) {
     Optional<CompletableFuture<?>> started = fetchIfDue(leader);
     if (started.isPresent() && freshEntry(leader).isEmpty()) {
       try {

@@ -1,6 +1,6 @@
 package dev.waggle.manager.app.manager;
 
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.reading.console.ServiceReport;
 import dev.waggle.manager.core.reading.console.ViewAnswer;
@@ -45,7 +45,7 @@ public final class LiveViews implements ViewSource {
   }
 
   @Override
-  public Map<NodeId, ShownStatus> liveStatuses() {
+  public Map<NodeId, LiveStatus> liveStatuses() {
     return current
         .remoteLeader()
         .map(leaderStatuses::of)
@@ -54,7 +54,7 @@ public final class LiveViews implements ViewSource {
 
   @Override
   public Moment now() {
-    Map<NodeId, ShownStatus> statuses = liveStatuses();
+    Map<NodeId, LiveStatus> statuses = liveStatuses();
     ManagerRuntime manager = current.manager();
     ClusterState state = manager.state();
     if (state.cluster().isEmpty()) {

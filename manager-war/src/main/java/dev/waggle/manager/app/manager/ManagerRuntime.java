@@ -65,7 +65,7 @@ public final class ManagerRuntime implements AutoCloseable {
   private volatile Instant leaderLostAt = Instant.now();
 
   private volatile Authors authors = Authors.NONE;
-  private volatile List<Voter> survey = List.of();
+  private volatile List<Voter> polledManagers = List.of();
   private volatile Optional<String> failure = Optional.empty();
 
   private ManagerRuntime(NodeId self, Watcher watcher, String raftId, GroupOpener opener) {
@@ -140,8 +140,8 @@ public final class ManagerRuntime implements AutoCloseable {
   }
 
   /** Stores the managers' last polled conditions. They are cleared when a leader is lost. */
-  void setSurvey(List<Voter> managers) {
-    survey = List.copyOf(managers);
+  void setPolledManagers(List<Voter> managers) {
+    polledManagers = List.copyOf(managers);
   }
 
   String whyNoLeader() {
@@ -150,17 +150,20 @@ public final class ManagerRuntime implements AutoCloseable {
         status.voters().stream().map(id -> voter(id, status)).toList(), self);
   }
 
-  /** Combines Raft's status, which is newer, with the survey, which has more detail. */
+  /**
+   * Combines Raft's status, which is newer, with the poll of the managers, which has more detail.
+   */
   private Voter voter(String raftId, RaftStatus status) {
     NodeId id = nodeOf(raftId);
     boolean reached = status.reachable().contains(raftId);
-    Optional<Voter> fromSurvey = survey.stream().filter(one -> one.id().equals(id)).findFirst();
+    Optional<Voter> fromPoll =
+        polledManagers.stream().filter(one -> one.id().equals(id)).findFirst();
     String name = NoLeaderAdvice.name(Optional.of(state()), id, clusterAddress(id));
     Voter found =
-        fromSurvey
+        fromPoll
             .filter(one -> !reached || !one.is(Condition.OFF, Condition.LOCKED))
             .orElseGet(() -> Voter.of(id, name, reached ? Condition.UNKNOWN : Condition.OFF));
-    return Optional.ofNullable(status.lost().get(raftId)).map(found::withCut).orElse(found);
+    return Optional.ofNullable(status.lost().get(raftId)).map(found::withLostRecord).orElse(found);
   }
 
   /** The managers as this one sees them. */
@@ -273,7 +276,7 @@ public final class ManagerRuntime implements AutoCloseable {
     public void leadership(Leadership next) {
       if (leader().isPresent()) {
         leaderLostAt = Instant.now();
-        survey = List.of();
+        polledManagers = List.of();
       }
       if (next instanceof Leadership.Leading leading) {
         LOG.log(Level.INFO, "this manager leads in term " + leading.term());

@@ -26,10 +26,10 @@ import dev.waggle.protocol.LockSetting;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.DiskIdentity;
 import dev.waggle.protocol.NodeIdentity.Listeners;
-import dev.waggle.protocol.NodeIdentity.Place;
 import dev.waggle.protocol.NodeIdentity.Stage;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -109,7 +109,7 @@ final class InitRequests {
 
   private NodeIdentity identity(Listeners listeners) {
     NodeId id = new NodeId(LeaderContext.randomId());
-    String raftId = RaftSeat.raftId(id, 1);
+    String raftId = RaftMembership.raftId(id, 1);
     return new NodeIdentity(
         NodeIdentity.FORMAT,
         id,
@@ -118,9 +118,11 @@ final class InitRequests {
         Stage.ISSUED,
         runtime.facts().freshEpoch(1),
         List.of(new ManagerAddress(id, listeners.advertise())),
-        Optional.of(new RaftSeat(raftId, List.of(new RaftSeat.Voter(raftId, listeners.raft())))),
+        Optional.of(
+            new RaftMembership(
+                raftId, List.of(new RaftMembership.Voter(raftId, listeners.raft())))),
         listeners,
-        Place.NONE);
+        DiskIdentity.NONE);
   }
 
   private NodeCredentials credentials(

@@ -1,6 +1,6 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.adapter.node.DataDirectory;
 import dev.waggle.manager.core.membership.lifecycle.NodeFacts;
 import dev.waggle.manager.core.membership.lifecycle.OpenLog;
 import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
@@ -17,14 +17,14 @@ import java.util.function.Supplier;
 final class LiveFacts implements NodeFacts {
   private static final int NONCE_BYTES = 16;
 
-  private final NodeHome home;
+  private final DataDirectory dataDirectory;
   private final Supplier<Optional<OpenLog>> log;
   private final InstantSource clock;
   private final SecureRandom random = new SecureRandom();
   private final long startNanos = System.nanoTime();
 
-  LiveFacts(NodeHome home, Supplier<Optional<OpenLog>> log, InstantSource clock) {
-    this.home = home;
+  LiveFacts(DataDirectory dataDirectory, Supplier<Optional<OpenLog>> log, InstantSource clock) {
+    this.dataDirectory = dataDirectory;
     this.log = log;
     this.clock = clock;
   }
@@ -53,27 +53,27 @@ final class LiveFacts implements NodeFacts {
 
   @Override
   public String directory() {
-    return home.directory().toString();
+    return dataDirectory.directory().toString();
   }
 
   @Override
   public Optional<NodeIdentity> identity() {
-    return home.identity();
+    return dataDirectory.identity();
   }
 
   @Override
   public Optional<String> identityLost() {
-    return home.identityLoss();
+    return dataDirectory.identityLoss();
   }
 
   @Override
   public Optional<PendingJoin> pendingJoin() {
-    return home.pendingJoin();
+    return dataDirectory.pendingJoin();
   }
 
   @Override
   public boolean isLocked() {
-    return home.isLocked();
+    return dataDirectory.isLocked();
   }
 
   @Override

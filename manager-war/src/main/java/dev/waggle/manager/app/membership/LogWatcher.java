@@ -5,7 +5,7 @@ import dev.waggle.manager.app.manager.MachineProbes;
 import dev.waggle.manager.app.manager.ManagerRuntime;
 import dev.waggle.manager.core.agents.dispatch.ProbeRequest;
 import dev.waggle.manager.core.agents.dispatch.ProbeResult;
-import dev.waggle.manager.core.membership.lifecycle.ManagerRoster;
+import dev.waggle.manager.core.membership.lifecycle.ManagerList;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.ObjectKind;
@@ -80,7 +80,7 @@ record LogWatcher(
       runtime
           .current()
           .localState()
-          .flatMap(state -> ManagerRoster.manager(state, request.node()))
+          .flatMap(state -> ManagerList.manager(state, request.node()))
           .ifPresent(manager -> probes.checkLocked(self, manager, request, result));
     }
   }

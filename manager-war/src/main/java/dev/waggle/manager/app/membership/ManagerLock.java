@@ -1,8 +1,8 @@
 package dev.waggle.manager.app.membership;
 
 import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.adapter.node.DataDirectory;
 import dev.waggle.manager.adapter.node.LockedGreeting;
-import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.app.admission.ReachabilityCheck;
 import dev.waggle.manager.app.manager.CurrentManager;
@@ -38,14 +38,14 @@ final class ManagerLock implements AutoCloseable {
           + " If \"docker swarm init\" printed no key, run \"docker swarm leave --force\" and"
           + " create the swarm again.";
 
-  private final NodeHome home;
+  private final DataDirectory dataDirectory;
   private final CurrentManager current;
   private final KeyFetches fetches = new KeyFetches();
   private Optional<ReachabilityCheck> greeter = Optional.empty();
   private volatile Optional<String> warning = Optional.empty();
 
-  ManagerLock(NodeHome home, CurrentManager current) {
-    this.home = home;
+  ManagerLock(DataDirectory dataDirectory, CurrentManager current) {
+    this.dataDirectory = dataDirectory;
     this.current = current;
   }
 
@@ -71,11 +71,11 @@ final class ManagerLock implements AutoCloseable {
                       self.nodeId(),
                       self.stage() != Stage.FORCING ? Optional.of(self.epoch()) : Optional.empty()),
                   Addressing.socketAddress(self.listeners().listen())));
-      warning = home.hasOnlyUnfetchedKey() ? Optional.of(NEVER_FETCHED) : Optional.empty();
+      warning = dataDirectory.hasOnlyUnfetchedKey() ? Optional.of(NEVER_FETCHED) : Optional.empty();
       LOG.log(
           Level.INFO,
           "this manager is locked; unlock it with: docker -H unix://"
-              + home.socket()
+              + dataDirectory.socket()
               + " swarm unlock");
     } catch (IOException e) {
       warn(
@@ -90,7 +90,7 @@ final class ManagerLock implements AutoCloseable {
    * @throws RejectedException with Docker's message if the node is not locked
    */
   void requireLocked() {
-    if (!home.isLocked()) {
+    if (!dataDirectory.isLocked()) {
       current.stale(); // throws if this node is not a manager
       throw new RejectedException(new ByEngine(EngineKind.CONFLICT, "swarm is not locked"));
     }
@@ -104,7 +104,7 @@ final class ManagerLock implements AutoCloseable {
     byte[] key =
         UnlockKeys.parse(input)
             .orElseThrow(() -> new RejectedException(Rejection.badParameter("invalid key string")));
-    if (!home.unlock(key)) {
+    if (!dataDirectory.unlock(key)) {
       LOG.log(
           Level.WARNING,
           "cannot unlock: wrong key. A manager that was offline during a key rotation needs"
@@ -126,7 +126,10 @@ final class ManagerLock implements AutoCloseable {
     try {
       replicated.ifPresent(setting -> syncSetting(setting, leads, isCaughtUp));
     } catch (RuntimeException e) {
-      if (replicated.flatMap(LockSetting::key).or(() -> home.lockSetting().key()).isEmpty()) {
+      if (replicated
+          .flatMap(LockSetting::key)
+          .or(() -> dataDirectory.lockSetting().key())
+          .isEmpty()) {
         LOG.log(Level.DEBUG, "cannot note that autolock is still off, retrying", e);
         return;
       }
@@ -159,15 +162,16 @@ final class ManagerLock implements AutoCloseable {
    * then writes its disk's setting to the state, and the others adopt the state's version.
    */
   private void syncSetting(LockSetting replicated, boolean leads, boolean isCaughtUp) {
-    LockSetting onDisk = home.lockSetting();
+    LockSetting onDisk = dataDirectory.lockSetting();
     boolean sameKey = onDisk.key().equals(replicated.key());
     boolean logRestored =
         (sameKey ? isCaughtUp : leads)
             && (onDisk.isAfter(replicated) || onDisk.index() > replicated.index());
     if (logRestored && !sameKey) {
       current.submit(Autolock.restore(onDisk));
-      current.stale().cluster().map(LockSetting::of).ifPresent(home::applyLockSetting);
-    } else if ((logRestored || replicated.isAfter(onDisk)) && home.applyLockSetting(replicated)) {
+      current.stale().cluster().map(LockSetting::of).ifPresent(dataDirectory::applyLockSetting);
+    } else if ((logRestored || replicated.isAfter(onDisk))
+        && dataDirectory.applyLockSetting(replicated)) {
       current.group().ifPresent(this::reencrypt);
     }
     warning = Optional.empty();
@@ -175,7 +179,7 @@ final class ManagerLock implements AutoCloseable {
 
   /** Re-encrypts the log in the background. The new unlock key is already in effect. */
   private void reencrypt(RaftGroup log) {
-    log.reseal(ManagerStart.cipher(home))
+    log.reseal(ManagerStart.cipher(dataDirectory))
         .exceptionally(
             failure -> {
               LOG.log(

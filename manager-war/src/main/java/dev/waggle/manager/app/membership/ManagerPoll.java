@@ -7,7 +7,7 @@ import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice;
 import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice.Condition;
 import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice.Voter;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Recovering;
-import dev.waggle.manager.core.membership.lifecycle.ManagerRoster;
+import dev.waggle.manager.core.membership.lifecycle.ManagerList;
 import dev.waggle.manager.core.membership.raft.RaftStatus;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
@@ -88,12 +88,12 @@ final class ManagerPoll implements AutoCloseable {
   }
 
   /** Returns the condition of all known managers, this one included. Blocks for up to 3 s. */
-  List<Voter> survey(NodeIdentity self, NodeRuntime runtime) throws InterruptedException {
+  List<Voter> pollAll(NodeIdentity self, NodeRuntime runtime) throws InterruptedException {
     Optional<ClusterState> state = runtime.current().localState();
     // Prefer the state, because the identity file lags behind it.
     List<ManagerAddress> others =
         Stream.concat(
-                state.stream().flatMap(snapshot -> ManagerRoster.of(snapshot).managers().stream()),
+                state.stream().flatMap(snapshot -> ManagerList.of(snapshot).managers().stream()),
                 self.managers().stream())
             .filter(manager -> !manager.nodeId().equals(self.nodeId()))
             .collect(
@@ -117,7 +117,7 @@ final class ManagerPoll implements AutoCloseable {
       EpochStatus epochStatus = epochStatuses.get(one);
       voters.add(
           epochStatus != null
-              ? Voter.of(one.nodeId(), name, epochStatus, self.epoch(), self.notOurs())
+              ? Voter.of(one.nodeId(), name, epochStatus, self.epoch(), self.foreignEpochs())
               : Voter.of(
                   one.nodeId(), name, locked.containsKey(one) ? Condition.LOCKED : Condition.OFF));
     }
@@ -141,7 +141,7 @@ final class ManagerPoll implements AutoCloseable {
         Optional.of(current.leaderNode().isPresent()),
         log.map(RaftStatus::lastTerm).orElse(0L),
         log.map(RaftStatus::lastIndex).orElse(0L),
-        self.notOurs(),
+        self.foreignEpochs(),
         caller
             .filter(node -> current.localState().filter(s -> s.wasRemoved(node)).isPresent())
             .isPresent(),

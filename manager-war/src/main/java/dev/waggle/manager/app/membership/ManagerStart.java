@@ -3,8 +3,8 @@ package dev.waggle.manager.app.membership;
 import dev.waggle.manager.adapter.history.HistoryFeed;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.node.Addressing;
-import dev.waggle.manager.adapter.node.HomeRefused;
-import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.adapter.node.DataDirectory;
+import dev.waggle.manager.adapter.node.DataDirectoryRefused;
 import dev.waggle.manager.adapter.node.RaftKeys;
 import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.adapter.raft.RaftConfig;
@@ -22,7 +22,7 @@ import dev.waggle.manager.core.membership.raft.StoredSnapshot;
 import dev.waggle.manager.core.reading.history.HistoryLine;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.protocol.NodeIdentity;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -37,24 +37,24 @@ final class ManagerStart implements AutoCloseable {
   private static final Duration SOLE_JOIN_TIMEOUT = Duration.ofMillis(300);
 
   private final NodeRuntime runtime;
-  private final NodeHome home;
+  private final DataDirectory dataDirectory;
   private final HistoryProjector history;
-  private final Optional<String> acceptCut;
+  private final Optional<String> acceptedLostRecord;
   private final Runnable stateChanged;
   private final MachineProbes probes;
 
   /**
-   * @param acceptCut the value of {@code --accept-cut}; see {@link RaftConfig}
+   * @param acceptedLostRecord the value of {@code --accept-cut}; see {@link RaftConfig}
    */
   ManagerStart(
       NodeRuntime runtime,
       HistoryProjector history,
-      Optional<String> acceptCut,
+      Optional<String> acceptedLostRecord,
       Runnable stateChanged) {
     this.runtime = runtime;
-    this.home = runtime.home();
+    this.dataDirectory = runtime.dataDirectory();
     this.history = history;
-    this.acceptCut = acceptCut;
+    this.acceptedLostRecord = acceptedLostRecord;
     this.stateChanged = stateChanged;
     this.probes = new MachineProbes(runtime.peers());
   }
@@ -70,18 +70,18 @@ final class ManagerStart implements AutoCloseable {
         .current()
         .setRuntime(
             mode == LogStart.FORCED
-                ? ManagerRuntime.force(self.nodeId(), config, cipher(home), watcher)
-                : ManagerRuntime.open(self.nodeId(), config, cipher(home), watcher));
+                ? ManagerRuntime.force(self.nodeId(), config, cipher(dataDirectory), watcher)
+                : ManagerRuntime.open(self.nodeId(), config, cipher(dataDirectory), watcher));
     events.onReplayDone();
   }
 
   private RaftConfig config(NodeIdentity self, boolean mayHaveNoLog) {
-    RaftSeat member = self.raftMember().orElseThrow();
+    RaftMembership member = self.raftMember().orElseThrow();
     InetSocketAddress bind = Addressing.socketAddress(self.listeners().raft());
     return new RaftConfig(
-        home.raftDirectory(),
+        dataDirectory.raftDirectory(),
         member.raftId(),
-        member.voters().stream().map(RaftSeat.Voter::raftId).toList(),
+        member.voters().stream().map(RaftMembership.Voter::raftId).toList(),
         bind,
         Stream.concat(addresses(member.voters()).stream(), Stream.of(bind)).distinct().toList(),
         RaftConfig.group(self.clusterId(), self.epoch()),
@@ -89,7 +89,7 @@ final class ManagerStart implements AutoCloseable {
         member.isAlone()
             ? RaftTuning.DEFAULT.withJoinTimeout(SOLE_JOIN_TIMEOUT)
             : RaftTuning.DEFAULT,
-        acceptCut,
+        acceptedLostRecord,
         mayHaveNoLog);
   }
 
@@ -111,19 +111,19 @@ final class ManagerStart implements AutoCloseable {
                         .refusesOnRaftPort(peerCert, current.leaderNode().isPresent()));
   }
 
-  void connect(List<RaftSeat.Voter> voters) {
+  void connect(List<RaftMembership.Voter> voters) {
     runtime.current().group().ifPresent(group -> group.updateManagers(addresses(voters)));
   }
 
-  private static List<InetSocketAddress> addresses(List<RaftSeat.Voter> voters) {
+  private static List<InetSocketAddress> addresses(List<RaftMembership.Voter> voters) {
     return voters.stream().map(voter -> Addressing.socketAddress(voter.addr())).toList();
   }
 
   /** Creates a log that begins with this state, and has one voter. */
   void createLog(String raftId, ClusterState state) {
-    LogCipher cipher = cipher(home);
+    LogCipher cipher = cipher(dataDirectory);
     try (ChecksummedLog log =
-        ChecksummedLog.open(DirectoryFiles.open(home.raftDirectory()), cipher)) {
+        ChecksummedLog.open(DirectoryFiles.open(dataDirectory.raftDirectory()), cipher)) {
       log.vote(state.appliedTerm(), Optional.empty());
       log.install(
           new StoredSnapshot(
@@ -132,14 +132,15 @@ final class ManagerStart implements AutoCloseable {
               List.of(raftId),
               () -> EntryCodec.encode(state.snapshot())));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write the Raft log in " + home.raftDirectory(), e);
+      throw new UncheckedIOException(
+          "cannot write the Raft log in " + dataDirectory.raftDirectory(), e);
     }
   }
 
-  static LogCipher cipher(NodeHome home) {
+  static LogCipher cipher(DataDirectory dataDirectory) {
     try {
-      return LogCipher.of(RaftKeys.byNumber(home.raftKey()));
-    } catch (HomeRefused e) {
+      return LogCipher.of(RaftKeys.byNumber(dataDirectory.raftKey()));
+    } catch (DataDirectoryRefused e) {
       throw new DamagedLogException(String.valueOf(e.getMessage()), e);
     }
   }

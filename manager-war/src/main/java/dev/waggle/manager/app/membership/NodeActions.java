@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.membership;
 
+import dev.waggle.manager.adapter.node.DataDirectory;
 import dev.waggle.manager.adapter.node.LogBackup;
-import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.ConnectManagers;
@@ -35,7 +35,7 @@ final class NodeActions {
   private static final Logger LOG = System.getLogger(NodeActions.class.getName());
 
   private final NodeRuntime runtime;
-  private final NodeHome home;
+  private final DataDirectory dataDirectory;
   private final ManagerStart logs;
   private final JoinRequests joins;
   private final Steps steps;
@@ -43,11 +43,11 @@ final class NodeActions {
 
   NodeActions(NodeRuntime runtime, ManagerStart logs, JoinRequests joins, Steps steps) {
     this.runtime = runtime;
-    this.home = runtime.home();
+    this.dataDirectory = runtime.dataDirectory();
     this.logs = logs;
     this.joins = joins;
     this.steps = steps;
-    this.backup = new LogBackup(home.raftDirectory());
+    this.backup = new LogBackup(dataDirectory.raftDirectory());
   }
 
   void perform(NodeAction action) {
@@ -60,18 +60,18 @@ final class NodeActions {
 
   private void changeMembership(NodeAction action) {
     if (action instanceof SaveJoin save) {
-      home.save(save.join());
+      dataDirectory.save(save.join());
     } else if (action instanceof Install install) {
-      home.install(install.identity(), install.credentials(), install.lock());
+      dataDirectory.install(install.identity(), install.credentials(), install.lock());
     } else if (action instanceof Save save) {
-      home.save(save.identity());
+      dataDirectory.save(save.identity());
     } else if (action instanceof SaveRenewed save) {
-      home.replace(save.identity(), save.credentials());
+      dataDirectory.replace(save.identity(), save.credentials());
       runtime.switchCertificate(save.credentials());
     } else if (action instanceof SaveRole save) {
-      home.replaceAndDropLog(save.identity(), save.credentials(), save.lock());
+      dataDirectory.replaceAndDropLog(save.identity(), save.credentials(), save.lock());
     } else if (action instanceof Wipe) {
-      home.wipe();
+      dataDirectory.wipe();
     } else if (action instanceof OpenKeys open) {
       runtime.lock().unlock(open.key());
     } else if (action instanceof FollowAutolock) {
@@ -89,7 +89,7 @@ final class NodeActions {
     } else if (action instanceof CopyLog copyLog) {
       backup.save(copyLog.identity());
     } else if (action instanceof PutLogBack) {
-      backup.restore().ifPresent(home::save);
+      backup.restore().ifPresent(dataDirectory::save);
       backup.drop();
     } else if (action instanceof DropLogCopy) {
       backup.drop();
@@ -129,7 +129,10 @@ final class NodeActions {
 
   private void setLogAside() {
     String movedTo =
-        home.setRaftAside(Instant.now()).map(Path::toString).orElse("(nothing was left to move)");
+        dataDirectory
+            .setRaftAside(Instant.now())
+            .map(Path::toString)
+            .orElse("(nothing was left to move)");
     LOG.log(
         Level.WARNING,
         "moved the Raft log to " + movedTo + "; requesting a copy from the other managers");

@@ -4,7 +4,7 @@ import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.history.HistoryProjector;
-import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.adapter.node.DataDirectory;
 import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.ReloadableTls;
@@ -63,9 +63,10 @@ public final class NodeMembership implements AutoCloseable {
    * The node's command-line options that concern membership.
    *
    * @param join carried out if the data directory holds no membership
-   * @param acceptCut the name of the log's damaged last record that is accepted as lost, or true
+   * @param acceptedLostRecord the name of the log's damaged last record that is accepted as lost,
+   *     or true
    */
-  public record Options(Optional<SwarmJoinRequest> join, Optional<String> acceptCut) {}
+  public record Options(Optional<SwarmJoinRequest> join, Optional<String> acceptedLostRecord) {}
 
   /**
    * Creates the parts, without opening ports or starting threads.
@@ -75,14 +76,14 @@ public final class NodeMembership implements AutoCloseable {
    * @param clock used to check the validity of certificates
    */
   public NodeMembership(
-      NodeHome home,
+      DataDirectory dataDirectory,
       NodeAddresses addresses,
       Supplier<Gate> gate,
       HistoryProjector history,
       Steps steps,
       Options options,
       InstantSource clock) {
-    this.runtime = new NodeRuntime(home, gate, clock, this::restoreWarnings);
+    this.runtime = new NodeRuntime(dataDirectory, gate, clock, this::restoreWarnings);
     this.admission = new LeaderAdmission(runtime);
     this.clients =
         new RemoteClients(
@@ -90,8 +91,9 @@ public final class NodeMembership implements AutoCloseable {
             runtime::activeCertificate,
             clock,
             runtime.externalCa().signer(),
-            home.directory());
-    this.logs = new ManagerStart(runtime, history, options.acceptCut(), this::stateChanged);
+            dataDirectory.directory());
+    this.logs =
+        new ManagerStart(runtime, history, options.acceptedLostRecord(), this::stateChanged);
     JoinClient client = new JoinClient(clock, CALL_TIMEOUT);
     this.poll =
         new ManagerPoll(manager -> client.epochStatus(runtime.currentTls(), manager.addr()));
@@ -105,7 +107,7 @@ public final class NodeMembership implements AutoCloseable {
     this.backups =
         new Backups(
             lifecycle.restorer(new RestoreRequests(runtime, addresses, poll)),
-            new Rejoin(home, new RejoinOwner()),
+            new Rejoin(dataDirectory, new RejoinOwner()),
             new RestoreCalls(runtime.current(), runtime::identity, runtime::currentTls));
   }
 

@@ -12,19 +12,19 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AskToJoin;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.CheckDisk;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ConfiguredJoin;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Epochs;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveSeat;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.JoinVoters;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveVoters;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LockedManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.MachineAddresses;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewSeat;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewRaftId;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextKey;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.PollManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReportAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.RoleHint;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Submit;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.AgentDirectory;
@@ -44,7 +44,7 @@ final class NodeQueries implements NodeLoop.Answers {
   private final NodeAddresses addresses;
   private final JoinRequests joins;
   private final ManagerPoll poll;
-  private final SeatClient seats;
+  private final VoterClient voterClient;
   private final RenewalClient renewals;
   private final Path data;
   private final AgentDirectory agent;
@@ -62,9 +62,10 @@ final class NodeQueries implements NodeLoop.Answers {
     this.addresses = addresses;
     this.joins = joins;
     this.poll = poll;
-    this.seats = new SeatClient(runtime.peers(), runtime.current()::thisNodeLeads, admission);
+    this.voterClient =
+        new VoterClient(runtime.peers(), runtime.current()::thisNodeLeads, admission);
     this.renewals = new RenewalClient(runtime, admission);
-    this.data = runtime.home().directory();
+    this.data = runtime.dataDirectory().directory();
     this.agent = new AgentDirectory(data);
   }
 
@@ -108,15 +109,15 @@ final class NodeQueries implements NodeLoop.Answers {
   }
 
   private Object handleManagerQuery(NodeQuery<?> query) throws InterruptedException {
-    if (query instanceof TakeSeat q) {
-      return q.answer(seats.becomeVoter(q.self()));
-    } else if (query instanceof LeaveSeat q) {
-      return q.answer(seats.leaveVoters(q.self()));
-    } else if (query instanceof NewSeat q) {
-      return q.answer(seats.readmit(q.self()));
+    if (query instanceof JoinVoters q) {
+      return q.answer(voterClient.becomeVoter(q.self()));
+    } else if (query instanceof LeaveVoters q) {
+      return q.answer(voterClient.leaveVoters(q.self()));
+    } else if (query instanceof NewRaftId q) {
+      return q.answer(voterClient.readmit(q.self()));
     } else if (query instanceof ReportAddresses q) {
       return q.answer(
-          seats.reportAddresses(
+          voterClient.reportAddresses(
               q.self(), new AddressChange(q.listeners().advertise(), q.listeners().raft())));
     } else if (query instanceof Submit q) {
       runtime.current().submitInitial(q.command());
@@ -125,9 +126,9 @@ final class NodeQueries implements NodeLoop.Answers {
       return q.answer(poll.epochStatuses(q.managers(), q.beforeForce()));
     } else if (query instanceof LockedManagers q) {
       return q.answer(poll.findLocked(q.managers(), q.beforeForce()));
-    } else if (query instanceof SurveyManagers q) {
-      List<NoLeaderAdvice.Voter> voters = poll.survey(q.self(), runtime);
-      runtime.current().setSurvey(voters);
+    } else if (query instanceof PollManagers q) {
+      List<NoLeaderAdvice.Voter> voters = poll.pollAll(q.self(), runtime);
+      runtime.current().setPolledManagers(voters);
       return q.answer(voters);
     }
     throw new AssertionError("unreachable: " + query);

@@ -3,7 +3,7 @@ package dev.waggle.manager.app.membership;
 import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.node.Addressing;
-import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.adapter.node.DataDirectory;
 import dev.waggle.manager.adapter.security.ExpiredCertificateRule;
 import dev.waggle.manager.adapter.security.ExternalSigner;
 import dev.waggle.manager.adapter.security.IssuedCertificates;
@@ -44,7 +44,7 @@ import javax.net.ssl.SSLContext;
 final class NodeRuntime implements AdmittingNode {
   private static final long BIND_SECONDS = 30;
 
-  private final NodeHome home;
+  private final DataDirectory dataDirectory;
   private final Supplier<Gate> gate;
   private final InstantSource clock;
   private final NodeFacts facts;
@@ -66,19 +66,19 @@ final class NodeRuntime implements AdmittingNode {
    * @param clock used to check the validity of certificates
    */
   NodeRuntime(
-      NodeHome home,
+      DataDirectory dataDirectory,
       Supplier<Gate> gate,
       InstantSource clock,
       Supplier<List<String>> restoreWarnings) {
-    this.home = home;
+    this.dataDirectory = dataDirectory;
     this.gate = gate;
     this.clock = clock;
     this.restoreWarnings = restoreWarnings;
-    this.status = LocalStatus.atStart(home.identity());
-    this.facts = new LiveFacts(home, () -> current().openLog(), clock);
+    this.status = LocalStatus.atStart(dataDirectory.identity());
+    this.facts = new LiveFacts(dataDirectory, () -> current().openLog(), clock);
     this.current = new CurrentManager(this::status, facts);
-    this.lock = new ManagerLock(home, current);
-    this.space = new SpaceWatch(home.directory(), current);
+    this.lock = new ManagerLock(dataDirectory, current);
+    this.space = new SpaceWatch(dataDirectory.directory(), current);
     this.events = new EventJournal(clock);
     this.externalCa =
         new ExternalCaWatch(
@@ -107,8 +107,8 @@ final class NodeRuntime implements AdmittingNode {
     return facts;
   }
 
-  NodeHome home() {
-    return home;
+  DataDirectory dataDirectory() {
+    return dataDirectory;
   }
 
   EventJournal events() {
@@ -168,12 +168,13 @@ final class NodeRuntime implements AdmittingNode {
 
   @Override
   public Optional<NodeCredentials> credentials() {
-    return home.credentials();
+    return dataDirectory.credentials();
   }
 
   NodeCredentials requireCredentials() {
     return credentials()
-        .orElseThrow(() -> new IllegalStateException("no certificate in " + home.directory()));
+        .orElseThrow(
+            () -> new IllegalStateException("no certificate in " + dataDirectory.directory()));
   }
 
   /** The certificate on disk. */

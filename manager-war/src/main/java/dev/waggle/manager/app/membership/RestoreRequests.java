@@ -14,7 +14,7 @@ import dev.waggle.manager.core.membership.backup.Rehearsal;
 import dev.waggle.manager.core.membership.backup.RestoredState;
 import dev.waggle.manager.core.membership.cluster.EpochRule;
 import dev.waggle.manager.core.membership.cluster.NewNode;
-import dev.waggle.manager.core.membership.lifecycle.ManagerRoster;
+import dev.waggle.manager.core.membership.lifecycle.ManagerList;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Install;
 import dev.waggle.manager.core.membership.lifecycle.NodeRequest;
 import dev.waggle.manager.core.reading.lists.ImageList;
@@ -39,7 +39,7 @@ import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Listeners;
 import dev.waggle.protocol.NodeIdentity.Stage;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -213,7 +213,7 @@ final class RestoreRequests {
 
   private static NodeIdentity identity(
       ClusterState state, NodeId id, Epoch epoch, Listeners listeners) {
-    ManagerRoster roster = ManagerRoster.of(state);
+    ManagerList managerList = ManagerList.of(state);
     return new NodeIdentity(
         NodeIdentity.FORMAT,
         id,
@@ -221,10 +221,10 @@ final class RestoreRequests {
         Role.MANAGER,
         Stage.ISSUED,
         epoch,
-        roster.managers(),
-        Optional.of(new RaftSeat(roster.voters().get(0).raftId(), roster.voters())),
+        managerList.managers(),
+        Optional.of(new RaftMembership(managerList.voters().get(0).raftId(), managerList.voters())),
         listeners,
-        NodeIdentity.Place.NONE);
+        NodeIdentity.DiskIdentity.NONE);
   }
 
   private static NodeRequest.CreateSwarm createRequest(

@@ -121,7 +121,7 @@ final class MoveDriver {
         throw new RejectedException(
             Rejection.conflict(
                 "%s is gone from %s: see \"waggle volume ls\""
-                    .formatted(data.shown(), plan.from().displayName())));
+                    .formatted(data.kindAndName(), plan.from().displayName())));
       }
     }
     totalBytes = estimate.bytes();

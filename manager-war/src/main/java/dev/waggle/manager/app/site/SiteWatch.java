@@ -1,9 +1,9 @@
 package dev.waggle.manager.app.site;
 
 import dev.waggle.manager.core.reading.site.Answer;
-import dev.waggle.manager.core.reading.site.SiteBoard;
-import dev.waggle.manager.core.reading.site.SiteBoard.Probe;
 import dev.waggle.manager.core.reading.site.SiteSource;
+import dev.waggle.manager.core.reading.site.SiteTracker;
+import dev.waggle.manager.core.reading.site.SiteTracker.Probe;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.site.SiteStatus;
@@ -18,7 +18,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Sends the requests that the {@link SiteBoard} asks for. It needs no leader. */
+/** Sends the requests that the {@link SiteTracker} asks for. It needs no leader. */
 public final class SiteWatch implements SiteSource, AutoCloseable {
   private static final Logger LOG = System.getLogger(SiteWatch.class.getName());
   private static final long TICK_MILLIS = 1_000;
@@ -28,7 +28,7 @@ public final class SiteWatch implements SiteSource, AutoCloseable {
   private static final long CHECK_WAIT_MILLIS = 1_000;
 
   private final Supplier<Optional<ClusterState>> state;
-  private final SiteBoard board = new SiteBoard();
+  private final SiteTracker tracker = new SiteTracker();
   private final Thread thread = Threads.daemon("waggle-site-watch", this::run);
 
   /** Two pools, so that no deploy waits behind the regular requests to sites that hang. */
@@ -77,18 +77,18 @@ public final class SiteWatch implements SiteSource, AutoCloseable {
 
   private synchronized void tick() {
     update();
-    board.due(now()).forEach(probe -> regular.execute(() -> send(probe)));
+    tracker.due(now()).forEach(probe -> regular.execute(() -> send(probe)));
   }
 
   private void update() {
-    board.update(state.get().orElseGet(ClusterState::empty), now());
+    tracker.update(state.get().orElseGet(ClusterState::empty), now());
   }
 
   private void send(Probe probe) {
     long sent = now();
     Answer answer = SiteRequest.send(probe.site(), probe.port(), SiteRequest.TIMEOUT);
     synchronized (this) {
-      board.record(probe, sent, answer);
+      tracker.record(probe, sent, answer);
       notifyAll();
     }
   }
@@ -96,13 +96,13 @@ public final class SiteWatch implements SiteSource, AutoCloseable {
   @Override
   public synchronized List<SiteStatus> statuses() {
     update();
-    return board.statuses();
+    return tracker.statuses();
   }
 
   @Override
   public synchronized List<Long> replacedWhileDown(String stack) {
     update();
-    return board.replacedWhileDown(stack);
+    return tracker.replacedWhileDown(stack);
   }
 
   @Override
@@ -110,8 +110,8 @@ public final class SiteWatch implements SiteSource, AutoCloseable {
     long end = now() + CHECK_WAIT_MILLIS;
     while (true) {
       update();
-      board.due(stack, request, now()).forEach(probe -> urgent.execute(() -> send(probe)));
-      SiteCheck check = board.check(stack, request, now());
+      tracker.due(stack, request, now()).forEach(probe -> urgent.execute(() -> send(probe)));
+      SiteCheck check = tracker.check(stack, request, now());
       long left = end - now();
       if (left <= 0 || check.with(SiteCheck.Outcome.PENDING).isEmpty()) {
         return check;

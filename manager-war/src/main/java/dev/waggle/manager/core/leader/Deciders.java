@@ -2,9 +2,9 @@ package dev.waggle.manager.core.leader;
 
 import dev.waggle.manager.core.agents.dispatch.Dispatcher;
 import dev.waggle.manager.core.deciders.allocate.Allocator;
-import dev.waggle.manager.core.deciders.csi.VolumeKeeper;
+import dev.waggle.manager.core.deciders.csi.VolumeReconciler;
 import dev.waggle.manager.core.deciders.data.DataHints;
-import dev.waggle.manager.core.deciders.image.ImageKeeper;
+import dev.waggle.manager.core.deciders.image.ImageReaper;
 import dev.waggle.manager.core.deciders.orchestrator.ConstraintEnforcer;
 import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.MoveFence;
@@ -14,9 +14,9 @@ import dev.waggle.manager.core.deciders.orchestrator.ReplicatedOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.StrandedTasks;
 import dev.waggle.manager.core.deciders.policy.Autoscaler;
 import dev.waggle.manager.core.deciders.policy.CronClock;
+import dev.waggle.manager.core.deciders.policy.ManualRuns;
 import dev.waggle.manager.core.deciders.policy.MoveSupervisor;
 import dev.waggle.manager.core.deciders.policy.Rebalancer;
-import dev.waggle.manager.core.deciders.policy.RunsByHand;
 import dev.waggle.manager.core.deciders.policy.StartGate;
 import dev.waggle.manager.core.deciders.policy.StartOrder;
 import dev.waggle.manager.core.deciders.policy.VolumePinner;
@@ -30,7 +30,7 @@ import dev.waggle.manager.core.deciders.restart.DelayedStart;
 import dev.waggle.manager.core.deciders.restart.Orphaning;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.deciders.stack.JobSupervisor;
-import dev.waggle.manager.core.deciders.stack.StackKeeper;
+import dev.waggle.manager.core.deciders.stack.RevisionReconciler;
 import dev.waggle.manager.core.deciders.update.RollingUpdater;
 import dev.waggle.manager.core.membership.backup.RestoreHold;
 import dev.waggle.manager.core.membership.cluster.Promotion;
@@ -59,7 +59,7 @@ public final class Deciders {
     List<Decider> all = new ArrayList<>(List.of(dispatcher, new Promotion(), new RootRotator()));
     List<Decider> pausable =
         new ArrayList<>(
-            List.of(new Autoscaler(dispatcher.usage()), new RunsByHand(), new OneOffReaper()));
+            List.of(new Autoscaler(dispatcher.usage()), new ManualRuns(), new OneOffReaper()));
     pausable.addAll(
         taskDeciders(
             new CronClock(true),
@@ -68,9 +68,9 @@ public final class Deciders {
             dispatcher::takesTasks,
             isSettled));
     pausable.add(new HistoryTrimmer(limits.maxObjects()));
-    pausable.add(new ImageKeeper(dispatcher.pulls()::imagesOfMoves));
+    pausable.add(new ImageReaper(dispatcher.pulls()::imagesOfMoves));
     all.add(new RestoreHold(pausable, dispatcher::takesTasks));
-    all.add(new StackKeeper());
+    all.add(new RevisionReconciler());
     all.add(new PayloadReaper());
     all.add(new SessionExpiry());
     return List.copyOf(all);
@@ -105,7 +105,7 @@ public final class Deciders {
         new StartGate(takesTasks),
         new DataHints(),
         new Scheduler(takesTasks, isSettled),
-        new VolumeKeeper(takesTasks),
+        new VolumeReconciler(takesTasks),
         new TaskReaper());
   }
 }

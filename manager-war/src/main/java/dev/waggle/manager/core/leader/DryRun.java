@@ -199,7 +199,7 @@ final class DryRun {
   private static boolean mayResumeUpdate(ClusterEvent event) {
     return event.before().orElse(null) instanceof Task old
         && old.state() == TaskState.PENDING
-        && old.bookkeeping().trial().isPresent();
+        && old.bookkeeping().monitorPeriod().isPresent();
   }
 
   private static boolean needsRound(StoredObject changed) {

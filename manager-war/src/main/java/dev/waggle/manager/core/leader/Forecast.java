@@ -5,7 +5,7 @@ import dev.waggle.manager.core.reading.forecast.Changes;
 import dev.waggle.manager.core.reading.forecast.Effects;
 import dev.waggle.manager.core.reading.forecast.ManagersLeft;
 import dev.waggle.manager.core.reading.forecast.Outage;
-import dev.waggle.manager.core.reading.forecast.OutageSurvey;
+import dev.waggle.manager.core.reading.forecast.OutageAnalysis;
 import dev.waggle.manager.core.reading.forecast.Plan;
 import dev.waggle.manager.core.reading.forecast.WhatIf;
 import dev.waggle.manager.core.state.Change;
@@ -108,7 +108,7 @@ public final class Forecast {
             Optional.of(managers),
             nodes.lost().isEmpty()
                 ? Optional.empty()
-                : Optional.of(OutageSurvey.of(nodes, simulation.trace(), managers)),
+                : Optional.of(OutageAnalysis.of(nodes, simulation.trace(), managers)),
             simulation::isAvailable);
   }
 
@@ -125,7 +125,7 @@ public final class Forecast {
     for (Node node : asked) {
       WhatIf.Nodes nodes = new WhatIf.Nodes(List.of(node), List.of());
       ManagersLeft managers = ManagersLeft.after(log, nodes.lost());
-      outages.add(OutageSurvey.of(nodes, simulate(nodes, managers).trace(), managers));
+      outages.add(OutageAnalysis.of(nodes, simulate(nodes, managers).trace(), managers));
       if (outages.size() == MAX_OUTAGES || env.budgetUsed().getAsDouble() >= LAST_START) {
         break;
       }

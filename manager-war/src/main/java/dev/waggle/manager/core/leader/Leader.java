@@ -3,12 +3,12 @@ package dev.waggle.manager.core.leader;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher;
 import dev.waggle.manager.core.agents.dispatch.ImageCleanup;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.agents.dispatch.ProbeRequest;
 import dev.waggle.manager.core.agents.dispatch.ProbeResult;
 import dev.waggle.manager.core.agents.dispatch.RaftContacts;
 import dev.waggle.manager.core.agents.dispatch.SessionFeeds;
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
-import dev.waggle.manager.core.agents.dispatch.UnreadBeats;
+import dev.waggle.manager.core.agents.dispatch.UnreadHeartbeats;
 import dev.waggle.manager.core.agents.dispatch.WriteBudget;
 import dev.waggle.manager.core.deciders.csi.VolumeOutcomes;
 import dev.waggle.manager.core.leader.CommandQueue.Lane;
@@ -248,17 +248,20 @@ public final class Leader {
 
   /** Processes a heartbeat. Only the leader has sessions. */
   public Dispatcher.HeartbeatResult heartbeat(
-      NodeId node, SessionId session, Heartbeat beat, long nowMillis) {
+      NodeId node, SessionId session, Heartbeat heartbeat, long nowMillis) {
     if (!plane.isLeading()) {
       return Dispatcher.HeartbeatResult.NO_SESSION;
     }
-    feeds.onHeartbeat(node, beat);
+    feeds.onHeartbeat(node, heartbeat);
     if (dispatcher.isCurrent(node, session)) {
-      beat.usage().ifPresent(report -> dispatcher.usage().record(state(), node, report, nowMillis));
-      beat.images().ifPresent(question -> answerImageQuery(node, question, nowMillis));
-      beat.volumes().ifPresent(outcomes -> storeVolumeOutcomes(node, outcomes, nowMillis));
+      heartbeat
+          .usage()
+          .ifPresent(report -> dispatcher.usage().record(state(), node, report, nowMillis));
+      heartbeat.images().ifPresent(question -> answerImageQuery(node, question, nowMillis));
+      heartbeat.volumes().ifPresent(outcomes -> storeVolumeOutcomes(node, outcomes, nowMillis));
     }
-    return dispatcher.heartbeat(node, session, beat, feeds.sequence(node, nowMillis), nowMillis);
+    return dispatcher.heartbeat(
+        node, session, heartbeat, feeds.sequence(node, nowMillis), nowMillis);
   }
 
   /**
@@ -266,10 +269,13 @@ public final class Leader {
    * nodes would seem late.
    */
   public void heartbeats(
-      Collection<UnreadBeats.Unread> unread, long processMillis, long nowMillis) {
-    for (UnreadBeats.Unread one : unread) {
+      Collection<UnreadHeartbeats.Unread> unread, long processMillis, long nowMillis) {
+    for (UnreadHeartbeats.Unread one : unread) {
       heartbeat(
-          one.node(), one.session(), one.beat(), nowMillis - (processMillis - one.arrivedMillis()));
+          one.node(),
+          one.session(),
+          one.heartbeat(),
+          nowMillis - (processMillis - one.arrivedMillis()));
     }
   }
 
@@ -331,7 +337,7 @@ public final class Leader {
   }
 
   /** Returns the live node statuses that differ from the stored ones. */
-  public SortedMap<NodeId, ShownStatus> liveStatuses() {
+  public SortedMap<NodeId, LiveStatus> liveStatuses() {
     return plane.isLeading() ? dispatcher.liveStatuses(plane.state()) : new TreeMap<>();
   }
 

@@ -52,7 +52,7 @@ public final class ClusterState {
   final PayloadIndex<SecretId> secretIndex;
   final PayloadIndex<ConfigId> configIndex;
   final RevisionIndex revisionIndex;
-  private final Holdings holdings;
+  private final AllocationIndex allocations;
 
   record Position(long index, long term, long clusterMillis) {}
 
@@ -65,7 +65,7 @@ public final class ClusterState {
     secretIndex = b.secretIndex;
     configIndex = b.configIndex;
     revisionIndex = b.revisionIndex;
-    holdings = b.holdings;
+    allocations = b.allocations;
   }
 
   /** The state before the first entry. */
@@ -184,8 +184,8 @@ public final class ClusterState {
   }
 
   /** Returns the allocated subnets, addresses and ports. */
-  public Holdings holdings() {
-    return holdings;
+  public AllocationIndex allocations() {
+    return allocations;
   }
 
   /** The spec that the task was made from; retained as long as a task refers to it. */

@@ -41,7 +41,7 @@ public final class Draft {
   private final DirtyMarks marks;
   private final Set<ServiceId> writtenServices = new HashSet<>();
   private final Set<String> renewedMoves = new HashSet<>();
-  private final List<ImageWish> imageWishes = new ArrayList<>();
+  private final List<ImagePullRequest> pullRequests = new ArrayList<>();
   private final Map<ServiceId, DataHint> dataHints = new HashMap<>();
   private final Map<String, DataHint> searchedAhead = new HashMap<>();
 
@@ -222,12 +222,12 @@ public final class Draft {
     return renewedMoves.contains(id);
   }
 
-  public void wish(ImageWish wish) {
-    imageWishes.add(wish);
+  public void requestPull(ImagePullRequest pullRequest) {
+    pullRequests.add(pullRequest);
   }
 
-  public List<ImageWish> imageWishes() {
-    return Collections.unmodifiableList(imageWishes);
+  public List<ImagePullRequest> pullRequests() {
+    return Collections.unmodifiableList(pullRequests);
   }
 
   /** Records where a deploy found the service's data, for this round's new tasks. */
@@ -377,7 +377,7 @@ public final class Draft {
     copy.backlogged = backlogged;
     copy.writtenServices.addAll(writtenServices);
     copy.renewedMoves.addAll(renewedMoves);
-    copy.imageWishes.addAll(imageWishes);
+    copy.pullRequests.addAll(pullRequests);
     copy.dataHints.putAll(dataHints);
     copy.searchedAhead.putAll(searchedAhead);
     return copy;

@@ -25,7 +25,7 @@ public final class Releases {
   private static final long RECENT_MILLIS = 30_000;
 
   /** Oldest first. */
-  private final Map<Holding, Release> freed = new LinkedHashMap<>();
+  private final Map<AllocatedNumber, Release> freed = new LinkedHashMap<>();
 
   /** By space, the lowest index whose confirmation an allocation waits for. */
   private final Map<String, Long> awaited = new HashMap<>();
@@ -40,10 +40,11 @@ public final class Releases {
     ClusterState state = entry.state();
     for (ClusterEvent event : entry.events()) {
       lastEventMillis = state.clusterMillis();
-      if (event.before().isPresent() && !Holding.isUnchanged(event.before(), event.after())) {
+      if (event.before().isPresent()
+          && !AllocatedNumber.isUnchanged(event.before(), event.after())) {
         StoredObject former = event.before().get();
-        Holding.of(former).stream()
-            .filter(held -> !state.holdings().isHeld(held.space(), held.number()))
+        AllocatedNumber.of(former).stream()
+            .filter(held -> !state.allocations().isHeld(held.space(), held.number()))
             .flatMap(held -> routable(held).stream())
             .forEach(held -> add(held, new Release(event.index(), lastEventMillis, owner(former))));
       }
@@ -51,10 +52,10 @@ public final class Releases {
   }
 
   /** Keeps only VNIs and addresses, standalone ones too: only their reuse can misroute traffic. */
-  private static Optional<Holding> routable(Holding held) {
-    String space = held.space().replace(Holding.STANDALONE_SUFFIX, "");
-    return space.equals(Holding.VNIS) || Ids.isWellFormed(space)
-        ? Optional.of(new Holding(space, held.number()))
+  private static Optional<AllocatedNumber> routable(AllocatedNumber held) {
+    String space = held.space().replace(AllocatedNumber.STANDALONE_SUFFIX, "");
+    return space.equals(AllocatedNumber.VNIS) || Ids.isWellFormed(space)
+        ? Optional.of(new AllocatedNumber(space, held.number()))
         : Optional.empty();
   }
 
@@ -65,7 +66,7 @@ public final class Releases {
     return holder instanceof Task task ? task.serviceId() : Optional.empty();
   }
 
-  private void add(Holding held, Release release) {
+  private void add(AllocatedNumber held, Release release) {
     freed.remove(held);
     freed.put(held, release);
     newestIndex = release.index();
@@ -93,7 +94,7 @@ public final class Releases {
     return index < newestIndex;
   }
 
-  public Stream<Holding> freedAfter(long index) {
+  public Stream<AllocatedNumber> freedAfter(long index) {
     return !hasAnyAfter(index)
         ? Stream.empty()
         : freed.entrySet().stream()
@@ -107,18 +108,18 @@ public final class Releases {
   }
 
   /** Whether a responsive node's network table may still contain the freed number. */
-  public boolean isUnconfirmed(Holding number) {
+  public boolean isUnconfirmed(AllocatedNumber number) {
     Release release = freed.get(number);
     return release != null && release.index() > confirmedIndex;
   }
 
   /** The service that had the address last; empty if that is not known. */
-  public Optional<ServiceId> ownerOf(Holding number) {
+  public Optional<ServiceId> ownerOf(AllocatedNumber number) {
     return Optional.ofNullable(freed.get(number)).flatMap(Release::owner);
   }
 
   /** Requests a round for when the release is confirmed, because the number is needed. */
-  public void await(Holding number) {
+  public void await(AllocatedNumber number) {
     Release release = freed.get(number);
     if (release != null && release.index() > confirmedIndex) {
       awaited.merge(number.space(), release.index(), Math::min);

@@ -22,7 +22,7 @@ final class StateBuilder {
   PayloadIndex<SecretId> secretIndex = PayloadIndex.empty();
   PayloadIndex<ConfigId> configIndex = PayloadIndex.empty();
   RevisionIndex revisionIndex = RevisionIndex.empty();
-  Holdings holdings = Holdings.NONE;
+  AllocationIndex allocations = AllocationIndex.NONE;
 
   StateBuilder() {
     tables = new Tables();
@@ -38,7 +38,7 @@ final class StateBuilder {
     secretIndex = s.secretIndex;
     configIndex = s.configIndex;
     revisionIndex = s.revisionIndex;
-    holdings = s.holdings();
+    allocations = s.allocations();
   }
 
   ClusterState build() {
@@ -72,7 +72,7 @@ final class StateBuilder {
 
   private void updateIndexes(
       StoredObject changed, Optional<StoredObject> before, Optional<StoredObject> after) {
-    holdings = holdings.updated(changed, before, after);
+    allocations = allocations.updated(changed, before, after);
     if (changed instanceof Task task) {
       taskIndexes.change(task.id(), as(Task.class, before), as(Task.class, after));
     } else if (changed instanceof Service) {

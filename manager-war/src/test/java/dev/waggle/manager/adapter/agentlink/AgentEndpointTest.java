@@ -34,7 +34,7 @@ class AgentEndpointTest {
   private static final SessionId SESSION = new SessionId("s1" + "0".repeat(23));
   private static final ManagerAddress LEADER = new ManagerAddress(OTHER, "192.0.2.2:2377");
   private static final String CALLER = "node " + NODE + " worker c1";
-  private static final Heartbeat BEAT =
+  private static final Heartbeat HEARTBEAT =
       new Heartbeat(1, Optional.empty(), Optional.empty(), List.of());
   private static final Statuses STATUSES = new Statuses(true, List.of());
 
@@ -157,14 +157,14 @@ class AgentEndpointTest {
 
   @Test
   void what_is_no_session_is_not_found() throws Exception {
-    assertThat(post("/session/no-id/heartbeat", BEAT)).isEqualTo(404);
+    assertThat(post("/session/no-id/heartbeat", HEARTBEAT)).isEqualTo(404);
     assertThat(post("/session/no-id/statuses", STATUSES)).isEqualTo(404);
-    assertThat(post("/session/" + SESSION + "/sing", BEAT)).isEqualTo(404);
+    assertThat(post("/session/" + SESSION + "/sing", HEARTBEAT)).isEqualTo(404);
   }
 
   @Test
   void a_message_of_another_kind_and_what_is_no_message_are_refused() throws Exception {
-    assertThat(post("/session", BEAT)).isEqualTo(400);
+    assertThat(post("/session", HEARTBEAT)).isEqualTo(400);
     assertThat(post("/session", CALLER, "{".getBytes(StandardCharsets.UTF_8))).isEqualTo(400);
   }
 

@@ -105,7 +105,7 @@ class GateFilterTest {
   void a_person_has_its_role_and_those_below_also_at_the_leader()
       throws IOException, ServletException {
     String anna =
-        new Caller.Person(
+        new Caller.ConsoleUser(
                 "anna", ConsoleRole.OPERATOR, new ConsoleSessionId("s".repeat(25)), "hôst 1", false)
             .text();
     List<String> roles =
@@ -125,7 +125,7 @@ class GateFilterTest {
     assertThat(roles).filteredOn(seen("anonymous 127.0.0.1")::isUserInRole).isEmpty();
   }
 
-  private static String person(int session, String role) {
+  private static String consoleUser(int session, String role) {
     return "person anna %s %025d host1 stored".formatted(role, session);
   }
 
@@ -172,17 +172,17 @@ class GateFilterTest {
   void a_session_holds_a_few_of_the_servers_threads_and_viewers_never_all() {
     SlowRequests requests = new SlowRequests();
     try (requests) {
-      requests.send(30, person(1, "viewer"));
+      requests.send(30, consoleUser(1, "viewer"));
       requests.awaitCounts(3, 22);
       assertThat(said).containsEntry("setStatus", 503);
-      requests.send(8, person(2, "operator"));
+      requests.send(8, consoleUser(2, "operator"));
       requests.awaitCounts(6, 22);
-      requests.send(8, person(3, "viewer"));
+      requests.send(8, consoleUser(3, "viewer"));
       requests.awaitCounts(9, 26);
-      requests.send(1, person(4, "viewer"));
+      requests.send(1, consoleUser(4, "viewer"));
       requests.awaitCounts(9, 27);
 
-      requests.send(1, person(5, "administrator"));
+      requests.send(1, consoleUser(5, "administrator"));
       requests.send(10, "local uid=0 pid=1");
       requests.awaitCounts(20, 27);
     }
@@ -194,10 +194,10 @@ class GateFilterTest {
     try (SlowRequests requests = new SlowRequests()) {
       for (int session = 1; session <= 4; session++) {
         // The refusal shows that the other eight have arrived.
-        requests.send(9, person(session, "administrator"));
+        requests.send(9, consoleUser(session, "administrator"));
         requests.awaitCounts(3 * session, session);
       }
-      requests.send(1, person(5, "administrator"));
+      requests.send(1, consoleUser(5, "administrator"));
       requests.send(1, "local uid=0 pid=1");
       requests.awaitCounts(13, 5);
     }

@@ -37,7 +37,7 @@ public final class TestHandlers {
         Handlers.of(
             new EventSources(new EventJournal(InstantSource.system()), (wanted, answer) -> {}),
             new ViewStreams(),
-            (node, session, beat, answer) -> {},
+            (node, session, heartbeat, answer) -> {},
             new AssignmentStreams((node, session, stream, answer) -> {}),
             GateLimits.DEFAULTS,
             new NodeCalls(1),

@@ -84,7 +84,7 @@ public final class TestNode implements AutoCloseable {
   public final Gate gate;
   public volatile Optional<String> swarm = Optional.empty();
   public volatile HeartbeatReceiver heartbeats =
-      (node, session, beat, answer) -> answer.accept(NO_SESSION);
+      (node, session, heartbeat, answer) -> answer.accept(NO_SESSION);
   public volatile Assignments assignments = (node, session, stream, answer) -> answer.accept(false);
   public volatile Optional<Path> engineSocket;
   public volatile Optional<SSLContext> tls = Optional.empty();
@@ -98,7 +98,7 @@ public final class TestNode implements AutoCloseable {
     this(name, limits, ConsoleUsers.NONE);
   }
 
-  public TestNode(String name, GateLimits limits, ConsoleUsers people) throws IOException {
+  public TestNode(String name, GateLimits limits, ConsoleUsers consoleUsers) throws IOException {
     dir = Files.createTempDirectory("gate");
     server = new FakeServer(secret, name);
     engine = new FakeEngine(dir.resolve("engine.sock"));
@@ -110,7 +110,8 @@ public final class TestNode implements AutoCloseable {
                 () -> engineSocket,
                 leaders,
                 id -> !formerManagers.contains(id),
-                (node, session, beat, answer) -> heartbeats.receive(node, session, beat, answer),
+                (node, session, heartbeat, answer) ->
+                    heartbeats.receive(node, session, heartbeat, answer),
                 (node, session, to, answer) -> assignments.stream(node, session, to, answer),
                 new EventSources(journal, (wanted, answer) -> history.read(wanted, answer)),
                 () -> tls,
@@ -135,7 +136,7 @@ public final class TestNode implements AutoCloseable {
                   }
                 },
                 clients,
-                people,
+                consoleUsers,
                 () -> swarm,
                 Optional.empty()),
             secret,

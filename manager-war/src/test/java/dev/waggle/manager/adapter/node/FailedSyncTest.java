@@ -28,14 +28,16 @@ class FailedSyncTest {
             }
           }
         };
-    try (NodeHome home = NodeHome.open(temp.resolve("data"), false, disk, "machine")) {
-      home.save(Identities.WORKER);
+    try (DataDirectory dataDirectory =
+        DataDirectory.open(temp.resolve("data"), false, disk, "machine")) {
+      dataDirectory.save(Identities.WORKER);
       broken = true;
 
-      assertThatThrownBy(() -> home.save(Identities.WORKER.withStage(Stage.LEAVING)))
+      assertThatThrownBy(() -> dataDirectory.save(Identities.WORKER.withStage(Stage.LEAVING)))
           .isInstanceOf(UncheckedIOException.class);
 
-      assertThat(home.identity()).isEqualTo(new NodeDirectory(home.directory()).identity());
+      assertThat(dataDirectory.identity())
+          .isEqualTo(new NodeDirectory(dataDirectory.directory()).identity());
     }
   }
 }

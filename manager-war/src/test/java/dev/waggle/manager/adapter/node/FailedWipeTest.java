@@ -40,57 +40,59 @@ class FailedWipeTest {
     }
   }
 
-  private NodeHome open() {
-    return NodeHome.open(data, false, disk, Homes.MACHINE);
+  private DataDirectory open() {
+    return DataDirectory.open(data, false, disk, DataDirectories.MACHINE);
   }
 
-  private void failToWipe(NodeHome home) {
+  private void failToWipe(DataDirectory dataDirectory) {
     disk.full = true;
-    assertThatThrownBy(home::wipe).isInstanceOf(UncheckedIOException.class);
+    assertThatThrownBy(dataDirectory::wipe).isInstanceOf(UncheckedIOException.class);
     disk.full = false;
   }
 
-  private static Path writeLog(NodeHome home) throws IOException {
-    home.raftKey();
-    return Files.writeString(home.raftDirectory().resolve("entries"), "acknowledged");
+  private static Path writeLog(DataDirectory dataDirectory) throws IOException {
+    dataDirectory.raftKey();
+    return Files.writeString(dataDirectory.raftDirectory().resolve("entries"), "acknowledged");
   }
 
   @Test
   void a_later_swarm_survives_the_next_start() throws IOException {
     Path log;
-    try (NodeHome home = open()) {
-      failToWipe(home);
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
-      log = writeLog(home);
+    try (DataDirectory dataDirectory = open()) {
+      failToWipe(dataDirectory);
+      dataDirectory.install(
+          DataDirectories.IDENTITY, DataDirectories.CREDENTIALS, LockSetting.NONE);
+      log = writeLog(dataDirectory);
     }
-    try (NodeHome home = open()) {
-      assertThat(home.credentials()).contains(Homes.CREDENTIALS);
+    try (DataDirectory dataDirectory = open()) {
+      assertThat(dataDirectory.credentials()).contains(DataDirectories.CREDENTIALS);
       assertThat(log).exists();
     }
   }
 
   @Test
   void a_later_join_survives_the_next_start() {
-    try (NodeHome home = open()) {
-      failToWipe(home);
-      home.save(Homes.JOIN);
+    try (DataDirectory dataDirectory = open()) {
+      failToWipe(dataDirectory);
+      dataDirectory.save(DataDirectories.JOIN);
     }
-    try (NodeHome home = open()) {
-      assertThat(home.pendingJoin()).contains(Homes.JOIN);
+    try (DataDirectory dataDirectory = open()) {
+      assertThat(dataDirectory.pendingJoin()).contains(DataDirectories.JOIN);
     }
   }
 
   @Test
   void a_swarm_that_an_older_version_stored_beside_the_marker_survives() throws IOException {
     Path log;
-    try (NodeHome home = open()) {
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
-      log = writeLog(home);
+    try (DataDirectory dataDirectory = open()) {
+      dataDirectory.install(
+          DataDirectories.IDENTITY, DataDirectories.CREDENTIALS, LockSetting.NONE);
+      log = writeLog(dataDirectory);
     }
-    Path marker = Files.createFile(data.resolve(NodeHome.WIPING));
+    Path marker = Files.createFile(data.resolve(DataDirectory.WIPING));
     Files.setLastModifiedTime(marker, FileTime.from(Instant.parse("2020-01-01T00:00:00Z")));
-    try (NodeHome home = open()) {
-      assertThat(home.credentials()).contains(Homes.CREDENTIALS);
+    try (DataDirectory dataDirectory = open()) {
+      assertThat(dataDirectory.credentials()).contains(DataDirectories.CREDENTIALS);
       assertThat(log).exists();
       assertThat(marker).doesNotExist();
     }
@@ -99,18 +101,20 @@ class FailedWipeTest {
   @Test
   void a_change_of_role_counts_once_it_is_stored_and_its_new_log_survives() throws IOException {
     Path log;
-    try (NodeHome home = open()) {
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
-      writeLog(home);
+    try (DataDirectory dataDirectory = open()) {
+      dataDirectory.install(
+          DataDirectories.IDENTITY, DataDirectories.CREDENTIALS, LockSetting.NONE);
+      writeLog(dataDirectory);
       disk.fullAfterDelete = true;
-      home.replaceAndDropLog(Homes.RENEWED, Homes.NEXT, LockSetting.NONE);
+      dataDirectory.replaceAndDropLog(
+          DataDirectories.RENEWED, DataDirectories.NEXT, LockSetting.NONE);
       assertThat(disk.full).isTrue();
       disk.fullAfterDelete = false;
       disk.full = false;
-      log = writeLog(home);
+      log = writeLog(dataDirectory);
     }
-    try (NodeHome home = open()) {
-      assertThat(home.credentials()).contains(Homes.NEXT);
+    try (DataDirectory dataDirectory = open()) {
+      assertThat(dataDirectory.credentials()).contains(DataDirectories.NEXT);
       assertThat(log).exists();
     }
   }

@@ -23,15 +23,16 @@ class LogBackupTest {
 
   @Test
   void what_was_kept_is_put_back_whole_also_twice() throws IOException {
-    backup.save(Homes.IDENTITY);
+    backup.save(DataDirectories.IDENTITY);
     Files.writeString(log.resolve("entries"), "one two three");
     Files.writeString(log.resolve("snapshot"), "new");
     Files.delete(log.resolve("meta"));
     backup.save(
-        Homes.RENEWED.withStage(Stage.FORCING)); // a retry after a kill must keep the first copy
+        DataDirectories.RENEWED.withStage(
+            Stage.FORCING)); // a retry after a kill must keep the first copy
 
     for (int i = 0; i < 2; i++) {
-      assertThat(backup.restore()).contains(Homes.IDENTITY);
+      assertThat(backup.restore()).contains(DataDirectories.IDENTITY);
       assertThat(log.resolve("entries")).hasContent("one two");
       assertThat(log.resolve("meta")).hasContent("term 3");
       assertThat(log.resolve("snapshot")).doesNotExist();
@@ -44,12 +45,12 @@ class LogBackupTest {
   /** The node was killed before storing the new epoch, so the old epoch's log kept growing. */
   @Test
   void a_copy_that_was_forgotten_is_not_put_back() throws IOException {
-    backup.save(Homes.IDENTITY);
+    backup.save(DataDirectories.IDENTITY);
     Files.writeString(log.resolve("entries"), "one two three");
 
-    backup.save(Homes.RENEWED);
+    backup.save(DataDirectories.RENEWED);
 
-    assertThat(backup.restore()).contains(Homes.RENEWED);
+    assertThat(backup.restore()).contains(DataDirectories.RENEWED);
     assertThat(log.resolve("entries")).hasContent("one two three");
   }
 
@@ -62,13 +63,13 @@ class LogBackupTest {
       backup.drop();
       Files.writeString(log.resolve("entries"), "one two");
       Files.writeString(log.resolve("meta"), "term 3");
-      backup.save(Homes.IDENTITY);
+      backup.save(DataDirectories.IDENTITY);
       Files.writeString(log.resolve("entries"), "one two three");
 
       killed = isKilledBefore(kills++);
 
       assertThat(backup.isRestoring() || isWhole()).as("killed before step " + kills).isTrue();
-      assertThat(backup.restore()).contains(Homes.IDENTITY);
+      assertThat(backup.restore()).contains(DataDirectories.IDENTITY);
       assertThat(log.resolve("entries")).hasContent("one two");
       assertThat(log.resolve("meta")).hasContent("term 3");
     }
@@ -97,7 +98,7 @@ class LogBackupTest {
     Files.writeString(half.resolve("entries"), "one");
 
     assertThat(backup.restore()).isEmpty();
-    backup.save(Homes.IDENTITY);
+    backup.save(DataDirectories.IDENTITY);
     assertThat(half.resolve("entries")).hasContent("one two");
   }
 }

@@ -14,12 +14,13 @@ class SocketGroupTest {
   @Test
   void the_group_passes_the_directory_until_a_start_without_it(@TempDir Path data)
       throws IOException {
-    try (NodeHome home = NodeHome.open(data, false)) {
-      home.setSocketGroup(SocketGroup.named(Files.getAttribute(data, "unix:gid").toString()));
+    try (DataDirectory dataDirectory = DataDirectory.open(data, false)) {
+      dataDirectory.setSocketGroup(
+          SocketGroup.named(Files.getAttribute(data, "unix:gid").toString()));
       assertThat(mode(data)).isEqualTo("rwx--x---");
-      assertThat(mode(home.raftDirectory())).isEqualTo("rwx------");
+      assertThat(mode(dataDirectory.raftDirectory())).isEqualTo("rwx------");
     }
-    NodeHome.open(data, false).close();
+    DataDirectory.open(data, false).close();
     assertThat(mode(data)).isEqualTo("rwx------");
   }
 

@@ -297,7 +297,9 @@ class DiskRaftIT {
       RecordingMachine machine = new RecordingMachine();
       try (RaftGroup accepted =
           RaftGroup.open(
-              a.config.withAcceptCut(Optional.of(RaftConfig.ANY_CUT)), RealGroup.CIPHER, machine)) {
+              a.config.withAcceptedLostRecord(Optional.of(RaftConfig.ANY_LOST_RECORD)),
+              RealGroup.CIPHER,
+              machine)) {
         group.await("leads again", () -> machine.leadership() instanceof Leadership.Leading);
         long term = accepted.status().term();
         accepted.propose(term, bytes("after")).get(30, TimeUnit.SECONDS);

@@ -31,7 +31,7 @@ class LossAtStartTest {
   private static RaftConfig given(String accepted) {
     return RaftConfig.alone(
             Path.of("unused"), "a.1", new InetSocketAddress("127.0.0.1", 1), "group")
-        .withAcceptCut(Optional.of(accepted).filter(name -> !name.isEmpty()));
+        .withAcceptedLostRecord(Optional.of(accepted).filter(name -> !name.isEmpty()));
   }
 
   private static String name(ChecksummedLog log) {
@@ -41,7 +41,7 @@ class LossAtStartTest {
   @Test
   void only_the_name_of_the_very_record_gives_it_up_and_once() {
     ChecksummedLog log = damaged(THREE);
-    for (String other : List.of("", RaftConfig.ANY_CUT, "k7q2x")) {
+    for (String other : List.of("", RaftConfig.ANY_LOST_RECORD, "k7q2x")) {
       LossAtStart.check(given(other), log, false);
       assertThat(log.lostRecord()).as("with %s", other).isPresent();
     }
@@ -63,7 +63,7 @@ class LossAtStartTest {
     assertThatThrownBy(() -> LossAtStart.check(given(""), log, false))
         .isExactlyInstanceOf(RaftStartException.class)
         .hasMessageContaining("--accept-cut=" + name(log));
-    LossAtStart.check(given(RaftConfig.ANY_CUT), log, false);
+    LossAtStart.check(given(RaftConfig.ANY_LOST_RECORD), log, false);
     assertThat(log.lostRecord()).isEmpty();
   }
 
@@ -71,7 +71,7 @@ class LossAtStartTest {
   @Test
   void whoever_makes_the_swarm_anew_gives_it_up_by_name() {
     ChecksummedLog log = damaged(THREE);
-    for (String other : List.of("", RaftConfig.ANY_CUT)) {
+    for (String other : List.of("", RaftConfig.ANY_LOST_RECORD)) {
       assertThatThrownBy(() -> LossAtStart.check(given(other), log, true))
           .isExactlyInstanceOf(RaftStartException.class)
           .hasMessageContaining("--accept-cut=" + name(log));

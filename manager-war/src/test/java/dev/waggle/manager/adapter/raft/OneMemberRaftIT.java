@@ -126,7 +126,7 @@ class OneMemberRaftIT {
 
   /** An interrupt means that the process is stopping, so the caller must not roll back. */
   @Test
-  void an_interrupt_while_a_new_life_begins_is_left_to_the_caller() {
+  void an_interrupt_while_a_new_epoch_begins_is_left_to_the_caller() {
     assertThatThrownBy(
             () -> RaftGroup.forceNewCluster(config(), CIPHER, new Interrupting()).close())
         .isInstanceOf(RaftStartException.class);

@@ -57,9 +57,9 @@ class FieldEffectsTest {
   @ParameterizedTest
   @MethodSource("decisions")
   void the_leader_decides_otherwise(Row row) {
-    FieldTrial trial = with(row);
-    assertThat(trial.warnings()).isEmpty();
-    assertThat(trial.decisions().equals(decisionsWithout(row))).as("the same").isFalse();
+    FieldTrial monitorPeriod = with(row);
+    assertThat(monitorPeriod.warnings()).isEmpty();
+    assertThat(monitorPeriod.decisions().equals(decisionsWithout(row))).as("the same").isFalse();
   }
 
   @ParameterizedTest

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.raft.EntryCodec;
-import dev.waggle.manager.adapter.rest.network.NetworkForms;
+import dev.waggle.manager.adapter.rest.network.NetworkTranslator;
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.write.NodeWrite;
 import dev.waggle.manager.adapter.rest.write.PayloadWrite;
@@ -175,7 +175,7 @@ final class FieldTrial {
 
   private void createNetwork(String json) {
     NetworkCreateRequest sent = RequestBody.decode(bytes(json), NetworkCreateRequest.class);
-    swarm.create(NetworkForms.spec(sent));
+    swarm.create(NetworkTranslator.spec(sent));
     warnings.addAll(ObjectWarnings.network(sent));
   }
 

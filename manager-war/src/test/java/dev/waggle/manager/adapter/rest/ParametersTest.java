@@ -39,8 +39,8 @@ class ParametersTest {
 
   @Test
   void loose_flags_are_true_for_everything_but_the_words_for_false() {
-    assertThat(List.of("1", "true", "yes", "x", "True")).allMatch(QueryFlag::loose);
-    assertThat(List.of("", "0", "no", " False ", "NONE")).noneMatch(QueryFlag::loose);
+    assertThat(List.of("1", "true", "yes", "x", "True")).allMatch(QueryFlag::lenient);
+    assertThat(List.of("", "0", "no", " False ", "NONE")).noneMatch(QueryFlag::lenient);
   }
 
   @Test

@@ -22,7 +22,7 @@ import dev.waggle.protocol.Epoch;
 import dev.waggle.protocol.JoinGrant;
 import dev.waggle.protocol.JoinRequest;
 import dev.waggle.protocol.ManagerAddress;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import dev.waggle.protocol.RenewGrant;
 import dev.waggle.protocol.RenewRequest;
 import dev.waggle.protocol.RootAnswer;
@@ -135,7 +135,7 @@ class JoinClientTest {
   }
 
   @Test
-  void a_manager_is_told_its_seat() throws Exception {
+  void a_manager_is_told_its_raft_membership() throws Exception {
     Granted<JoinGrant> granted = granted(client.join(address(), request(tokens.manager()), key));
     assertThat(granted.grant().role()).isEqualTo(Role.MANAGER);
     assertThat(granted.grant().raftMember().orElseThrow().raftId()).isEqualTo(NEW_NODE + ".1");
@@ -381,7 +381,7 @@ class JoinClientTest {
             swarm.authority.root().pem(),
             new Epoch(1, "abc"),
             List.of(),
-            Optional.of(new RaftSeat(asking.nodeId() + ".2", List.of())),
+            Optional.of(new RaftMembership(asking.nodeId() + ".2", List.of())),
             Optional.empty(),
             OptionalLong.empty()));
   }
@@ -401,9 +401,9 @@ class JoinClientTest {
         List.of(new ManagerAddress(Swarm.NODE, "10.56.0.1:2377")),
         role == Role.MANAGER
             ? Optional.of(
-                new RaftSeat(
-                    RaftSeat.raftId(node, 1),
-                    List.of(new RaftSeat.Voter(Swarm.NODE + ".1", "10.56.0.1:2378"))))
+                new RaftMembership(
+                    RaftMembership.raftId(node, 1),
+                    List.of(new RaftMembership.Voter(Swarm.NODE + ".1", "10.56.0.1:2378"))))
             : Optional.empty(),
         Optional.empty());
   }

@@ -23,7 +23,7 @@ class ReachabilityCheckTest {
   }
 
   @Test
-  void both_doors_are_known_by_their_greeting() {
+  void both_ports_are_known_by_their_greeting() {
     try (ReachabilityCheck greeter = greeter()) {
       require(port, greeter.greeting());
       require(port + 1, greeter.greeting());
@@ -31,7 +31,7 @@ class ReachabilityCheckTest {
   }
 
   @Test
-  void another_machine_and_a_closed_door_are_a_miss() {
+  void another_machine_and_a_closed_port_are_a_miss() {
     try (ReachabilityCheck greeter = greeter()) {
       assertThatThrownBy(() -> require(port, "0".repeat(greeter.greeting().length())))
           .hasMessageContaining("a different process answers at that address");

@@ -10,7 +10,7 @@ import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.manager.core.membership.backup.RestoredState;
 import dev.waggle.manager.core.membership.cluster.NewNode;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.net.Lease;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Network;
@@ -57,7 +57,7 @@ class KeptBackupsTest {
     assertThat(state.secrets().stream().map(secret -> secret.spec().data().orElseThrow()))
         .containsExactly(Payload.of("s3cret".getBytes(UTF_8)));
     assertThat(state.configs().stream().map(Config::name)).containsExactly("page");
-    assertThat(state.nodes().stream().filter(NodeStanding::mustRejoin)).hasSize(3);
+    assertThat(state.nodes().stream().filter(NodeConditions::mustRejoin)).hasSize(3);
     assertThat(state.cluster().orElseThrow().bookkeeping().signerKeyPem()).contains("PRIVATE KEY");
   }
 
@@ -81,7 +81,7 @@ class KeptBackupsTest {
     assertThat(state.cluster().orElseThrow().bookkeeping().clients())
         .map(RemoteClient::name)
         .containsExactlyInAnyOrder("laptop", "gone");
-    assertThat(state.nodes().stream().filter(NodeStanding::mustRejoin)).hasSize(3);
+    assertThat(state.nodes().stream().filter(NodeConditions::mustRejoin)).hasSize(3);
   }
 
   /** One manager with an enlarged ingress and three standalone containers. */
@@ -90,7 +90,7 @@ class KeptBackupsTest {
     ClusterState state = restored("268f6a9-format-4.backup", RELEASED);
 
     assertThat(state.cluster().orElseThrow().bookkeeping().format()).isEqualTo(4);
-    assertThat(state.holdings().ingressNetworks().map(Network::name))
+    assertThat(state.allocations().ingressNetworks().map(Network::name))
         .containsExactly("ingress", "ingress-2");
     assertThat(state.nodes().stream().flatMap(node -> node.bookkeeping().network().stream()))
         .flatMap(NodeNetwork::leases)

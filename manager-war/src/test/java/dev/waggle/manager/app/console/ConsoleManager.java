@@ -67,7 +67,7 @@ final class ConsoleManager implements AutoCloseable {
             new ConsoleCertificate(options, directory, names -> Optional.empty()));
   }
 
-  ConsoleLogins logins(Requester asker) {
+  ConsoleLogins logins(Requester requester) {
     LocalSwarm self =
         new LocalSwarm(
             LocalSwarm.State.ACTIVE,
@@ -78,7 +78,7 @@ final class ConsoleManager implements AutoCloseable {
             List.of(new LocalSwarm.RemoteManager("m", "10.0.0.7:2377")),
             List.of());
     return new LoginService(
-        new LoginService.Parts(sessions, port, this::store, () -> state, () -> self), asker);
+        new LoginService.Parts(sessions, port, this::store, () -> state, () -> self), requester);
   }
 
   private void store(SessionChange change) {
@@ -89,7 +89,7 @@ final class ConsoleManager implements AutoCloseable {
     Draft draft = new Draft(state);
     SessionChange understood =
         leaderIsReleased && change instanceof SessionChange.End end
-            ? new SessionChange.End(end.id(), end.asker(), Optional.of(true))
+            ? new SessionChange.End(end.id(), end.requester(), Optional.of(true))
             : change;
     SessionCommands.of(understood).decide(draft, Clusters.at(clusterMillis)).orThrow();
     if (leaderIsReleased && change instanceof SessionChange.Link link) {

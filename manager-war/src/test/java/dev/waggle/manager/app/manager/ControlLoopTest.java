@@ -10,7 +10,7 @@ import static org.awaitility.Awaitility.await;
 import dev.waggle.manager.app.manager.LeadingControl.RecordingStream;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.agents.nettable.SwarmThrottle;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
@@ -42,7 +42,7 @@ import dev.waggle.protocol.ManagerMessage.KeepAlive;
 import dev.waggle.protocol.ManagerMessage.ManagersChanged;
 import dev.waggle.protocol.ManagerMessage.NodeRemoved;
 import dev.waggle.protocol.ManagerMessage.NodesGone;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import dev.waggle.protocol.SessionId;
 import dev.waggle.protocol.TaskStatusUpdate;
 import java.time.Duration;
@@ -71,7 +71,7 @@ class ControlLoopTest {
   void in_a_large_swarm_a_heartbeat_does_not_wait_for_a_busy_leader() {
     SessionId session = leader.session(W1);
     growLarge();
-    whileBusy(() -> assertThat(leader.beat(W1, session)).isEqualTo(HeartbeatResult.ACCEPTED));
+    whileBusy(() -> assertThat(leader.heartbeat(W1, session)).isEqualTo(HeartbeatResult.ACCEPTED));
   }
 
   @Test
@@ -83,8 +83,9 @@ class ControlLoopTest {
     whileBusy(
         () -> {
           for (long sequence : List.of(1L, 1L, 1L, 2L)) {
-            Heartbeat beat = new Heartbeat(sequence, Optional.empty(), Optional.empty(), List.of());
-            leader.control().heartbeat(W1, session, beat, heard -> {});
+            Heartbeat heartbeat =
+                new Heartbeat(sequence, Optional.empty(), Optional.empty(), List.of());
+            leader.control().heartbeat(W1, session, heartbeat, heard -> {});
           }
         });
 
@@ -102,7 +103,8 @@ class ControlLoopTest {
     whileBusy(
         () ->
             Stream.of(sampled, plain)
-                .forEach(beat -> leader.control().heartbeat(W1, session, beat, heard -> {})));
+                .forEach(
+                    heartbeat -> leader.control().heartbeat(W1, session, heartbeat, heard -> {})));
     leader.run((draft, context) -> Verdict.accepted("a turn later"));
 
     assertThat(leader.control().usage().samples().contains(W1)).isTrue();
@@ -110,14 +112,14 @@ class ControlLoopTest {
 
   @Test
   void a_heartbeat_that_wakes_nobody_is_read_unless_its_session_is_over() {
-    Heartbeat beat = new Heartbeat(0, Optional.empty(), Optional.of("no engine"), List.of());
+    Heartbeat heartbeat = new Heartbeat(0, Optional.empty(), Optional.of("no engine"), List.of());
     SessionId over = leader.session(W2);
     leader.session(W2);
 
-    leader.control().queueHeartbeat(W2, over, beat, false);
-    leader.control().queueHeartbeat(W1, leader.session(W1), beat, false);
+    leader.control().queueHeartbeat(W2, over, heartbeat, false);
+    leader.control().queueHeartbeat(W1, leader.session(W1), heartbeat, false);
 
-    ShownStatus said = new ShownStatus(NodeState.UNKNOWN, "no engine");
+    LiveStatus said = new LiveStatus(NodeState.UNKNOWN, "no engine");
     await().atMost(BUDGET).until(() -> said.equals(leader.control().liveStatuses().get(W1)));
     assertThat(leader.control().liveStatuses().get(W2)).isNotEqualTo(said);
   }
@@ -230,13 +232,13 @@ class ControlLoopTest {
   void an_agent_hears_that_a_node_beside_it_is_gone_now_or_later() {
     SessionId session = leader.session(W1);
     RecordingStream told = leader.stream(W1, session);
-    leader.beat(W1, session, W2);
+    leader.heartbeat(W1, session, W2);
     leader.run(NodeCommands.remove(W2.value(), true));
     assertThat(told.next(NodesGone.class).nodes()).containsExactly(W2);
 
     SessionId next = leader.session(W1);
     RecordingStream toldNext = leader.stream(W1, next);
-    leader.beat(W1, next, W2);
+    leader.heartbeat(W1, next, W2);
     assertThat(toldNext.next(NodesGone.class).nodes()).containsExactly(W2);
   }
 
@@ -246,7 +248,7 @@ class ControlLoopTest {
     told.next(Complete.class);
     leader.run(
         RoleCommands.forceNewEpoch(
-            M1, 7, "192.0.2.1:2377", new RaftSeat.Voter(M1 + ".1", "192.0.2.1:2378")));
+            M1, 7, "192.0.2.1:2377", new RaftMembership.Voter(M1 + ".1", "192.0.2.1:2378")));
     assertThat(told.next(Complete.class).set().fence().epoch()).isEqualTo(7);
   }
 
@@ -264,14 +266,14 @@ class ControlLoopTest {
   void an_agent_that_takes_nothing_more_loses_stream_and_session() {
     SessionId session = leader.session(W1);
     RecordingStream told = leader.stream(W1, session);
-    assertThat(leader.beat(W1, session)).isEqualTo(HeartbeatResult.ACCEPTED);
+    assertThat(leader.heartbeat(W1, session)).isEqualTo(HeartbeatResult.ACCEPTED);
     told.full();
 
     got(told.closed);
     await()
         .atMost(BUDGET)
         .untilAsserted(
-            () -> assertThat(leader.beat(W1, session)).isEqualTo(HeartbeatResult.NO_SESSION));
+            () -> assertThat(leader.heartbeat(W1, session)).isEqualTo(HeartbeatResult.NO_SESSION));
   }
 
   @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.protocol.ManagerAddress;
@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class LeaderStatusCacheTest {
   private static final ManagerAddress LEADER = new ManagerAddress(Clusters.nodeId("n1"), "n1:1");
-  private static final Map<NodeId, ShownStatus> NO_ENGINE =
-      Map.of(Clusters.nodeId("n2"), new ShownStatus(NodeState.UNKNOWN, "no engine"));
+  private static final Map<NodeId, LiveStatus> NO_ENGINE =
+      Map.of(Clusters.nodeId("n2"), new LiveStatus(NodeState.UNKNOWN, "no engine"));
 
   @Test
   void a_leader_is_asked_once_a_second_and_one_that_hangs_is_not_waited_for() {
     AtomicLong nanos = new AtomicLong();
     AtomicInteger asked = new AtomicInteger();
-    CompletableFuture<Optional<Map<NodeId, ShownStatus>>> never = new CompletableFuture<>();
+    CompletableFuture<Optional<Map<NodeId, LiveStatus>>> never = new CompletableFuture<>();
     LeaderStatusCache remarks =
         new LeaderStatusCache(
             leader -> asked.incrementAndGet() == 1 ? Optional.of(NO_ENGINE) : never.join(),

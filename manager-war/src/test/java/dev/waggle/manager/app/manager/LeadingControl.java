@@ -127,10 +127,11 @@ final class LeadingControl implements ProposalLog, ControlLoop.Peers, AutoClosea
     return ((SessionStarted) opened.orThrow()).sessionId();
   }
 
-  HeartbeatResult beat(NodeId node, SessionId session, NodeId... beside) {
+  HeartbeatResult heartbeat(NodeId node, SessionId session, NodeId... beside) {
     CompletableFuture<HeartbeatResult> heard = new CompletableFuture<>();
-    Heartbeat beat = new Heartbeat(1_000_000, Optional.empty(), Optional.empty(), List.of(beside));
-    control.heartbeat(node, session, beat, heard::complete);
+    Heartbeat heartbeat =
+        new Heartbeat(1_000_000, Optional.empty(), Optional.empty(), List.of(beside));
+    control.heartbeat(node, session, heartbeat, heard::complete);
     return got(heard);
   }
 

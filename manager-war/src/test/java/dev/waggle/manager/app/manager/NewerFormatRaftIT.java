@@ -71,7 +71,7 @@ class NewerFormatRaftIT {
   }
 
   @Test
-  void it_stops_before_the_entry_that_it_cannot_read_and_gets_no_seat() throws Exception {
+  void it_stops_before_the_entry_that_it_cannot_read_and_becomes_no_voter() throws Exception {
     long readable = write((byte) EntryCodec.FORMAT);
     try (RaftGroup joiner = joins()) {
       await().atMost(TIMEOUT).until(() -> state.appliedIndex() >= readable);

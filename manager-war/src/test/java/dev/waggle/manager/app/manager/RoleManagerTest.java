@@ -55,10 +55,10 @@ class RoleManagerTest {
 
   @Test
   void an_error_does_not_end_the_checks() throws InterruptedException {
-    Broken seats = new Broken();
-    try (RoleManager keeper = new RoleManager("a.1", seats)) {
-      keeper.start();
-      assertThat(seats.checks.await(30, TimeUnit.SECONDS)).isTrue();
+    Broken members = new Broken();
+    try (RoleManager roles = new RoleManager("a.1", members)) {
+      roles.start();
+      assertThat(members.checks.await(30, TimeUnit.SECONDS)).isTrue();
     }
   }
 }

@@ -46,13 +46,13 @@ class NodeAddressesTest {
   }
 
   @Test
-  void a_door_on_one_address_waits_for_that_while_it_is_away() {
+  void a_listener_on_one_address_waits_for_that_while_it_is_away() {
     Listeners kept = listeners(NOT_HERE, HERE, Optional.of(HERE));
     assertThat(now(kept)).isEqualTo(kept);
   }
 
   @Test
-  void a_door_on_the_address_that_others_are_told_goes_with_it() {
+  void a_listener_on_the_address_that_others_are_told_goes_with_it() {
     assertThat(now(listeners(NOT_HERE, NOT_HERE, Optional.of(HERE))))
         .isEqualTo(listeners(HERE, HERE, Optional.of(HERE)));
   }

@@ -22,7 +22,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.stack.RunRequestBuilder;
 import dev.waggle.model.task.TaskState;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -205,7 +205,7 @@ class MoveDriverTest {
                     world.node("n3").id(),
                     2,
                     "10.0.0.3:2377",
-                    new RaftSeat.Voter("n3.1", "10.0.0.3:2378"))));
+                    new RaftMembership.Voter("n3.1", "10.0.0.3:2378"))));
     assertTakenBack("expired");
   }
 

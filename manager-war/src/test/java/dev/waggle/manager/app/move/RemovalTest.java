@@ -12,7 +12,7 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
-import dev.waggle.manager.core.reading.data.VolumeSurvey;
+import dev.waggle.manager.core.reading.data.VolumeScan;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.decision.Command;
@@ -265,8 +265,8 @@ class RemovalTest implements Proposals, DataCleaner {
   }
 
   private List<String> listed() {
-    VolumeSurvey survey = new VolumeSurvey(world.state());
-    VolumeListing listing = survey.listing(disks.ask(survey.nodes(), survey.query()));
+    VolumeScan scan = new VolumeScan(world.state());
+    VolumeListing listing = scan.listing(disks.ask(scan.nodes(), scan.query()));
     assertThat(listing.rows()).allMatch(row -> row.copies() == 1);
     return listing.rows().stream()
         .map(

@@ -194,7 +194,7 @@ class SuccessorTest {
   }
 
   @Test
-  void a_volume_that_a_twin_writes_stops_nothing() {
+  void a_volume_that_a_duplicate_writes_stops_nothing() {
     swarm.run(pinned(on("n1", db())));
     swarm.run(pinned(on("n1", using(service("twin").image("db:1"), "more"))));
     ServiceSpec more = pinned(using(db(), "data", "more"));

@@ -6,7 +6,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.manager.core.state.Transaction;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
@@ -63,7 +63,7 @@ public class ReducerBenchmark {
         entries(
             running,
             task ->
-                TaskStamps.observed(
+                TaskTransitions.observed(
                     task, TaskStatus.of(context.wallClock(), TaskState.FAILED, "f"), context));
     List<NodeId> nodes = waiting.nodes().keys().toList();
     SplittableRandom random = new SplittableRandom(2);
@@ -71,7 +71,7 @@ public class ReducerBenchmark {
         entries(
             waiting,
             task ->
-                TaskStamps.observed(
+                TaskTransitions.observed(
                     task.withNodeId(nodes.get(random.nextInt(NODES))),
                     TaskStatus.of(context.wallClock(), TaskState.ASSIGNED, "a"),
                     context));

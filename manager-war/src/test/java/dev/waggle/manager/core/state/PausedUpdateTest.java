@@ -27,7 +27,7 @@ class PausedUpdateTest {
     swarm.done(swarm.updateTo(web.withTaskTemplate(TaskSpec.of(ContainerSpec.of("redis")))));
     Task tried =
         swarm.tasks("web").stream()
-            .filter(task -> task.bookkeeping().trial().isPresent())
+            .filter(task -> task.bookkeeping().monitorPeriod().isPresent())
             .findFirst()
             .orElseThrow();
     swarm.observes(tried, TaskState.FAILED);

@@ -147,7 +147,7 @@ class ComposeExportTest {
 
   @Test
   void a_service_outside_stacks_lists_only_what_is_really_lost() {
-    assertThat(loose(""))
+    assertThat(lenient(""))
         .isEqualTo(
             """
             # Dialect: compose. Secrets and configs are external.
@@ -157,27 +157,28 @@ class ComposeExportTest {
                 deploy:
                   replicas: 1
             """);
-    assertThat(loose(",'Resources':{'Limits':{},'Reservations':{}},'Placement':{}"))
-        .isEqualTo(loose(""));
-    assertThat(loose(",'Networks':[{'Target':'front'}]"))
+    assertThat(lenient(",'Resources':{'Limits':{},'Reservations':{}},'Placement':{}"))
+        .isEqualTo(lenient(""));
+    assertThat(lenient(",'Networks':[{'Target':'front'}]"))
         .contains("front:\n    external: true")
         .doesNotContain("#   ");
-    assertThat(loose(",'Resources':{'SwapBytes':1}"))
+    assertThat(lenient(",'Resources':{'SwapBytes':1}"))
         .contains("#   TaskTemplate.Resources.SwapBytes\n");
   }
 
   @Test
   void neither_the_order_of_variables_nor_a_plain_volume_counts_as_lost() {
     assertThat(
-            loose(",'Env':['B=1','A'],'Mounts':[{'Type':'volume','Source':'v','Target':'/v'}]", ""))
+            lenient(
+                ",'Env':['B=1','A'],'Mounts':[{'Type':'volume','Source':'v','Target':'/v'}]", ""))
         .doesNotContain("#   ");
   }
 
-  private static String loose(String task) {
-    return loose("", task);
+  private static String lenient(String task) {
+    return lenient("", task);
   }
 
-  private static String loose(String container, String task) {
+  private static String lenient(String container, String task) {
     String json =
         "{'Name':'web','TaskTemplate':{'ContainerSpec':{'Image':'nginx:1'%s}%s}}"
             .formatted(container, task)

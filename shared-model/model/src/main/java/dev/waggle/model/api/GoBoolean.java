@@ -11,7 +11,7 @@ public final class GoBoolean {
   private GoBoolean() {}
 
   /** True unless the text is empty, "0", "no", "false" or "none". */
-  public static boolean loose(String text) {
+  public static boolean lenient(String text) {
     return !OFF.contains(text.trim().toLowerCase(Locale.ROOT));
   }
 

@@ -15,7 +15,7 @@ public final class OverlayLabels {
   public static final String NAME = "dev.waggle.network.name";
 
   /** On such a network: {@code mesh} or {@code local}. */
-  public static final String FORM = "dev.waggle.network.form";
+  public static final String MODE = "dev.waggle.network.form";
 
   /** On such a network, as {@code true}: standalone containers may join it. */
   public static final String ATTACHABLE = "dev.waggle.network.attachable";

@@ -9,8 +9,8 @@ import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.service.DataHint;
 import dev.waggle.model.object.service.JobIteration;
+import dev.waggle.model.object.service.MonitorPeriod;
 import dev.waggle.model.object.service.TaskMove;
-import dev.waggle.model.object.service.Trial;
 import dev.waggle.model.object.volume.VolumeAttachment;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.spec.service.TaskSpec;
@@ -121,7 +121,7 @@ public record Task(
    * @param awaits the predecessor that must stop before this task may start
    * @param awaitUntilMillis when that wait times out
    * @param desiredShutdownAtMillis when it was first desired to stop
-   * @param trial present if a rolling update created and monitors the task
+   * @param monitorPeriod present if a rolling update created and monitors the task
    * @param move present if a rebalance or drain created the task
    * @param failures the failures of its immediate predecessors in the slot
    * @param startedAtMillis when it began to run; recorded only once a later status is applied
@@ -138,7 +138,7 @@ public record Task(
       Optional<TaskId> awaits,
       OptionalLong awaitUntilMillis,
       OptionalLong desiredShutdownAtMillis,
-      Optional<Trial> trial,
+      Optional<MonitorPeriod> monitorPeriod,
       Optional<TaskMove> move,
       Optional<Failures> failures,
       OptionalLong startedAtMillis,

@@ -83,12 +83,12 @@ public enum Label {
     return other == owner || (other == Owner.SECRET && owner == Owner.CONFIG);
   }
 
-  String shownKey() {
+  String displayKey() {
     return this == PIN ? key + "NAME" : key;
   }
 
   String example() {
-    return shownKey() + "=" + (example.contains(" ") ? GoText.quoted(example) : example);
+    return displayKey() + "=" + (example.contains(" ") ? GoText.quoted(example) : example);
   }
 
   static Optional<Label> byKey(String key) {

@@ -13,10 +13,10 @@ public record LabelFault(String key, String value, String reason, Label meant) {
 
   public String text() {
     return "invalid label %s: %s. Example: %s"
-        .formatted(shown(key), Printable.line(reason), meant.example());
+        .formatted(printableKey(key), Printable.line(reason), meant.example());
   }
 
-  public static String shown(String key) {
+  public static String printableKey(String key) {
     return Printable.line(Printable.cut(key, MAX_KEY_LENGTH));
   }
 }

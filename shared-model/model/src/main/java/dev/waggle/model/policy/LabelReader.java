@@ -24,7 +24,8 @@ final class LabelReader {
     Optional<Label> label = Label.byKey(key);
     if (label.isEmpty()) {
       Label.nearest(key)
-          .ifPresent(meant -> addFault(key, "it looks like a misspelt " + meant.shownKey(), meant));
+          .ifPresent(
+              meant -> addFault(key, "it looks like a misspelt " + meant.displayKey(), meant));
     } else if (!label.get().belongsOn(owner)) {
       addFault(key, ownerHint(label.get()), label.get());
     }

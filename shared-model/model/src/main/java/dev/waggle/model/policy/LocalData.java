@@ -136,7 +136,7 @@ public record LocalData(
   }
 
   /** Such as {@code volume shop_data} or {@code path /srv/shop/pgdata}. */
-  public String shown() {
+  public String kindAndName() {
     return (isBind() ? "path " : "volume ") + source;
   }
 }

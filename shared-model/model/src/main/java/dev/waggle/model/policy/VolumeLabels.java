@@ -92,7 +92,7 @@ final class VolumeLabels {
       BadValue.unless(
           Labels.isVolumeName(name),
           "the volume "
-              + GoText.quoted(LabelFault.shown(name))
+              + GoText.quoted(LabelFault.printableKey(name))
               + " cannot be pinned: its name may have no other templates than {{.Task.Slot}} and {{.Service.Name}}");
     }
     // The first slot of a job is 0, which the template shows as the node's id.

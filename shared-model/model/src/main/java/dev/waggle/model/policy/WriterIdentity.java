@@ -11,9 +11,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Tells whether two writers of the same data are <em>twins</em>: one service in two stacks, under
- * two names, or in two swarms. A twin would be a second server on the same files. Services of one
- * Compose file are never twins, which only the caller can know.
+ * Tells whether two writers of the same data are <em>duplicates</em>: one service in two stacks,
+ * under two names, or in two swarms. A duplicate would be a second server on the same files.
+ * Services of one Compose file are never duplicates, which only the caller can know. Messages say
+ * "twin".
  *
  * @param stack empty text outside a stack
  * @param service without the stack's prefix
@@ -41,10 +42,10 @@ public record WriterIdentity(
   }
 
   /**
-   * Under two names, twins run the same program. Under one name, which may be as common as {@code
-   * app}, only two registry images that are mounted differently count as two services.
+   * Under two names, duplicates run the same program. Under one name, which may be as common as
+   * {@code app}, only two registry images that are mounted differently count as two services.
    */
-  public boolean isTwinOf(WriterIdentity other) {
+  public boolean isDuplicateOf(WriterIdentity other) {
     return service.equals(other.service)
         ? stack.equals(other.stack)
             || target.equals(other.target)

@@ -107,28 +107,28 @@ final class Frame {
     work.step(0);
     last = operand instanceof Pipeline ? last : operand;
     if (operand instanceof FunctionName function) {
-      return call(function.shown(), site, actuals, dot);
+      return call(function.sourceText(), site, actuals, dot);
     }
     if (operand instanceof Fields fields) {
       return fields(fields, actuals, dot);
     }
     if (actuals.count() > 0) {
-      throw fault("can't give argument to non-function " + operand.shown());
+      throw fault("can't give argument to non-function " + operand.sourceText());
     }
     if (operand instanceof Pipeline pipeline) {
       return value(pipeline, dot);
     }
     if (operand instanceof Constant constant) {
-      return constant.value().orElseThrow(() -> fault(constant.shown() + " overflows int"));
+      return constant.value().orElseThrow(() -> fault(constant.sourceText() + " overflows int"));
     }
-    return operand instanceof Variable ? variable(operand.shown()) : dot;
+    return operand instanceof Variable ? variable(operand.sourceText()) : dot;
   }
 
   private Value fields(Fields fields, Arguments actuals, Value dot) {
     Operand owner = fields.owner();
     Value value = dot;
     if (owner instanceof Variable) {
-      value = variable(owner.shown());
+      value = variable(owner.sourceText());
     } else if (!(owner instanceof Dot)) {
       value = operand(owner, owner, Arguments.NONE, dot);
     }
@@ -209,14 +209,14 @@ final class Frame {
     }
     return fault(
         constant
-            ? "expected string; found " + last.shown()
+            ? "expected string; found " + last.sourceText()
             : "wrong type for value; expected string; got " + value.goType());
   }
 
   /** {@code call} always fails, because no value in Docker's context is a function. */
   private static IllegalArgumentException notAFunction(Value value, Arguments actuals) {
     String piped = value instanceof Text text ? text.bytes() : "<" + value.goType() + " Value>";
-    String shown = actuals.written().isEmpty() ? piped : actuals.written().get(0).shown();
+    String shown = actuals.written().isEmpty() ? piped : actuals.written().get(0).sourceText();
     return new IllegalArgumentException(
         value instanceof Nil
             ? "call of nil"
@@ -247,6 +247,9 @@ final class Frame {
     return TemplateException.invalid(
         "%s: executing %s at <%s>: %s"
             .formatted(
-                Position.of(input, where.at()), Escapes.quoted(template), where.shown(), what));
+                Position.of(input, where.at()),
+                Escapes.quoted(template),
+                where.sourceText(),
+                what));
   }
 }

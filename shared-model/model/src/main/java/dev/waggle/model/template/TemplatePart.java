@@ -11,7 +11,7 @@ sealed interface TemplatePart {
     /** The byte offset that Go reports for this node. */
     int at();
 
-    String shown();
+    String sourceText();
   }
 
   record Plain(String bytes) implements TemplatePart {}
@@ -31,70 +31,70 @@ sealed interface TemplatePart {
   /** {@code template}, or the place of a {@code block}. */
   record Include(String name, Optional<Pipeline> data, int at) implements TemplatePart, Located {
     @Override
-    public String shown() {
+    public String sourceText() {
       return "{{template "
           + Escapes.quoted(name)
-          + data.map(given -> " " + given.shown()).orElse("")
+          + data.map(given -> " " + given.sourceText()).orElse("")
           + "}}";
     }
   }
 
   /** The variables that receive a pipeline's value, by declaration or by assignment. */
   record Targets(List<String> names, boolean declares) {
-    String shown() {
+    String sourceText() {
       return names.isEmpty() ? "" : String.join(", ", names) + (declares ? " := " : " = ");
     }
   }
 
   sealed interface Operand extends Located {
     default String shownInside() {
-      return this instanceof Pipeline ? "(" + shown() + ")" : shown();
+      return this instanceof Pipeline ? "(" + sourceText() + ")" : sourceText();
     }
   }
 
   /** Commands that each receive the previous one's result. In parentheses, it is an operand. */
   record Pipeline(Targets targets, List<Command> commands, int at) implements Operand {
     @Override
-    public String shown() {
-      StringJoiner shown = new StringJoiner(" | ", targets.shown(), "");
+    public String sourceText() {
+      StringJoiner sourceText = new StringJoiner(" | ", targets.sourceText(), "");
       for (Command command : commands) { // a stream would take much stack at each level
-        shown.add(command.shown());
+        sourceText.add(command.sourceText());
       }
-      return shown.toString();
+      return sourceText.toString();
     }
   }
 
   /** An operand, with arguments if it is a function. */
   record Command(List<Operand> operands, int at) implements Located {
     @Override
-    public String shown() {
-      StringJoiner shown = new StringJoiner(" ");
+    public String sourceText() {
+      StringJoiner sourceText = new StringJoiner(" ");
       for (Operand operand : operands) {
-        shown.add(operand.shownInside());
+        sourceText.add(operand.shownInside());
       }
-      return shown.toString();
+      return sourceText.toString();
     }
   }
 
   /** A field chain on the dot, a variable, or the result of a function or pipeline. */
   record Fields(Operand owner, List<String> names, int at) implements Operand {
     @Override
-    public String shown() {
+    public String sourceText() {
       return (owner instanceof Dot ? "" : owner.shownInside()) + "." + String.join(".", names);
     }
   }
 
-  record Variable(String shown, int at) implements Operand {}
+  record Variable(String sourceText, int at) implements Operand {}
 
   record Dot(int at) implements Operand {
     @Override
-    public String shown() {
+    public String sourceText() {
       return ".";
     }
   }
 
-  record FunctionName(String shown, int at) implements Operand {}
+  record FunctionName(String sourceText, int at) implements Operand {}
 
   /** A constant; without a value if it overflows an int. */
-  record Constant(Optional<Value> value, String shown, int at) implements Operand {}
+  record Constant(Optional<Value> value, String sourceText, int at) implements Operand {}
 }

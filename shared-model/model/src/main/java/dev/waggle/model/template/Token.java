@@ -29,7 +29,7 @@ record Token(Kind kind, String text, int at) {
   private static final int MAX_SHOWN = 10;
 
   /** Formats the token as Go's parser does in errors. */
-  String shown() {
+  String sourceText() {
     if (kind == Kind.END) {
       return "EOF";
     }

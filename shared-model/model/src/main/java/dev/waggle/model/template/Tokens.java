@@ -64,7 +64,8 @@ final class Tokens {
     Token token = peek();
     int line = Position.line(input, token.at());
     if (token.kind() != Kind.FAULT) {
-      return TemplateException.invalid(line + ": unexpected " + token.shown() + " in " + context);
+      return TemplateException.invalid(
+          line + ": unexpected " + token.sourceText() + " in " + context);
     }
     String message = token.text();
     int startLine = actionStart < 0 ? line : Position.line(input, actionStart);

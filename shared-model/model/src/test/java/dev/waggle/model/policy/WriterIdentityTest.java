@@ -36,10 +36,10 @@ class WriterIdentityTest {
     "live web nginx /up,  live proxy caddy /up,       false, false",
     "films app a /films,  loader app b /downloads,    false, false"
   })
-  void twins(String one, String other, boolean twins, boolean renamed) {
-    assertThat(writer(one).isTwinOf(writer(other)))
-        .isEqualTo(writer(other).isTwinOf(writer(one)))
-        .isEqualTo(twins);
+  void duplicates(String one, String other, boolean duplicates, boolean renamed) {
+    assertThat(writer(one).isDuplicateOf(writer(other)))
+        .isEqualTo(writer(other).isDuplicateOf(writer(one)))
+        .isEqualTo(duplicates);
     assertThat(writer(one).mayBeRenamed(writer(other)))
         .isEqualTo(writer(other).mayBeRenamed(writer(one)))
         .isEqualTo(renamed);

@@ -10,7 +10,7 @@ import java.util.List;
  * @param expected the keys of data that the node has had, and must not create empty
  * @param keepsAnonymous whether anonymous volumes and the image's {@code VOLUME}s get the names of
  *     {@code AnonymousVolumes}
- * @param mayShare whether the task may start beside a twin that a former swarm or node has left
+ * @param mayShare whether the task may start beside the same service of a former swarm or node
  */
 public record DataGuard(
     List<String> pinned, List<String> expected, boolean keepsAnonymous, boolean mayShare) {

@@ -9,7 +9,7 @@ public record LogQuestion(TaskId task, LogSelection selection, Order order) {
   /** The first byte of a log call. An agent closes a call whose first byte it does not know. */
   public static final byte CALL_TYPE = 1;
 
-  public static final int BYTES = LogPiece.ID_BYTES + 3 + 2 * Long.BYTES;
+  public static final int BYTES = LogFrame.ID_BYTES + 3 + 2 * Long.BYTES;
 
   /**
    * Whether the lines are merged by time with those of other requests. Encoded as the value of the
@@ -44,7 +44,7 @@ public record LogQuestion(TaskId task, LogSelection selection, Order order) {
    * @throws IllegalArgumentException if the task id is malformed
    */
   public static LogQuestion decode(ByteBuffer from) {
-    TaskId task = LogPiece.task(from);
+    TaskId task = LogFrame.task(from);
     byte stdout = from.get();
     byte stderr = from.get();
     return new LogQuestion(

@@ -24,7 +24,7 @@ public record MemberRow(
     String id,
     Optional<ServiceId> service,
     NodeId node,
-    Duty duty,
+    TrafficState trafficState,
     List<Address> addresses,
     List<String> names,
     List<String> nameservers,
@@ -40,15 +40,26 @@ public record MemberRow(
   }
 
   /** Which traffic a member receives. */
-  public enum Duty {
+  public enum TrafficState {
     /** Reachable by its address, but not in any load balancer yet. */
-    COMING,
+    NOT_YET_SERVING,
     /** Running, healthy and desired, and so in the load balancers. */
     SERVING,
     /** About to stop: every node removes the member from load balancers and DNS. */
     LEAVING,
     /** All connected nodes have removed the member, so it may stop. Sent to its own node. */
-    DRAINED
+    DRAINED;
+
+    /** The name that released versions send. */
+    public String apiName() {
+      return this == NOT_YET_SERVING ? "COMING" : name();
+    }
+
+    /** {@link RowHash} hashes this text, and all versions must get the same hash. */
+    @Override
+    public String toString() {
+      return apiName();
+    }
   }
 
   /**
@@ -77,7 +88,7 @@ public record MemberRow(
         LEASE + lease.network().value() + ":" + lease.ip() + ":" + lease.request(),
         Optional.empty(),
         node,
-        Duty.LEAVING,
+        TrafficState.LEAVING,
         List.of(Address.of(lease.network(), lease.ip())),
         List.of(),
         List.of(),

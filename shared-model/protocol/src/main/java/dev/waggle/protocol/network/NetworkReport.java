@@ -9,13 +9,13 @@ import java.util.Optional;
 /**
  * A node's network status, sent with each heartbeat. Only its senders get network tables.
  *
- * @param form empty if the node cannot run overlay networks
- * @param lack why it cannot, and the command that fixes it; empty if it can
+ * @param mode empty if the node cannot run overlay networks
+ * @param whyNotReady why it cannot, and the command that fixes it; empty if it can
  * @param address the node's data path address
  * @param mtu the MTU of the link with that address, in bytes
  * @param used subnets that the host has or routes, other than this swarm's networks
  * @param tunnelKey the public WireGuard key; empty if the node cannot run encrypted networks
- * @param guests the standalone containers on attachable networks
+ * @param standaloneContainers the standalone containers on attachable networks
  * @param troubles current problems, each with a remedy
  * @param applied the fence index of the newest table in effect on the host; 0 for none
  * @param otherAddresses further addresses of the host; only the first 16 are used
@@ -25,13 +25,13 @@ import java.util.Optional;
  */
 @RecordBuilder
 public record NetworkReport(
-    Optional<NetworkForm> form,
-    Optional<String> lack,
+    Optional<NetworkMode> mode,
+    Optional<String> whyNotReady,
     String address,
     int mtu,
     List<String> used,
     Optional<String> tunnelKey,
-    List<MemberRow> guests,
+    List<MemberRow> standaloneContainers,
     List<String> troubles,
     long applied,
     List<String> otherAddresses,
@@ -44,7 +44,7 @@ public record NetworkReport(
     shared = Copies.of(shared);
     otherAddresses = Copies.of(otherAddresses);
     stopping = Copies.of(stopping);
-    guests = Copies.of(guests);
+    standaloneContainers = Copies.of(standaloneContainers);
     troubles = Copies.of(troubles);
   }
 }

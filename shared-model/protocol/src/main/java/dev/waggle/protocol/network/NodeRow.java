@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param probe host and port where its kernel answers a TCP connect
  * @param reachable false while its machine does not answer the managers
  * @param otherAddresses further addresses of its host
- * @param doubted whether the state of its tasks is unknown, or it lags behind the table
+ * @param suspect whether the state of its tasks is unknown, or it lags behind the table
  * @param broken networks that do not work on it
  */
 @RecordBuilder
@@ -31,7 +31,7 @@ public record NodeRow(
     Optional<String> probe,
     boolean reachable,
     List<String> otherAddresses,
-    boolean doubted,
+    boolean suspect,
     List<NetworkId> broken)
     implements NodeRowBuilder.With {
   public NodeRow {

@@ -7,7 +7,7 @@ import dev.waggle.model.net.EngineNetworkNames;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.node.PoolsLabel;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import dev.waggle.protocol.network.NetworkRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * @param desired this node's desired network state
  * @param unprotected see {@link #mustBeUnprotected}
  */
-record BridgeSpec(DesiredNetworks desired, NetworkRow row, NetworkForm form, boolean unprotected) {
+record BridgeSpec(DesiredNetworks desired, NetworkRow row, NetworkMode mode, boolean unprotected) {
   private static final String MTU = "com.docker.network.driver.mtu";
   private static final String BRIDGE = "com.docker.network.bridge.";
   private static final String GATEWAY_MODE = BRIDGE + "gateway_mode_ipv4";
@@ -33,8 +33,8 @@ record BridgeSpec(DesiredNetworks desired, NetworkRow row, NetworkForm form, boo
    * Whether the bridge needs the gateway mode {@code nat-unprotected}. Otherwise engines from 28 on
    * (API 1.48) drop what the mesh forwards to it. The mesh's own firewall rules protect it instead.
    */
-  static boolean mustBeUnprotected(NetworkForm form, EngineQueries queries) {
-    return form == NetworkForm.MESH && queries.supportsApi("1.48");
+  static boolean mustBeUnprotected(NetworkMode mode, EngineQueries queries) {
+    return mode == NetworkMode.MESH && queries.supportsApi("1.48");
   }
 
   static boolean isUnprotected(EngineNetwork network) {
@@ -95,7 +95,7 @@ record BridgeSpec(DesiredNetworks desired, NetworkRow row, NetworkForm form, boo
 
   /** Whether the bridge has a host address, as in older releases. A running mesh removes it. */
   private boolean givesHostARoute(EngineNetwork network) {
-    return form == NetworkForm.MESH && !network.option(NO_ADDRESS).equals("true");
+    return mode == NetworkMode.MESH && !network.option(NO_ADDRESS).equals("true");
   }
 
   private boolean servesPorts() {
@@ -112,7 +112,7 @@ record BridgeSpec(DesiredNetworks desired, NetworkRow row, NetworkForm form, boo
     return network.represents(row.id())
         && isUsable(network)
         && (isSlice(network.range()) || network.range().equals(emptyRange()))
-        && network.label(OverlayLabels.FORM).equals(formLabel());
+        && network.label(OverlayLabels.MODE).equals(formLabel());
   }
 
   /**
@@ -142,7 +142,7 @@ record BridgeSpec(DesiredNetworks desired, NetworkRow row, NetworkForm form, boo
     Map<String, String> options = new TreeMap<>();
     options.put(BRIDGE + "name", Devices.bridge(row.id()));
     options.put(MTU, Integer.toString(row.mtu()));
-    if (form == NetworkForm.MESH) {
+    if (mode == NetworkMode.MESH) {
       // The mesh holds the gateway address, so that the host has no route to the subnet.
       options.put(NO_ADDRESS, "true");
       options.put(BRIDGE + "enable_ip_masquerade", "false");
@@ -151,7 +151,7 @@ record BridgeSpec(DesiredNetworks desired, NetworkRow row, NetworkForm form, boo
       options.put(GATEWAY_MODE, UNPROTECTED);
       row.ipv6().ifPresent(any -> options.put(BRIDGE + "gateway_mode_ipv6", UNPROTECTED));
     }
-    if (form == NetworkForm.LOCAL && row.ingress()) {
+    if (mode == NetworkMode.LOCAL && row.ingress()) {
       // Else all tasks that publish a port would reach each other.
       options.put(BRIDGE + "enable_icc", "false");
     }
@@ -163,7 +163,7 @@ record BridgeSpec(DesiredNetworks desired, NetworkRow row, NetworkForm form, boo
     labels.put(OverlayLabels.NETWORK, row.id().value());
     labels.put(OverlayLabels.SWARM, desired.swarm().value());
     labels.put(OverlayLabels.NAME, row.name());
-    labels.put(OverlayLabels.FORM, formLabel());
+    labels.put(OverlayLabels.MODE, formLabel());
     row.pools().ifPresent(pools -> labels.put(PoolsLabel.NAME, PoolsLabel.text(pools)));
     if (row.attachable()) {
       labels.put(OverlayLabels.ATTACHABLE, "true");
@@ -175,6 +175,6 @@ record BridgeSpec(DesiredNetworks desired, NetworkRow row, NetworkForm form, boo
   }
 
   private String formLabel() {
-    return form.name().toLowerCase(Locale.ROOT);
+    return mode.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -42,7 +42,7 @@ import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
 import dev.waggle.protocol.exec.ExecFrame;
 import dev.waggle.protocol.logs.LogSelection;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.SocketChannel;
@@ -149,10 +149,10 @@ public final class DockerEngine
     images.pullStoredImagesFrom(relays);
   }
 
-  /** Lets tasks join swarm networks, which this node implements in the given form. */
-  public DockerEngine enableNetworks(NetworkForm form) {
+  /** Lets tasks join swarm networks, which this node implements in the given mode. */
+  public DockerEngine enableNetworks(NetworkMode mode) {
     TaskDns dns = new TaskDns(queries, clients.directory().resolve("etc"), () -> cachedInfo);
-    networks = Optional.of(new TaskNetworks(form, queries, changeRequests, dns));
+    networks = Optional.of(new TaskNetworks(mode, queries, changeRequests, dns));
     return this;
   }
 

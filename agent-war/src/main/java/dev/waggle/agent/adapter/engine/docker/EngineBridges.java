@@ -5,13 +5,13 @@ import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.agent.core.network.DnsClients;
+import dev.waggle.agent.core.network.HostsEntry;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.agent.core.network.PinnedName;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import dev.waggle.protocol.network.NetworkRow;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,14 +30,14 @@ final class EngineBridges implements Bridges {
   /** How long an idle network stays, for the next {@code docker run --rm} or the next task. */
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(15);
 
-  private final NetworkForm form;
+  private final NetworkMode mode;
   private final OnDemandNetworks onDemand;
   private final EngineQueries queries;
   private final NetworkRequests requests;
   private final NetworkWatch events;
   private final EngineAudit auditor;
   private final EngineDnsClients clients;
-  private final HostsPins pins;
+  private final HostsOverrides overrides;
   private final FormerGateways formerGateways;
 
   /** When each of the swarm's networks may be removed, in nanoseconds, by the engine's ids. */
@@ -53,14 +53,14 @@ final class EngineBridges implements Bridges {
       NetworkWatch events,
       EngineAudit auditor,
       EngineDnsClients clients) {
-    this.form = taskNetworks.form();
+    this.mode = taskNetworks.mode();
     this.onDemand = taskNetworks.onDemand();
     this.queries = queries;
     this.requests = requests;
     this.events = events;
     this.auditor = auditor;
     this.clients = clients;
-    this.pins = taskNetworks.pins();
+    this.overrides = taskNetworks.overrides();
     this.formerGateways = new FormerGateways(queries);
   }
 
@@ -76,9 +76,9 @@ final class EngineBridges implements Bridges {
       if (!rows.isEmpty()) {
         events.subscribe();
       }
-      boolean unprotected = !rows.isEmpty() && BridgeSpec.mustBeUnprotected(form, queries);
+      boolean unprotected = !rows.isEmpty() && BridgeSpec.mustBeUnprotected(mode, queries);
       List<BridgeSpec> desired =
-          rows.stream().map(row -> new BridgeSpec(wanted, row, form, unprotected)).toList();
+          rows.stream().map(row -> new BridgeSpec(wanted, row, mode, unprotected)).toList();
       onDemand.setAttachable(wanted.table().localNetworks());
       List<EngineNetwork> all = removeUnwanted(wanted, desired);
       Map<NetworkId, String> refusals = new HashMap<>();
@@ -129,8 +129,8 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
-  public void pinNames(Map<TaskId, List<PinnedName>> desired) {
-    pins.setPins(desired);
+  public void overrideNames(Map<TaskId, List<HostsEntry>> desired) {
+    overrides.setOverrides(desired);
   }
 
   @Override

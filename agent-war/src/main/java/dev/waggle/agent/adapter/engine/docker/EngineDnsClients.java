@@ -5,7 +5,7 @@ import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.DnsClients.Client;
-import dev.waggle.agent.core.network.DnsClients.Place;
+import dev.waggle.agent.core.network.DnsClients.NetworkAddress;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.node.dns.EngineDns;
@@ -68,7 +68,7 @@ final class EngineDnsClients {
     List<Client> clients = new ArrayList<>();
     for (JsonNode listed : all) {
       Optional<TaskRef> task = ContainerName.taskOf(listed).filter(ref -> owners.owns(ref, listed));
-      List<Place> places = places(listed, overlays);
+      List<NetworkAddress> places = places(listed, overlays);
       // A container that has left its overlays keeps its nameservers, so it may still query ours.
       boolean isClient = !places.isEmpty() || listed.path("Labels").has(StandaloneDns.LABEL);
       if (!isClient || (task.isPresent() && !EngineAnswers.isRunning(listed))) {
@@ -94,8 +94,8 @@ final class EngineDnsClients {
     return new DnsClients(settings.read().resolver().servers(), clients);
   }
 
-  private static List<Place> places(JsonNode listed, Map<String, NetworkId> overlays) {
-    List<Place> places = new ArrayList<>();
+  private static List<NetworkAddress> places(JsonNode listed, Map<String, NetworkId> overlays) {
+    List<NetworkAddress> places = new ArrayList<>();
     for (Map.Entry<String, JsonNode> endpoint : ContainerEndpoint.allOf(listed).properties()) {
       Optional<String> ip =
           Stream.of("/IPAddress", "/IPAMConfig/IPv4Address")
@@ -103,7 +103,7 @@ final class EngineDnsClients {
               .filter(text -> Ipv4.parse(text).isPresent())
               .findFirst();
       Optional.ofNullable(overlays.get(endpoint.getKey()))
-          .ifPresent(network -> places.add(new Place(network, ip)));
+          .ifPresent(network -> places.add(new NetworkAddress(network, ip)));
     }
     return places;
   }

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Makes a task wait for the writers of its data that no manager controls: Compose's containers, and
- * the twins that a former swarm or node has left. The scheduler keeps this swarm's twins apart.
+ * the duplicates of a service that a former swarm or node has left. The scheduler keeps this
+ * swarm's duplicate services apart.
  *
  * @param container the id of the task's own container, which is created but not started
  */
@@ -31,7 +32,7 @@ record ForeignWriters(
           && (user.project().equals(stack) || user.service().equals(service()))) {
         written.forEach(data -> refuseCompose(listed, user, data));
       } else if (!guard.mayShare() && !user.task().isEmpty() && isOfOtherNode(listed)) {
-        written.forEach(data -> refuseTwin(listed, user, data));
+        written.forEach(data -> refuseDuplicate(listed, user, data));
       }
     }
   }
@@ -43,12 +44,12 @@ record ForeignWriters(
       throw EngineFailure.unclear(
           FrozenText.COMPOSE_WRITES.text(user.name())
               + " still writes the pinned %s: run \"docker compose down\" for the project %s on this node"
-                  .formatted(data.shown(), user.project()));
+                  .formatted(data.kindAndName(), user.project()));
     }
   }
 
   /** Compares two inspections, because only they have the command that an image supplies. */
-  private void refuseTwin(JsonNode listed, DataUser user, LocalData data) {
+  private void refuseDuplicate(JsonNode listed, DataUser user, LocalData data) {
     UsedMount mount = mountOf(user, data, false).orElse(null);
     JsonNode running = mount == null ? null : disks.inspectRunning(listed).orElse(null);
     if (mount == null || running == null) {
@@ -60,9 +61,9 @@ record ForeignWriters(
             .orElseThrow(() -> EngineFailure.unclear("the task's container was removed"));
     WriterIdentity own = identity(stack, service(), created, data.target());
     WriterIdentity other = identity(user.project(), user.service(), running, mount.target());
-    if (own.isTwinOf(other) || own.mayBeRenamed(other)) {
+    if (own.isDuplicateOf(other) || own.mayBeRenamed(other)) {
       throw EngineFailure.unclear(
-          FrozenText.TWIN.text(user.name(), data.shown())
+          FrozenText.TWIN.text(user.name(), data.kindAndName())
               + "A former swarm or node has left that container: run \"docker stop %s\" on this node"
                   .formatted(user.name()));
     }

@@ -104,7 +104,8 @@ final class GuardedData {
             .map(path -> disks.paths().inspect(path).content() == Content.MISSING)
             .orElseGet(() -> queries.volume(data.source()).isEmpty());
     if (!isGone || !mark.toFile().delete()) {
-      throw EngineFailure.unclear(FrozenText.PINNED.text(data.shown()) + OldCopies.explain(data));
+      throw EngineFailure.unclear(
+          FrozenText.PINNED.text(data.kindAndName()) + OldCopies.explain(data));
     }
   }
 
@@ -122,7 +123,7 @@ final class GuardedData {
     if (content == Content.UNKNOWN) {
       throw EngineFailure.unclear(
           "cannot tell whether the pinned %s exists: let the node read %s"
-              .formatted(data.shown(), path));
+              .formatted(data.kindAndName(), path));
     }
   }
 
@@ -130,7 +131,10 @@ final class GuardedData {
     return EngineFailure.unclear(
         "%s%s: scale the service to 0 and restore it, or accept an empty one with \"%s\" there%s. A member of a cluster needs only the empty one"
             .formatted(
-                FrozenText.PINNED.text(data.shown()), FrozenText.DATA_GONE.text(), command, hint));
+                FrozenText.PINNED.text(data.kindAndName()),
+                FrozenText.DATA_GONE.text(),
+                command,
+                hint));
   }
 
   private List<LocalData> dataOf(TaskSpec taskSpec) {

@@ -91,13 +91,13 @@ final class ImagePuller implements AutoCloseable {
     boolean isPulled =
         task.task()
             .bookkeeping()
-            .trial()
+            .monitorPeriod()
             .filter(
-                trial ->
+                monitorPeriod ->
                     task.task()
                         .serviceId()
                         .map(pulledAhead::get)
-                        .equals(Optional.of(new PulledAhead(trial.run(), image))))
+                        .equals(Optional.of(new PulledAhead(monitorPeriod.run(), image))))
             .isPresent();
     if (!isPulled || StoredImageName.isReserved(image.name()) || !queries.hasImage(image.name())) {
       pull(image, task.logins(), progress);

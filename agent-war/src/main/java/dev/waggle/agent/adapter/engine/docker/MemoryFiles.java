@@ -102,7 +102,7 @@ final class MemoryFiles {
   void write(TaskRef task, List<ContainerFile> files, ContainerSecurity security) {
     List<Path> paths = reserve(task, files.size());
     for (ContainerFile file : files) {
-      Path path = paths.get(file.place());
+      Path path = paths.get(file.index());
       try {
         FileTrees.delete(path);
         boolean isNoexec = false;

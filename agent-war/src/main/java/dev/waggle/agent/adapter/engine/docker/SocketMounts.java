@@ -35,27 +35,27 @@ final class SocketMounts implements AutoCloseable {
   private static final Logger LOG = System.getLogger(SocketMounts.class.getName());
 
   private final SharedSocket socket;
-  private final SocketKeeper keeper;
+  private final SocketRemounter remounter;
 
   /** Tasks that got the engine's socket, because the engine could not mount the node's. */
   private final Set<TaskRef> withEngineSocket = ConcurrentHashMap.newKeySet();
 
   SocketMounts(SharedSocket socket, EngineQueries queries) {
     this.socket = socket;
-    this.keeper = new SocketKeeper(socket, queries, Proc.HOST);
-    keeper.start();
+    this.remounter = new SocketRemounter(socket, queries, Proc.HOST);
+    remounter.start();
   }
 
   /** Returns the error if the container has lost the API socket for good. */
   Optional<String> defectOf(String container) {
-    return keeper.lostSocket(container)
+    return remounter.lostSocket(container)
         ? Optional.of("the container lost the API socket when its node or engine restarted")
         : Optional.empty();
   }
 
   @Override
   public void close() {
-    keeper.close();
+    remounter.close();
   }
 
   /**

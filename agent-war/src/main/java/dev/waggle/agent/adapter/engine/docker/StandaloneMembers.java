@@ -95,7 +95,7 @@ final class StandaloneMembers {
         EngineAnswers.id(inspection),
         Optional.empty(),
         node,
-        MemberRow.Duty.SERVING,
+        MemberRow.TrafficState.SERVING,
         addresses,
         names(inspection),
         inspection.at("/HostConfig/Dns").valueStream().map(JsonNode::asText).toList(),

@@ -7,7 +7,7 @@ import com.github.dockerjava.api.model.Mount;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.docker.translate.HostsFile;
 import dev.waggle.agent.adapter.engine.docker.translate.MountTranslator;
-import dev.waggle.agent.core.content.FilePlaces;
+import dev.waggle.agent.core.content.FileTargets;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Subnet;
@@ -52,7 +52,7 @@ final class TaskDns {
   private final EngineQueries queries;
   private final Path directory;
   private final Supplier<Optional<JsonNode>> info;
-  private final HostsPins pins;
+  private final HostsOverrides overrides;
   private final EngineDns engine = new EngineDns();
 
   /**
@@ -63,11 +63,12 @@ final class TaskDns {
     this.info = info;
     this.queries = queries;
     this.directory = directory.toAbsolutePath();
-    this.pins = new HostsPins(this.directory, work -> Threads.daemon("waggle-hosts", work).start());
+    this.overrides =
+        new HostsOverrides(this.directory, work -> Threads.daemon("waggle-hosts", work).start());
   }
 
-  HostsPins pins() {
-    return pins;
+  HostsOverrides overrides() {
+    return overrides;
   }
 
   /**
@@ -119,7 +120,7 @@ final class TaskDns {
       dns.resolvConf().ifPresent(text -> files.put(RESOLV_CONF, text));
     }
     // The engine's /etc/hosts maps the host name to the ingress address, which no peer reaches.
-    if ((overlays.stream().anyMatch(Overlay::ingress) || pins.has(task.id()))
+    if ((overlays.stream().anyMatch(Overlay::ingress) || overrides.has(task.id()))
         && attachments.stream().anyMatch(TaskDns::isUserDefined)) {
       files.put(HOSTS, "");
     }
@@ -151,7 +152,7 @@ final class TaskDns {
             HostsFile.extraLines(task),
             this::hostGateways);
     try {
-      pins.write(task.id(), text);
+      overrides.write(task.id(), text);
     } catch (IOException e) {
       throw EngineFailure.temporary("writing " + file + ": " + e.getMessage(), e);
     }
@@ -234,7 +235,7 @@ final class TaskDns {
   private static boolean hasMountAt(ContainerSpec spec, String path) {
     return Stream.concat(
             spec.mountsOrEmpty().stream().flatMap(mount -> mount.target().stream()),
-            FilePlaces.of(spec).stream())
+            FileTargets.of(spec).stream())
         .anyMatch(target -> (target + "/").replaceAll("/(\\.?/)+", "/").equals(path + "/"));
   }
 

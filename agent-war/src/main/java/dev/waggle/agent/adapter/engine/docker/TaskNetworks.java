@@ -17,7 +17,7 @@ import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.container.Healthcheck;
 import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.protocol.AssignedTask;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,15 +35,15 @@ final class TaskNetworks {
           "(^|: )Address already in use$|network \\S+ (not found|is ambiguous)"
               + "|[Nn]o such network|could not find a network matching");
 
-  private final NetworkForm form;
+  private final NetworkMode mode;
   private final EngineQueries queries;
   private final NetworkRequests requests;
   private final OnDemandNetworks onDemand;
   private final TaskDns dns;
   private volatile Runnable checkNeeded = () -> {};
 
-  TaskNetworks(NetworkForm form, EngineQueries queries, NetworkRequests requests, TaskDns dns) {
-    this.form = form;
+  TaskNetworks(NetworkMode mode, EngineQueries queries, NetworkRequests requests, TaskDns dns) {
+    this.mode = mode;
     this.dns = dns;
     this.queries = queries;
     this.requests = requests;
@@ -74,8 +74,8 @@ final class TaskNetworks {
         .orElse(OverlayLabels.DRIVER);
   }
 
-  NetworkForm form() {
-    return form;
+  NetworkMode mode() {
+    return mode;
   }
 
   /**
@@ -87,7 +87,7 @@ final class TaskNetworks {
     List<ContainerEndpoint> endpoints = endpoints(task, all);
     boolean allAtCreate = endpoints.size() == 1 || queries.supportsApi("1.44");
     List<ContainerEndpoint> initial = allAtCreate ? endpoints : endpoints.subList(0, 1);
-    if (form != NetworkForm.MESH) {
+    if (mode != NetworkMode.MESH) {
       return requests.createContainer(request, initial);
     }
     HostConfig host = Objects.requireNonNull(request.getHostConfig());
@@ -135,7 +135,7 @@ final class TaskNetworks {
 
   /** Requests a bridge check if the inspected container needs one. Runs after each start. */
   void check(JsonNode inspection) {
-    if (form == NetworkForm.MESH
+    if (mode == NetworkMode.MESH
         && (ContainerEndpoint.allOf(inspection)
                 .valueStream()
                 .anyMatch(ContainerEndpoint::hasWrongAddress)
@@ -150,8 +150,8 @@ final class TaskNetworks {
     dns.remove(task);
   }
 
-  HostsPins pins() {
-    return dns.pins();
+  HostsOverrides overrides() {
+    return dns.overrides();
   }
 
   OnDemandNetworks onDemand() {
@@ -163,7 +163,7 @@ final class TaskNetworks {
   }
 
   private List<ContainerEndpoint> endpoints(AssignedTask task, List<EngineNetwork> all) {
-    boolean addsAliases = form == NetworkForm.LOCAL && getsAliasesAtCreate(task);
+    boolean addsAliases = mode == NetworkMode.LOCAL && getsAliasesAtCreate(task);
     List<ContainerEndpoint> endpoints = new ArrayList<>();
     for (NetworkAttachment attachment : task.task().attachmentsOrEmpty()) {
       EngineNetwork network = engineNetwork(attachment, all);
@@ -211,7 +211,7 @@ final class TaskNetworks {
    */
   private boolean removeIfBlocked(EngineNetwork bridge) {
     return !BridgeSpec.isUnprotected(bridge)
-        && BridgeSpec.mustBeUnprotected(form, queries)
+        && BridgeSpec.mustBeUnprotected(mode, queries)
         && !StandaloneMembers.anyNeeds(bridge, queries)
         && requests.remove(bridge);
   }

@@ -229,7 +229,7 @@ class DataEngineIT {
 
   @ParameterizedTest
   @CsvSource({"shop_db", "shop_postgres"})
-  void a_writer_waits_for_the_twin_that_a_former_swarm_has_left(String name) throws Exception {
+  void a_writer_waits_for_the_duplicate_that_a_former_swarm_has_left(String name) throws Exception {
     Mount rows = mount("rows-" + name, "/d");
     sh("docker run -d --network none -v rows-" + name + ":/d $IMAGE sleep 600");
     String former = run(onFormerNode(guarded(rows).withServiceName(name))).id();
@@ -253,7 +253,7 @@ class DataEngineIT {
   }
 
   @Test
-  void a_former_twin_holds_up_an_anonymous_volume_too() throws Exception {
+  void a_former_duplicate_holds_up_an_anonymous_volume_too() throws Exception {
     List<String> keys = List.of(AnonymousVolumes.name("shop_kept", 1, "/db"));
     Supplier<AssignedTask> task =
         () ->

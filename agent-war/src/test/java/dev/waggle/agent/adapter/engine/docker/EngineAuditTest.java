@@ -5,7 +5,7 @@ import static dev.waggle.agent.adapter.engine.docker.Attached.to;
 import static dev.waggle.agent.core.localnet.LocalTables.APP;
 import static dev.waggle.agent.core.localnet.LocalTables.INGRESS;
 import static dev.waggle.agent.core.localnet.LocalTables.desired;
-import static dev.waggle.protocol.network.NetworkForm.MESH;
+import static dev.waggle.protocol.network.NetworkMode.MESH;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -21,7 +21,7 @@ import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.AssignedTask;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.MeshPort;
 import dev.waggle.protocol.network.NetworkRow;
 import java.net.URI;
@@ -102,13 +102,13 @@ class EngineAuditTest {
     return kept;
   }
 
-  private static DesiredNetworks withTask(Duty duty) {
-    return LocalTables.web(List.of(), LocalTables.member(5, duty));
+  private static DesiredNetworks withTask(TrafficState trafficState) {
+    return LocalTables.web(List.of(), LocalTables.member(5, trafficState));
   }
 
   @Test
   void one_pass_lists_networks_and_containers_once_and_the_next_lists_them_again() {
-    DesiredNetworks desired = withTask(Duty.SERVING);
+    DesiredNetworks desired = withTask(TrafficState.SERVING);
     runsWith("10.9.1.5", RANDOM_MAC);
     keep(desired);
     for (int pass = 0; pass < 2; pass++) {
@@ -126,7 +126,7 @@ class EngineAuditTest {
 
   @Test
   void a_wrong_mac_address_is_noted_and_the_task_runs_on() {
-    DesiredNetworks desired = withTask(Duty.SERVING);
+    DesiredNetworks desired = withTask(TrafficState.SERVING);
     runsWith("10.9.1.5", "02:42:0a:09:01:05");
     assertThat(audit(desired).strangeMacs()).isEmpty();
 
@@ -141,11 +141,11 @@ class EngineAuditTest {
   @CsvSource({"10.9.1.77", "''"})
   void a_task_without_its_address_is_told_unless_it_is_stopping(String ip) {
     runsWith(ip, RANDOM_MAC);
-    assertThat(audit(withTask(Duty.SERVING)).troubles())
+    assertThat(audit(withTask(TrafficState.SERVING)).troubles())
         .singleElement()
         .asString()
         .contains("network app", TASK.id().value(), "10.9.1.5", "remove the container");
-    assertThat(audit(withTask(Duty.DRAINED)).troubles()).isEmpty();
+    assertThat(audit(withTask(TrafficState.DRAINED)).troubles()).isEmpty();
   }
 
   @ParameterizedTest

@@ -9,8 +9,8 @@ import com.github.dockerjava.core.command.CreateContainerCmdImpl;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.content.DriverSecrets;
-import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.agent.core.content.TaskContent;
+import dev.waggle.agent.core.content.TaskInputs;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.SecretId;
@@ -74,15 +74,16 @@ class FieldEffectsTest {
   /** The request to the engine, and the files of secrets and configs. */
   private static List<Object> given(Class<?> root, String json) {
     AssignedTask task = assigned(root == ServiceSpec.class ? json : WITH_FILES);
-    NodeSupply supply =
-        supply(
+    TaskInputs taskInputs =
+        taskInputs(
             SpecNormalizer.secret(sentOrLeast(SecretSpec.class, root, json)),
             SpecNormalizer.config(sentOrLeast(ConfigSpec.class, root, json)));
-    for (Secret driven : DriverSecrets.of(task, supply)) {
-      supply = DriverSecrets.withValue(supply, driven, SecretValue.of(Payload.of(new byte[2])));
+    for (Secret driven : DriverSecrets.of(task, taskInputs)) {
+      taskInputs =
+          DriverSecrets.withValue(taskInputs, driven, SecretValue.of(Payload.of(new byte[2])));
     }
     ContainerSpecTranslator translator =
-        new ContainerSpecTranslator(TaskContent.expanded(task, supply));
+        new ContainerSpecTranslator(TaskContent.expanded(task, taskInputs));
     translator.validate();
     CreateContainerCmd request =
         new CreateContainerCmdImpl(never -> null, new AuthConfig(), translator.image().name());
@@ -93,7 +94,7 @@ class FieldEffectsTest {
         path -> false);
     return List.of(
         DockerClientConfig.getDefaultObjectMapper().valueToTree(request),
-        TaskContent.files(task, supply));
+        TaskContent.files(task, taskInputs));
   }
 
   private static <T> T sentOrLeast(Class<T> type, Class<?> root, String json) {
@@ -117,10 +118,10 @@ class FieldEffectsTest {
         Optional.empty());
   }
 
-  private static NodeSupply supply(SecretSpec secret, ConfigSpec config) {
+  private static TaskInputs taskInputs(SecretSpec secret, ConfigSpec config) {
     Optional<Payload> other = Optional.of(Payload.of(new byte[1]));
-    return new NodeSupply(
-        Optional.of(new NodeSupply.Facts("host", "linux", "x86_64")),
+    return new TaskInputs(
+        Optional.of(new TaskInputs.Facts("host", "linux", "x86_64")),
         Map.ofEntries(secret(FIRST, secret), secret(SECOND, secret.withData(other))),
         Map.ofEntries(config(FIRST, config), config(SECOND, config.withData(other))));
   }

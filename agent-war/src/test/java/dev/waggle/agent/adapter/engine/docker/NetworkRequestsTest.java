@@ -5,8 +5,8 @@ import static dev.waggle.agent.adapter.engine.docker.Attached.to;
 import static dev.waggle.agent.core.localnet.LocalTables.APP;
 import static dev.waggle.agent.core.localnet.LocalTables.INGRESS;
 import static dev.waggle.agent.core.localnet.LocalTables.desired;
-import static dev.waggle.protocol.network.NetworkForm.LOCAL;
-import static dev.waggle.protocol.network.NetworkForm.MESH;
+import static dev.waggle.protocol.network.NetworkMode.LOCAL;
+import static dev.waggle.protocol.network.NetworkMode.MESH;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,7 +18,7 @@ import dev.waggle.agent.core.network.DesiredNetworks;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import dev.waggle.protocol.network.NetworkRow;
 import java.io.IOException;
 import java.net.URI;
@@ -70,8 +70,8 @@ class NetworkRequestsTest {
     return answering.bodies.get(answering.bodies.size() - 1).replace('"', '\'');
   }
 
-  private String created(NetworkForm form, AssignedTask task) {
-    engine.enableNetworks(form).create(task);
+  private String created(NetworkMode mode, AssignedTask task) {
+    engine.enableNetworks(mode).create(task);
     return lastBody();
   }
 
@@ -84,13 +84,13 @@ class NetworkRequestsTest {
     "1.52,LOCAL,false"
   })
   void only_the_mesh_opens_its_networks_and_only_from_engine_28_on(
-      String api, NetworkForm form, boolean opened) {
+      String api, NetworkMode mode, boolean opened) {
     answering.speaks(api);
     answers("GET /networks", "[]");
-    engine.enableNetworks(form).bridges().reconcile(desired(INGRESS));
+    engine.enableNetworks(mode).bridges().reconcile(desired(INGRESS));
     assertThat(lastBody()).contains("bridge.name':'wb-000wwwwwwwww'", "'IPRange':'10.9.0.1/32'");
     assertThat(lastBody().contains("gateway_mode_ipv4':'nat-unprotected'")).isEqualTo(opened);
-    assertThat(lastBody().contains("enable_icc':'false'")).isEqualTo(form == LOCAL);
+    assertThat(lastBody().contains("enable_icc':'false'")).isEqualTo(mode == LOCAL);
   }
 
   @Test
@@ -269,7 +269,7 @@ class NetworkRequestsTest {
     assertThat(bridges.standaloneContainers(open).get(0).addresses().get(0).mac())
         .contains("7a:01:02:03:04:05");
 
-    List<MemberRow> tasks = List.of(LocalTables.member(9, MemberRow.Duty.SERVING));
+    List<MemberRow> tasks = List.of(LocalTables.member(9, MemberRow.TrafficState.SERVING));
     assertThat(bridges.standaloneContainers(desired(open.table().withMembers(tasks)))).isEmpty();
   }
 

@@ -29,7 +29,7 @@ import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
 import java.io.IOException;
@@ -56,7 +56,7 @@ class NetworksEngineIT {
 
   private final DockerEngine engine =
       new DockerEngine(dockerd.orElseThrow().address(), dockerd.orElseThrow().directory())
-          .enableNetworks(NetworkForm.MESH);
+          .enableNetworks(NetworkMode.MESH);
   private final Bridges bridges = engine.bridges();
 
   @BeforeAll
@@ -103,7 +103,7 @@ class NetworksEngineIT {
   /** Engines 28.0 to 29.2 draw a MAC address at random when a container is connected again. */
   private List<String> macsKnownToTheMesh(int task) {
     DesiredNetworks desired =
-        LocalTables.web(List.of(), LocalTables.member(task, MemberRow.Duty.SERVING));
+        LocalTables.web(List.of(), LocalTables.member(task, MemberRow.TrafficState.SERVING));
     Audit audit = bridges.audit(desired, bridges.reconcile(desired));
     return desired.table().members().get(0).addresses().stream()
         .map(MemberRow.Address::ip)
@@ -184,7 +184,7 @@ class NetworksEngineIT {
     DesiredNetworks desired = desired(APP);
     boolean upgraded = docker("version -f {{.Server.APIVersion}}").compareTo("1.48") >= 0;
     Map<String, Object> old =
-        new TreeMap<>(new BridgeSpec(desired, APP, NetworkForm.MESH, false).settings());
+        new TreeMap<>(new BridgeSpec(desired, APP, NetworkMode.MESH, false).settings());
     old.put("Name", "app");
     EngineSocket.of(dockerd.orElseThrow().address())
         .post("/networks/create", new ObjectMapper().writeValueAsString(old));
@@ -289,19 +289,19 @@ class NetworksEngineIT {
     String lookUp = "exec " + task.id() + " busybox nslookup -type=a tasks.www.";
     TaskAliases aliases = engine.aliases();
 
-    assertThat(reconnects(aliases, MemberRow.Duty.SERVING)).isOne();
-    assertThat(reconnects(aliases, MemberRow.Duty.SERVING)).isZero();
+    assertThat(reconnects(aliases, MemberRow.TrafficState.SERVING)).isOne();
+    assertThat(reconnects(aliases, MemberRow.TrafficState.SERVING)).isZero();
     docker("network disconnect app " + task.id());
-    assertThat(reconnects(aliases, MemberRow.Duty.SERVING)).isOne();
+    assertThat(reconnects(aliases, MemberRow.TrafficState.SERVING)).isOne();
     assertThat(docker(lookUp)).contains("10.9.1.5");
 
-    assertThat(reconnects(aliases, MemberRow.Duty.DRAINED)).isOne();
+    assertThat(reconnects(aliases, MemberRow.TrafficState.DRAINED)).isOne();
     assertThat(docker("inspect " + task.id())).doesNotContain("tasks.www");
     assertThat(addresses(task)).contains("10.9.1.5/24");
   }
 
-  private static int reconnects(TaskAliases aliases, MemberRow.Duty duty) {
-    DesiredNetworks desired = LocalTables.web(List.of(), LocalTables.member(5, duty));
+  private static int reconnects(TaskAliases aliases, MemberRow.TrafficState trafficState) {
+    DesiredNetworks desired = LocalTables.web(List.of(), LocalTables.member(5, trafficState));
     List<TaskAliases.Reconnect> steps =
         AliasPlan.steps(desired, aliases.connections(desired.table().members()));
     steps.forEach(step -> assertThat(aliases.reconnect(step)).isEmpty());
@@ -315,13 +315,14 @@ class NetworksEngineIT {
     DesiredNetworks without =
         new DesiredNetworks(TestTasks.SWARM, TestTasks.NODE, NetworkTable.EMPTY);
     DesiredNetworks with = without.with(NetworkTable.EMPTY.withLocalNetworks(List.of(lan)));
-    String standIn = EngineNetworkNames.withId("lan", lan.key());
+    String backingNetwork = EngineNetworkNames.withId("lan", lan.key());
     docker("network create --config-only --subnet 10.9.8.0/24 plan");
     try {
       engine.provide(lan);
       bridges.reconcile(with);
       docker(
-          "run -d --name guest --network %s %s sleep 600".formatted(standIn, LocalDockerd.IMAGE));
+          "run -d --name guest --network %s %s sleep 600"
+              .formatted(backingNetwork, LocalDockerd.IMAGE));
       assertThat(bridges.standaloneContainers(with))
           .map(standaloneRow -> standaloneRow.addressOn(lan.id()))
           .containsExactly(Optional.of("10.9.8.2"));

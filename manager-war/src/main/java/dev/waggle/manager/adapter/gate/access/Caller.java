@@ -140,7 +140,8 @@ public sealed interface Caller {
    * @param host the name of the manager that serves the user
    * @param local whether only that manager knows the session
    */
-  record Person(String name, ConsoleRole role, ConsoleSessionId session, String host, boolean local)
+  record ConsoleUser(
+      String name, ConsoleRole role, ConsoleSessionId session, String host, boolean local)
       implements Caller {
     private static final Pattern PATTERN =
         Pattern.compile(
@@ -149,7 +150,7 @@ public sealed interface Caller {
                 + ") (viewer|operator|administrator) ([0-9a-z]{25}) ([\\w.-]{1,64}) (local|stored)");
 
     /** Sanitizes the host name, so that the header can always be parsed. */
-    public Person {
+    public ConsoleUser {
       String safe = host.replaceAll("[^\\w.-]", "_");
       host = safe.isEmpty() ? "_" : safe.substring(0, Math.min(safe.length(), 64));
     }
@@ -160,8 +161,8 @@ public sealed interface Caller {
           " ", "person", name, role.apiName(), session.value(), host, local ? "local" : "stored");
     }
 
-    Person asViewer() {
-      return new Person(name, ConsoleRole.VIEWER, session, host, local);
+    ConsoleUser asViewer() {
+      return new ConsoleUser(name, ConsoleRole.VIEWER, session, host, local);
     }
   }
 
@@ -178,7 +179,7 @@ public sealed interface Caller {
   }
 
   /** A client that is not served: each of its requests gets this answer. */
-  record Barred(int status, String message) implements Caller {
+  record Denied(int status, String message) implements Caller {
     @Override
     public String text() {
       return "barred";
@@ -215,8 +216,8 @@ public sealed interface Caller {
     if (this instanceof Client client) {
       return Optional.of("client " + client.name());
     }
-    if (this instanceof Person person) {
-      return Optional.of(person.name() + " @ " + person.host());
+    if (this instanceof ConsoleUser consoleUser) {
+      return Optional.of(consoleUser.name() + " @ " + consoleUser.host());
     }
     return nodeId().isEmpty() ? Optional.empty() : Optional.of("node " + nodeId());
   }
@@ -236,7 +237,7 @@ public sealed interface Caller {
   default boolean isUnauthenticated() {
     return this instanceof Anonymous
         || this instanceof Visitor
-        || this instanceof Barred
+        || this instanceof Denied
         || this instanceof Unlisted
         || this instanceof Expired expired && !expired.renewable();
   }
@@ -248,13 +249,13 @@ public sealed interface Caller {
 
   /** Whether the caller came through the console's port, here or on a forwarding manager. */
   default boolean isAtConsole() {
-    return this instanceof Person || this instanceof Visitor;
+    return this instanceof ConsoleUser || this instanceof Visitor;
   }
 
   /** Whether the caller has the console role. Operators and managers have every role. */
   default boolean has(ConsoleRole role) {
-    return this instanceof Person person
-        ? person.role().includes(role)
+    return this instanceof ConsoleUser consoleUser
+        ? consoleUser.role().includes(role)
         : isOperator() || isManager();
   }
 
@@ -302,15 +303,15 @@ public sealed interface Caller {
     if (client.matches()) {
       return Optional.of(new Client(client.group(1), client.group(2)));
     }
-    Matcher person = Person.PATTERN.matcher(text);
-    if (person.matches()) {
+    Matcher consoleUser = ConsoleUser.PATTERN.matcher(text);
+    if (consoleUser.matches()) {
       return Optional.of(
-          new Person(
-              person.group(1),
-              ConsoleRole.fromApi(person.group(2)).orElseThrow(),
-              new ConsoleSessionId(person.group(3)),
-              person.group(4),
-              person.group(5).equals("local")));
+          new ConsoleUser(
+              consoleUser.group(1),
+              ConsoleRole.fromApi(consoleUser.group(2)).orElseThrow(),
+              new ConsoleSessionId(consoleUser.group(3)),
+              consoleUser.group(4),
+              consoleUser.group(5).equals("local")));
     }
     Matcher anonymous = Anonymous.PATTERN.matcher(text);
     return anonymous.matches() ? Optional.of(new Anonymous(anonymous.group(1))) : Optional.empty();

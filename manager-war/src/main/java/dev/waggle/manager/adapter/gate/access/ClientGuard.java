@@ -14,23 +14,23 @@ public final class ClientGuard {
   private static final long POLL_MILLIS = 100;
 
   private static final Caller NO_LEADER =
-      new Caller.Barred(
+      new Caller.Denied(
           503,
           "this manager has no contact to a leader and cannot tell whether the client's certificate was revoked: use another manager, or run \"docker info\" on its machine");
 
   private ClientGuard() {}
 
-  /** Returns the caller, or a {@code Barred} one if it is a client that must be refused now. */
+  /** Returns the caller, or a {@code Denied} one if it is a client that must be refused now. */
   public static Caller check(Caller caller, Clients clients) {
     if (caller instanceof Caller.Client && !clients.isUpToDate()) {
       return NO_LEADER;
     }
-    return barred(caller, clients).orElse(caller);
+    return denied(caller, clients).orElse(caller);
   }
 
-  static Optional<Caller> barred(Caller caller, Clients clients) {
+  static Optional<Caller> denied(Caller caller, Clients clients) {
     return caller instanceof Caller.Client client
-        ? clients.refusal(client.name(), client.key()).map(reason -> new Caller.Barred(403, reason))
+        ? clients.refusal(client.name(), client.key()).map(reason -> new Caller.Denied(403, reason))
         : Optional.empty();
   }
 
@@ -41,7 +41,7 @@ public final class ClientGuard {
   public static void watch(Channel channel, Caller.Client client, Clients clients) {
     Runnable poll =
         () -> {
-          if (channel.isOpen() && check(client, clients) instanceof Caller.Barred) {
+          if (channel.isOpen() && check(client, clients) instanceof Caller.Denied) {
             reset(channel);
           }
         };

@@ -14,12 +14,12 @@ public interface ConsoleUsers {
   ConsoleUsers NONE =
       new ConsoleUsers() {
         @Override
-        public Optional<Caller.Person> identify(String cookie, String key) {
+        public Optional<Caller.ConsoleUser> identify(String cookie, String key) {
           return Optional.empty();
         }
 
         @Override
-        public boolean isValid(Caller.Person person) {
+        public boolean isValid(Caller.ConsoleUser consoleUser) {
           return false;
         }
 
@@ -33,10 +33,10 @@ public interface ConsoleUsers {
       };
 
   /** Returns the user whose valid session has this cookie and this key. */
-  Optional<Caller.Person> identify(String cookie, String key);
+  Optional<Caller.ConsoleUser> identify(String cookie, String key);
 
   /** Whether the session is still valid, and has at least the role that the person is given. */
-  boolean isValid(Caller.Person person);
+  boolean isValid(Caller.ConsoleUser consoleUser);
 
   /**
    * Whether the session key is limited to viewing. It is if the console's plain HTTP port was

@@ -83,7 +83,7 @@ public final class GateHeaders {
   /** Whether another node's gate forwarded the request. */
   public static boolean isForwarded(HttpRequest request, Caller caller) {
     return !caller.isOperator()
-        && !(caller instanceof Caller.Barred)
+        && !(caller instanceof Caller.Denied)
         && request.headers().contains(Headers.HOPS);
   }
 

@@ -69,7 +69,7 @@ public final class KeyGuard {
               .flatMap(KeyGuard::parse)
               .filter(origin -> certificates.listing(origin) == Listing.OTHER_KEY)
               .isPresent()
-          ? new Caller.Barred(503, OTHER_KEY)
+          ? new Caller.Denied(503, OTHER_KEY)
           : caller;
     }
     request.headers().remove(Headers.CERTIFICATE);

@@ -15,7 +15,7 @@ public final class OriginGuard {
 
   private OriginGuard() {}
 
-  /** Returns the caller, or a {@code Barred} one if the origin may not send the request. */
+  /** Returns the caller, or a {@code Denied} one if the origin may not send the request. */
   public static Caller check(Caller caller, HttpRequest request, Trust trust) {
     String forwardedFor = caller.isManager() ? request.headers().get(Headers.FORWARDED_FOR) : null;
     if (forwardedFor == null || Caller.namesSocketOfManager(forwardedFor)) {
@@ -27,11 +27,11 @@ public final class OriginGuard {
             .orElseGet(() -> new Caller.Anonymous(""))
             .withCurrentRole(trust.managers());
     Caller verified =
-        origin instanceof Caller.Person person
-            ? PersonGuard.checkForwarded(person, trust)
-            : ClientGuard.barred(origin, trust.clients()).orElse(origin);
+        origin instanceof Caller.ConsoleUser consoleUser
+            ? ConsoleUserGuard.checkForwarded(consoleUser, trust)
+            : ClientGuard.denied(origin, trust.clients()).orElse(origin);
     return refusal(verified, request)
-        .<Caller>map(refused -> new Caller.Barred(refused.status(), refused.message()))
+        .<Caller>map(refused -> new Caller.Denied(refused.status(), refused.message()))
         .orElse(caller);
   }
 

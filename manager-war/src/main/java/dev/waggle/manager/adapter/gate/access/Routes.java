@@ -175,7 +175,7 @@ public final class Routes {
           // A manager that was down for long must learn that the swarm was recreated without it.
           new Row("GET", Paths.EPOCH, Allow.FORMER_NODES, Served.HERE),
           new Row("*", Paths.RAFT + "/**", Allow.PEERS, Served.HERE),
-          new Row("*", Paths.SEAT + "/**", Allow.PEERS, Served.AT_LEADER_ONCE),
+          new Row("*", Paths.VOTERS + "/**", Allow.PEERS, Served.AT_LEADER_ONCE),
           new Row("*", Paths.FOLLOWED, Allow.PEERS, Served.HERE_EARLY),
           // A backup holds the CA's key, which outlasts any client certificate or console session.
           new Row("*", Paths.BACKUP + "/**", Allow.PEERS, Served.AT_LEADER),
@@ -288,8 +288,8 @@ public final class Routes {
   private Routes() {}
 
   public static Route of(Caller caller, String method, String target, Preference preference) {
-    if (caller instanceof Caller.Barred barred) {
-      return new Route.Refused(barred.status(), barred.message());
+    if (caller instanceof Caller.Denied denied) {
+      return new Route.Refused(denied.status(), denied.message());
     }
     RequestPath path;
     try {
@@ -329,7 +329,7 @@ public final class Routes {
     if (caller instanceof Caller.Visitor visitor) {
       return Optional.of(visitor.refusal());
     }
-    Caller.Person person = (Caller.Person) caller;
+    Caller.ConsoleUser consoleUser = (Caller.ConsoleUser) caller;
     return Optional.of(
         new Route.Refused(
             403,
@@ -337,7 +337,8 @@ public final class Routes {
                 .map(
                     role ->
                         "this needs the role %s, and %s has the role %s: ask an administrator for a link with that role"
-                            .formatted(role.apiName(), person.name(), person.role().apiName()))
+                            .formatted(
+                                role.apiName(), consoleUser.name(), consoleUser.role().apiName()))
                 .orElse(
                     "this route is not served through the console: use the API socket on a manager")));
   }

@@ -33,33 +33,33 @@ public final class SessionThreads {
   private final Map<ConsoleSessionId, WorkLimiter> sessions = new HashMap<>();
 
   /** Waits for a permit of the session. Returns its release action; empty if overloaded. */
-  public Optional<Runnable> acquire(Caller.Person person) {
-    Optional<WorkLimiter> limiter = enter(person);
+  public Optional<Runnable> acquire(Caller.ConsoleUser consoleUser) {
+    Optional<WorkLimiter> limiter = enter(consoleUser);
     if (limiter.isPresent() && !limiter.get().tryAcquire()) {
-      leave(person);
+      leave(consoleUser);
       return Optional.empty();
     }
     return limiter.map(
         permits ->
             () -> {
               permits.release();
-              leave(person);
+              leave(consoleUser);
             });
   }
 
-  private synchronized Optional<WorkLimiter> enter(Caller.Person person) {
-    return threads.enter(person)
+  private synchronized Optional<WorkLimiter> enter(Caller.ConsoleUser consoleUser) {
+    return threads.enter(consoleUser)
         ? Optional.of(
             sessions.computeIfAbsent(
-                person.session(),
+                consoleUser.session(),
                 id -> new WorkLimiter(MAX_RUNNING, PER_SESSION - MAX_RUNNING, TIMEOUT)))
         : Optional.empty();
   }
 
-  private synchronized void leave(Caller.Person person) {
-    threads.leave(person);
-    if (threads.heldBy(person) == 0) {
-      sessions.remove(person.session());
+  private synchronized void leave(Caller.ConsoleUser consoleUser) {
+    threads.leave(consoleUser);
+    if (threads.heldBy(consoleUser) == 0) {
+      sessions.remove(consoleUser.session());
     }
   }
 }

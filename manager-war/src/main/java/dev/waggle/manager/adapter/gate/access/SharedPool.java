@@ -43,10 +43,10 @@ public final class SharedPool {
 
   public synchronized boolean hasRoom(Caller caller) {
     return used < max
-        && (!(caller instanceof Caller.Person person)
-            || heldBy(person) < perSession
+        && (!(caller instanceof Caller.ConsoleUser consoleUser)
+            || heldBy(consoleUser) < perSession
                 && usedByConsole < maxConsole
-                && (isAdministrator(person) || usedByNonAdmins < maxNonAdmin));
+                && (isAdministrator(consoleUser) || usedByNonAdmins < maxNonAdmin));
   }
 
   /** Takes a permit until {@link #leave}. Returns false if the caller's quota is used up. */
@@ -66,21 +66,21 @@ public final class SharedPool {
     return used == 0;
   }
 
-  synchronized int heldBy(Caller.Person person) {
-    return usedBySession.getOrDefault(person.session(), 0);
+  synchronized int heldBy(Caller.ConsoleUser consoleUser) {
+    return usedBySession.getOrDefault(consoleUser.session(), 0);
   }
 
   private void count(Caller caller, int delta) {
     used += delta;
-    if (caller instanceof Caller.Person person) {
+    if (caller instanceof Caller.ConsoleUser consoleUser) {
       usedByConsole += delta;
-      usedByNonAdmins += isAdministrator(person) ? 0 : delta;
-      usedBySession.merge(person.session(), delta, Integer::sum);
-      usedBySession.remove(person.session(), 0);
+      usedByNonAdmins += isAdministrator(consoleUser) ? 0 : delta;
+      usedBySession.merge(consoleUser.session(), delta, Integer::sum);
+      usedBySession.remove(consoleUser.session(), 0);
     }
   }
 
-  private static boolean isAdministrator(Caller.Person person) {
-    return person.has(ConsoleRole.ADMINISTRATOR);
+  private static boolean isAdministrator(Caller.ConsoleUser consoleUser) {
+    return consoleUser.has(ConsoleRole.ADMINISTRATOR);
   }
 }

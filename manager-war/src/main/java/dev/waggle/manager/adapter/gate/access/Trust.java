@@ -13,6 +13,6 @@ import javax.net.ssl.SSLContext;
 public record Trust(
     Managers managers,
     Clients clients,
-    ConsoleUsers people,
+    ConsoleUsers consoleUsers,
     Certificates certificates,
     Supplier<Optional<SSLContext>> serverTls) {}

@@ -4,7 +4,7 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.json.JsonParts;
 import dev.waggle.node.Packing;
 import dev.waggle.protocol.ManagerMessage;
-import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.compact.TableBase;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -29,7 +29,7 @@ final class AssignmentEvent {
   private final ManagerMessage message;
   private final TableBase base;
   private final Executor encoders;
-  private final Map<Packing.Form, Encoding> forms = new ConcurrentHashMap<>();
+  private final Map<Packing.Format, Encoding> byFormat = new ConcurrentHashMap<>();
   private byte @Nullable [] keepAlive;
 
   AssignmentEvent(ManagerMessage message, TableBase base, Executor encoders) {
@@ -47,14 +47,14 @@ final class AssignmentEvent {
    * Returns the encoded event, which must not be modified. A stream that ends cancels the future,
    * or reconnecting agents would fill the encoders' queue faster than it drains.
    *
-   * @param form the encoding of network tables that the agent reads
+   * @param format the encoding of network tables that the agent reads
    */
-  CompletableFuture<Iterator<byte[]>> parts(Packing.Form form) {
+  CompletableFuture<Iterator<byte[]>> parts(Packing.Format format) {
     if (message instanceof ManagerMessage.KeepAlive) {
       return CompletableFuture.completedFuture(List.of(keepAlive()).iterator());
     }
     if (message instanceof ManagerMessage.Networks) {
-      return forms.computeIfAbsent(form, Encoding::new).read();
+      return byFormat.computeIfAbsent(format, Encoding::new).read();
     }
     return CompletableFuture.supplyAsync(this::withPayloads, encoders);
   }
@@ -68,12 +68,12 @@ final class AssignmentEvent {
 
   /** One encoding of a network table, shared by all streams that wait for it. */
   private final class Encoding {
-    private final Packing.Form form;
+    private final Packing.Format format;
     private @Nullable CompletableFuture<byte[]> bytes;
     private int readers;
 
-    Encoding(Packing.Form form) {
-      this.form = form;
+    Encoding(Packing.Format format) {
+      this.format = format;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored")
@@ -96,11 +96,11 @@ final class AssignmentEvent {
 
     private byte[] encode() {
       return framed(
-          switch (form) {
+          switch (format) {
             case PLAIN -> json(message);
             case PACKED -> packed(json(message));
-            case LEAN ->
-                Packing.lean((ManagerMessage.Networks) message, base)
+            case COMPACT ->
+                Packing.compact((ManagerMessage.Networks) message, base)
                     .map(AssignmentEvent::json)
                     .orElseGet(() -> packed(json(message)));
           });

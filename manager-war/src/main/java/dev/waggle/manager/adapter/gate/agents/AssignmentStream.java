@@ -5,7 +5,7 @@ import dev.waggle.manager.adapter.gate.handler.Responder;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch;
 import dev.waggle.node.Packing;
 import dev.waggle.protocol.ManagerMessage;
-import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.compact.TableBase;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpResponse;
@@ -56,7 +56,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   private static final byte[] COMMENT = ":\n".getBytes(StandardCharsets.US_ASCII);
 
   private final ClientConnection client;
-  private final Packing.Form form;
+  private final Packing.Format format;
   private final BiFunction<ManagerMessage, TableBase, AssignmentEvent> events;
   private final Consumer<AssignmentStream> register;
   private final Queue<AssignmentEvent> queue = new LinkedBlockingQueue<>(MAX_WAITING);
@@ -78,11 +78,11 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
    */
   AssignmentStream(
       ClientConnection client,
-      Packing.Form form,
+      Packing.Format format,
       BiFunction<ManagerMessage, TableBase, AssignmentEvent> events,
       Consumer<AssignmentStream> register) {
     this.client = client;
-    this.form = form;
+    this.format = format;
     this.events = events;
     this.register = register;
   }
@@ -198,7 +198,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
       if (event == null) {
         return false;
       }
-      next = event.parts(form);
+      next = event.parts(format);
       if (!next.isDone()) {
         encoding = next;
         next.whenComplete((done, failure) -> onLoop(this::write));

@@ -8,7 +8,7 @@ import dev.waggle.node.Packing;
 import dev.waggle.node.Threads;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.SessionId;
-import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.compact.TableBase;
 import java.lang.ref.WeakReference;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -48,13 +48,13 @@ public final class AssignmentStreams implements Handler, AutoCloseable {
     if (node.isEmpty()) {
       return NextHop.unchanged();
     }
-    Packing.Form form = Packing.Form.fromQuery(request.value(Packing.PARAMETER));
+    Packing.Format format = Packing.Format.fromQuery(request.value(Packing.PARAMETER));
     SessionId session = new SessionId(request.name());
     return NextHop.takenOver(
         client ->
             new AssignmentStream(
                 client,
-                form,
+                format,
                 this::event,
                 stream -> source.stream(node.get(), session, stream, stream::onSessionChecked)));
   }

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.manager.adapter.gate.http.Refusal;
-import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import dev.waggle.manager.adapter.gate.upstream.BackendHandler;
 import dev.waggle.manager.adapter.gate.upstream.Dialer;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.exec.ContainerOperation;
@@ -35,7 +35,7 @@ final class ContainerDial {
   private final RemoteContainer target;
   private final Channel client;
 
-  private final Promise<BackHandler> ready;
+  private final Promise<BackendHandler> ready;
   private int waitedMillis;
   private boolean retried;
 
@@ -48,7 +48,7 @@ final class ContainerDial {
   }
 
   /** Succeeds when the agent has found the container; fails with a {@link Refusal}. */
-  Future<BackHandler> dial() {
+  Future<BackendHandler> dial() {
     if (target.operation() == ContainerOperation.EXEC_INSPECT
         && target.exec().filter(target.context().brokenExecs()::consume).isPresent()) {
       fail("was lost while the command ran: its output may be cut short, and it may still run");
@@ -91,8 +91,8 @@ final class ContainerDial {
   }
 
   private void setUpPipeline(Channel call) {
-    BackHandler backend = new BackHandler(target);
-    Promise<BackHandler> opened = client.eventLoop().newPromise();
+    BackendHandler backend = new BackendHandler(target);
+    Promise<BackendHandler> opened = client.eventLoop().newPromise();
     opened.addListener(
         done -> {
           if (done.isSuccess()) {

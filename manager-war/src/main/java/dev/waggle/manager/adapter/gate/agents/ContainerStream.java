@@ -4,7 +4,7 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.adapter.gate.http.EngineDialect;
 import dev.waggle.manager.adapter.gate.http.Refusal;
-import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import dev.waggle.manager.adapter.gate.upstream.BackendHandler;
 import dev.waggle.manager.adapter.gate.upstream.HalfClose;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.protocol.exec.ContainerOperation;
@@ -48,8 +48,8 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
   private final Channel client;
   private final Duration timeout;
   private final BrokenExecs brokenExecs;
-  private final BackHandler backend;
-  private final Promise<BackHandler> ready;
+  private final BackendHandler backend;
+  private final Promise<BackendHandler> ready;
   private EngineDialect dialect = EngineDialect.UNKNOWN;
   private boolean awaitsFrame;
   private boolean finished;
@@ -62,7 +62,10 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
    * @param ready gets {@code backend} when the agent has found the container
    */
   ContainerStream(
-      RemoteContainer target, Channel client, BackHandler backend, Promise<BackHandler> ready) {
+      RemoteContainer target,
+      Channel client,
+      BackendHandler backend,
+      Promise<BackendHandler> ready) {
     this.target = target;
     this.client = client;
     this.timeout = target.context().timeout();

@@ -14,7 +14,8 @@ public interface HeartbeatReceiver {
    * Receives a heartbeat of the authenticated node. Calls {@code answer} once, on any thread, or
    * never if this manager shuts down.
    */
-  void receive(NodeId node, SessionId session, Heartbeat beat, Consumer<HeartbeatResult> answer);
+  void receive(
+      NodeId node, SessionId session, Heartbeat heartbeat, Consumer<HeartbeatResult> answer);
 
   /**
    * Receives a heartbeat that needs no answer.
@@ -22,8 +23,9 @@ public interface HeartbeatReceiver {
    * @param hasNews whether the heartbeat reports a change, for which the leader must wake up
    * @return false if this manager does not lead
    */
-  default boolean receiveOneWay(NodeId node, SessionId session, Heartbeat beat, boolean hasNews) {
-    receive(node, session, beat, result -> {});
+  default boolean receiveOneWay(
+      NodeId node, SessionId session, Heartbeat heartbeat, boolean hasNews) {
+    receive(node, session, heartbeat, result -> {});
     return true;
   }
 }

@@ -97,7 +97,7 @@ public final class HeartbeatStreams implements Handler {
         return false;
       }
       HeartbeatCodec.Read read = codec.read(line);
-      return heartbeats.receiveOneWay(node, session, read.beat(), read.changed());
+      return heartbeats.receiveOneWay(node, session, read.heartbeat(), read.changed());
     }
 
     /** Resets the stream. The agent falls back to a request, whose response names the error. */

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.http.Refusal;
-import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import dev.waggle.manager.adapter.gate.upstream.BackendHandler;
 import dev.waggle.manager.adapter.gate.upstream.Target;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -38,7 +38,7 @@ record RemoteContainer(
   record Context(NodeCalls calls, BrokenExecs brokenExecs, Duration timeout) {}
 
   @Override
-  public Future<BackHandler> dial(Channel client) {
+  public Future<BackendHandler> dial(Channel client) {
     return new ContainerDial(this, client).dial();
   }
 

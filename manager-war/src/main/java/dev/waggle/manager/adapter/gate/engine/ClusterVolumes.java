@@ -91,7 +91,7 @@ public final class ClusterVolumes {
           if (found.status() == 200) {
             return completedFuture(new NextHop.ToLeader(path(request) + query(request)));
           }
-          return GoBoolean.loose(request.value("force"))
+          return GoBoolean.lenient(request.value("force"))
               ? NextHop.unchanged()
               : nameItsNode(request, found).thenApply(NextHop.Answered::new);
         });

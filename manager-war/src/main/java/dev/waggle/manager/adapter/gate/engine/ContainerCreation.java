@@ -32,7 +32,7 @@ public record ContainerCreation(Supplier<Optional<SharedSocket>> socket) impleme
     Map<String, @Nullable Object> fields = JsonTree.parse(request.body());
     return socket
         .get()
-        .map(shared -> new SocketLinks(request.upstreams(), shared).inspectDonors(fields))
+        .map(shared -> new SocketLinks(request.upstreams(), shared).inspectVolumeSources(fields))
         .orElseGet(() -> CompletableFuture.completedFuture(Map.of()))
         .thenCompose(sources -> create(request, fields, sources));
   }

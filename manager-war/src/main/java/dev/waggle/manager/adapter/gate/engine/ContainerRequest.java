@@ -31,28 +31,29 @@ record ContainerRequest(byte[] original, byte[] body, List<String> links) {
   /**
    * Rewrites the request. Returns empty if it involves neither the socket nor a task.
    *
-   * @param donors the inspected containers, by their entries in {@code VolumesFrom}
+   * @param volumeSources the inspected containers, by their entries in {@code VolumesFrom}
    */
-  static Optional<ContainerRequest> of(byte[] json, SharedSocket socket, Map<String, ?> donors) {
+  static Optional<ContainerRequest> of(
+      byte[] json, SharedSocket socket, Map<String, ?> volumeSources) {
     try {
-      return rewrite(json, socket, donors);
+      return rewrite(json, socket, volumeSources);
     } catch (InvalidPathException e) {
       return Optional.empty(); // the engine reports the invalid path
     }
   }
 
   private static Optional<ContainerRequest> rewrite(
-      byte[] json, SharedSocket socket, Map<String, ?> donors) {
+      byte[] json, SharedSocket socket, Map<String, ?> volumeSources) {
     Map<String, @Nullable Object> container = JsonTree.parse(json);
     Map<String, @Nullable Object> host = object(container.get("HostConfig"));
     List<String> ownTargets = mountsOf(host).stream().map(Bind::target).toList();
-    boolean expanded = TaskVolumes.expand(host, donors, ownTargets);
+    boolean expanded = TaskVolumes.expand(host, volumeSources, ownTargets);
     List<Bind> mounts = mountsOf(host);
     object(container.get("Volumes")).keySet().forEach(target -> mounts.add(new Bind("", target)));
     // Some tools recreate a container from the inspect output of the old one.
     addSocketMounts(
         links(text(container, "Labels", SharedSocket.LABEL), socket, mounts), socket, mounts);
-    donors.values().forEach(donor -> inherit(donor, socket, mounts));
+    volumeSources.values().forEach(volumeSource -> inherit(volumeSource, socket, mounts));
 
     // With a restart policy, the container starts at boot before the node's socket exists.
     boolean atBoot = !List.of("", "no").contains(text(host, "RestartPolicy", "Name"));
@@ -86,15 +87,16 @@ record ContainerRequest(byte[] original, byte[] body, List<String> links) {
   }
 
   /** Adds a {@code VolumesFrom} container's symlinks: the engine passes on only its mounts. */
-  private static void inherit(@Nullable Object donor, SharedSocket socket, List<Bind> mounts) {
+  private static void inherit(
+      @Nullable Object volumeSource, SharedSocket socket, List<Bind> mounts) {
     List<Bind> inherited = new ArrayList<>();
-    for (Object mount : list(JsonTree.at(donor, "Mounts"))) {
+    for (Object mount : list(JsonTree.at(volumeSource, "Mounts"))) {
       Bind bind =
           Bind.of(text(mount, "Source"), text(mount, "Destination"), text(mount, "Propagation"));
       inherited.add(bind);
       mounts.add(new Bind("", bind.target(), bind.shared()));
     }
-    String label = text(donor, "Config", "Labels", SharedSocket.LABEL);
+    String label = text(volumeSource, "Config", "Labels", SharedSocket.LABEL);
     addSocketMounts(links(label.isEmpty() ? USUAL_LINK : label, socket, inherited), socket, mounts);
   }
 

@@ -92,7 +92,7 @@ public record DiskUsage(ApiRequest request) {
   }
 
   private Map<String, Object> convert(Object usage, List<Kind> kinds) {
-    boolean verbose = GoBoolean.loose(request.value("verbose"));
+    boolean verbose = GoBoolean.lenient(request.value("verbose"));
     boolean withLists =
         !verbose || request.isApiBelow(TOTALS_API) || ApiVersion.split(request.target()).isEmpty();
     long layers = kinds.contains(Kind.IMAGE) ? JsonTree.number(usage, "LayersSize") : 0;

@@ -18,33 +18,35 @@ import org.jspecify.annotations.Nullable;
 /** Creates a container with symlinks to the node's socket, before the client gets its id. */
 record SocketLinks(Upstreams upstreams, SharedSocket socket) {
   /** The most {@code VolumesFrom} entries to inspect. The rest go to the engine unchanged. */
-  private static final int MAX_DONORS = 32;
+  private static final int MAX_VOLUME_SOURCES = 32;
 
   /** A {@code VolumesFrom} entry: a container's id or name, and an optional mode. */
   private static final Pattern DONOR = Pattern.compile("/?([a-zA-Z0-9][\\w.-]*)(:.*)?");
 
   /**
-   * Inspects the containers in the request's {@code VolumesFrom}, called donors. If one is missing,
-   * the engine will refuse the request itself.
+   * Inspects the containers in the request's {@code VolumesFrom}. If one is missing, the engine
+   * will refuse the request itself.
    */
-  CompletableFuture<Map<String, Object>> inspectDonors(Map<String, @Nullable Object> request) {
+  CompletableFuture<Map<String, Object>> inspectVolumeSources(
+      Map<String, @Nullable Object> request) {
     CompletableFuture<Map<String, Object>> result = completedFuture(new LinkedHashMap<>());
     List<?> names = JsonTree.list(JsonTree.at(request, "HostConfig", "VolumesFrom"));
-    for (Object name : names.subList(0, Math.min(names.size(), MAX_DONORS))) {
-      Matcher donor = DONOR.matcher(String.valueOf(name));
-      if (donor.matches()) {
-        result = result.thenCompose(others -> add(donor, others));
+    for (Object name : names.subList(0, Math.min(names.size(), MAX_VOLUME_SOURCES))) {
+      Matcher volumeSource = DONOR.matcher(String.valueOf(name));
+      if (volumeSource.matches()) {
+        result = result.thenCompose(others -> add(volumeSource, others));
       }
     }
     return result;
   }
 
-  private CompletableFuture<Map<String, Object>> add(Matcher donor, Map<String, Object> others) {
+  private CompletableFuture<Map<String, Object>> add(
+      Matcher volumeSource, Map<String, Object> others) {
     return upstreams
-        .engine(HttpMethod.GET, "/containers/" + donor.group(1) + "/json")
+        .engine(HttpMethod.GET, "/containers/" + volumeSource.group(1) + "/json")
         .thenApply(
             result -> {
-              others.put(donor.group(), JsonTree.parse(result));
+              others.put(volumeSource.group(), JsonTree.parse(result));
               return others;
             });
   }

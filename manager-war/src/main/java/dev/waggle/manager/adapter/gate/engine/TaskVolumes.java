@@ -28,28 +28,31 @@ final class TaskVolumes {
   /**
    * Replaces tasks in {@code VolumesFrom} by explicit mounts. Returns whether it replaced any.
    *
-   * @param donors the inspected containers, by their entries in {@code VolumesFrom}
+   * @param volumeSources the inspected containers, by their entries in {@code VolumesFrom}
    * @param ownTargets the targets of the request's own mounts, which override inherited ones
    */
   static boolean expand(
-      Map<String, @Nullable Object> host, Map<String, ?> donors, Collection<String> ownTargets) {
+      Map<String, @Nullable Object> host,
+      Map<String, ?> volumeSources,
+      Collection<String> ownTargets) {
     List<?> requested = list(host.get("VolumesFrom"));
     List<@Nullable Object> kept = new ArrayList<>();
     Map<String, Object> byTarget = new LinkedHashMap<>();
     for (Object entry : requested) {
-      Object donor = donors.get(String.valueOf(entry));
-      List<?> mounts = list(at(donor, "Mounts"));
+      Object volumeSource = volumeSources.get(String.valueOf(entry));
+      List<?> mounts = list(at(volumeSource, "Mounts"));
       String mode = String.valueOf(entry).replaceFirst("^[^:]*:?", "");
       // If two containers mount the same target, the later one wins.
       mounts.forEach(mount -> byTarget.remove(text(mount, "Destination")));
       if (!List.of("", "ro", "rw").contains(mode)
-          || mounts.stream().noneMatch(mount -> isPrivate(mount, donor))) {
+          || mounts.stream().noneMatch(mount -> isPrivate(mount, volumeSource))) {
         kept.add(entry);
         continue;
       }
       for (Object mount : mounts) {
-        if (!isPrivate(mount, donor)) {
-          byTarget.put(text(mount, "Destination"), mountSpec(mount, donor, mode.equals("ro")));
+        if (!isPrivate(mount, volumeSource)) {
+          byTarget.put(
+              text(mount, "Destination"), mountSpec(mount, volumeSource, mode.equals("ro")));
         }
       }
     }
@@ -65,8 +68,8 @@ final class TaskVolumes {
   }
 
   /** Whether the mount is a task's private file, kept in a directory named by the task's id. */
-  private static boolean isPrivate(@Nullable Object mount, @Nullable Object donor) {
-    String task = text(donor, "Config", "Labels", TASK);
+  private static boolean isPrivate(@Nullable Object mount, @Nullable Object volumeSource) {
+    String task = text(volumeSource, "Config", "Labels", TASK);
     String source = text(mount, "Source");
     String directory = source.substring(0, source.lastIndexOf('/') + 1);
     return !task.isEmpty()
@@ -76,10 +79,10 @@ final class TaskVolumes {
 
   /** Returns the mount as the task requested it, but with a volume's actual name. */
   private static Object mountSpec(
-      @Nullable Object mount, @Nullable Object donor, boolean readOnly) {
+      @Nullable Object mount, @Nullable Object volumeSource, boolean readOnly) {
     String target = text(mount, "Destination");
     Optional<?> requested =
-        list(at(donor, "HostConfig", "Mounts")).stream()
+        list(at(volumeSource, "HostConfig", "Mounts")).stream()
             .filter(one -> clean(text(one, "Target")).equals(target))
             .findFirst();
     Map<String, @Nullable Object> request = object(requested.orElse(null));

@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.gate.events;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
-import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import dev.waggle.manager.adapter.gate.upstream.BackendHandler;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The engine's events for one client, in whole lines. Used on that client's event loop only. */
-final class EngineEvents implements BackHandler.Receiver {
+final class EngineEvents implements BackendHandler.Receiver {
   private static final int MAX_LINE = 4 << 20;
   private static final Pattern TIME = Pattern.compile("\"timeNano\":(\\d{1,10})(\\d{9})");
 
@@ -40,7 +40,7 @@ final class EngineEvents implements BackHandler.Receiver {
     void onEngineEnded();
   }
 
-  private final EventOutlet out;
+  private final EventSubscriber out;
   private final NetworkEvents networks;
   private final Reader reader;
 
@@ -49,11 +49,11 @@ final class EngineEvents implements BackHandler.Receiver {
 
   private @Nullable ChannelFuture lastWrite;
   private ByteArrayOutputStream line = new ByteArrayOutputStream();
-  private @Nullable BackHandler backend;
+  private @Nullable BackendHandler backend;
   private boolean refused;
   private boolean closed;
 
-  EngineEvents(EventOutlet out, NetworkEvents networks, Reader reader) {
+  EngineEvents(EventSubscriber out, NetworkEvents networks, Reader reader) {
     this.out = out;
     this.networks = networks;
     this.reader = reader;
@@ -69,14 +69,14 @@ final class EngineEvents implements BackHandler.Receiver {
             dialed -> {
               if (dialed.isSuccess()) {
                 sendRequest(
-                    (BackHandler) dialed.getNow(), request.dialect().target(networks.begin()));
+                    (BackendHandler) dialed.getNow(), request.dialect().target(networks.begin()));
               } else {
                 failed(dialed.cause());
               }
             });
   }
 
-  private void sendRequest(BackHandler engine, String target) {
+  private void sendRequest(BackendHandler engine, String target) {
     backend = engine;
     if (closed) {
       engine.close();

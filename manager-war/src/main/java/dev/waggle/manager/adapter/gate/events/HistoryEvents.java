@@ -25,7 +25,7 @@ public final class HistoryEvents implements Responder {
 
   private final EventSources sources;
 
-  private final EventOutlet out;
+  private final EventSubscriber out;
   private HistoryTail.ReadRequest query;
   private boolean hasPermit;
   private boolean reading;
@@ -33,10 +33,11 @@ public final class HistoryEvents implements Responder {
 
   public static Handler handler(EventSources sources) {
     return request ->
-        NextHop.takenOver(client -> new HistoryEvents(sources, new EventOutlet(client, request)));
+        NextHop.takenOver(
+            client -> new HistoryEvents(sources, new EventSubscriber(client, request)));
   }
 
-  private HistoryEvents(EventSources sources, EventOutlet out) {
+  private HistoryEvents(EventSources sources, EventSubscriber out) {
     this.sources = sources;
     this.out = out;
     this.query =

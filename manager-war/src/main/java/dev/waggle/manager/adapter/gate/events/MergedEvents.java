@@ -32,7 +32,7 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
   /** A guess, because the engine does not mark the end of past events. Affects only ordering. */
   private static final Duration ENGINE_REPLAY_WAIT = Duration.ofMillis(250);
 
-  private final EventOutlet out;
+  private final EventSubscriber out;
   private final EventJournal journal;
   private final EventQuery query;
   private final EventFormat format;
@@ -52,10 +52,11 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
     return request ->
         NextHop.takenOver(
             client ->
-                new MergedEvents(sources.journal(), networks, new EventOutlet(client, request)));
+                new MergedEvents(
+                    sources.journal(), networks, new EventSubscriber(client, request)));
   }
 
-  private MergedEvents(EventJournal journal, KnownNetworks networks, EventOutlet out) {
+  private MergedEvents(EventJournal journal, KnownNetworks networks, EventSubscriber out) {
     this.journal = journal;
     this.out = out;
     ApiRequest request = out.request();

@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rewrites the events of stand-ins (the engine's networks behind swarm networks) to show the
- * swarm's id, name and driver. So the gate, not the engine, must filter by these fields.
+ * Rewrites the events of the engine's backing networks to show the swarm's id, name and driver. So
+ * the gate, not the engine, must filter by these fields.
  */
 final class NetworkEvents {
   private static final String NETWORK = "network";

@@ -49,7 +49,7 @@ final class ViewStream implements Responder {
 
   private final ViewStreams streams;
   private final ViewQuery query;
-  private final EventOutlet out;
+  private final EventSubscriber out;
   private final Caller origin;
   private final long periodNanos;
   private volatile boolean writing;
@@ -62,10 +62,10 @@ final class ViewStream implements Responder {
 
   // Confined to the event loop.
   private boolean stopped;
-  private boolean beatPending;
+  private boolean heartbeatPending;
   private @Nullable Future<?> heartbeat;
 
-  ViewStream(ViewStreams streams, ViewQuery query, EventOutlet out, Duration period) {
+  ViewStream(ViewStreams streams, ViewQuery query, EventSubscriber out, Duration period) {
     this.streams = streams;
     this.query = query;
     this.out = out;
@@ -131,12 +131,12 @@ final class ViewStream implements Responder {
   }
 
   /** Sends a heartbeat, even while views are slow to compute, unless their thread is stuck. */
-  private void beat() {
-    if (!beatPending && !hasStalledSince(lastRoundNanos)) {
-      beatPending = true;
+  private void sendHeartbeat() {
+    if (!heartbeatPending && !hasStalledSince(lastRoundNanos)) {
+      heartbeatPending = true;
       out.client()
           .write(Unpooled.wrappedBuffer(COMMENT))
-          .addListener(done -> beatPending = !done.isSuccess());
+          .addListener(done -> heartbeatPending = !done.isSuccess());
       out.client().flush();
     }
   }
@@ -172,7 +172,8 @@ final class ViewStream implements Responder {
             heartbeat =
                 out.client()
                     .loop()
-                    .scheduleWithFixedDelay(this::beat, delay, delay, TimeUnit.NANOSECONDS);
+                    .scheduleWithFixedDelay(
+                        this::sendHeartbeat, delay, delay, TimeUnit.NANOSECONDS);
           }
           out.client()
               .write(Unpooled.wrappedBuffer(bytes))

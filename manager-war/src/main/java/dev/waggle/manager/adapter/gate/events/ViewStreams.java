@@ -77,7 +77,7 @@ public final class ViewStreams implements Handler, AutoCloseable {
       throw new Refusal(status(e.rejection()), e.rejection().message());
     }
     return NextHop.takenOver(
-        client -> new ViewStream(this, query, new EventOutlet(client, request), period));
+        client -> new ViewStream(this, query, new EventSubscriber(client, request), period));
   }
 
   /** Adds the stream. Returns false if too many are open. */

@@ -32,7 +32,7 @@ public final class ClusterListener {
   /** Binds the port. Clients wait in the kernel's backlog until {@link #startAccepting}. */
   public static ClusterListener bind(
       InetSocketAddress listen, GateContext context, EventLoopGroup acceptor, EventLoopGroup io) {
-    TcpPort port = FrontInitializer.clusterPort(context);
+    TcpPort port = FrontendInitializer.clusterPort(context);
     port.bind(listen, "--listen", acceptor, io);
     return new ClusterListener(port);
   }

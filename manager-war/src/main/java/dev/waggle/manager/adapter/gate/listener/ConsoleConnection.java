@@ -2,9 +2,9 @@ package dev.waggle.manager.adapter.gate.listener;
 
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.ClientGuard;
-import dev.waggle.manager.adapter.gate.access.PersonGuard;
+import dev.waggle.manager.adapter.gate.access.ConsoleUserGuard;
 import dev.waggle.manager.adapter.gate.access.SharedPool;
-import dev.waggle.manager.adapter.gate.proxy.FrontHandler;
+import dev.waggle.manager.adapter.gate.proxy.FrontendHandler;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
 import dev.waggle.protocol.Headers;
 import io.netty.channel.Channel;
@@ -36,7 +36,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   private static final int MAX_LOGGED = 100;
   private static final String POLICY = "Content-Security-Policy";
   private static final Caller TOO_MANY =
-      new Caller.Barred(503, "too many connections to the console: close some of its tabs");
+      new Caller.Denied(503, "too many connections to the console: close some of its tabs");
 
   private final Channel channel;
   private final String peer;
@@ -45,7 +45,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   private final SharedPool permits;
 
   /** The user who last authenticated on this connection. */
-  private Caller.@Nullable Person person;
+  private Caller.@Nullable ConsoleUser consoleUser;
 
   /** Whether the last request was a GET by that user, whose response may be a stream. */
   private boolean reading;
@@ -74,7 +74,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
         channel
             .eventLoop()
             .schedule(this::closeIfUnauthenticated, timeoutMillis, TimeUnit.MILLISECONDS));
-    FrontHandler.install(channel, gate, peer, this::authenticate, this);
+    FrontendHandler.install(channel, gate, peer, this::authenticate, this);
   }
 
   private void cancelOnClose(Future<?> timer) {
@@ -82,30 +82,30 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   }
 
   private void closeIfUnauthenticated() {
-    if (person == null) {
+    if (consoleUser == null) {
       channel.close();
     }
   }
 
   private Caller authenticate(HttpRequest request) {
     boolean starting = gate.backends().leaderChanges().isStartingWithin(gate.limits().startWait());
-    viewOnly = PersonGuard.isViewOnly(request, gate.trust());
-    Caller caller = PersonGuard.identifyCaller(request, peer, gate.trust(), starting);
+    viewOnly = ConsoleUserGuard.isViewOnly(request, gate.trust());
+    Caller caller = ConsoleUserGuard.identifyCaller(request, peer, gate.trust(), starting);
     lastRequest = request.method().name() + " " + request.uri();
     lastRequest = lastRequest.substring(0, Math.min(lastRequest.length(), MAX_LOGGED));
     reading = false;
-    if (caller instanceof Caller.Person user) {
-      if (person == null && !admit(user)) {
+    if (caller instanceof Caller.ConsoleUser user) {
+      if (consoleUser == null && !admit(user)) {
         return TOO_MANY;
       }
-      person = user;
+      consoleUser = user;
       reading = request.method().equals(HttpMethod.GET);
       pollsWithoutSession = 0;
     }
     return caller;
   }
 
-  private boolean admit(Caller.Person user) {
+  private boolean admit(Caller.ConsoleUser user) {
     if (!permits.enter(user)) {
       return false;
     }
@@ -126,7 +126,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   }
 
   private boolean hasLostSession() {
-    return person != null && !gate.trust().people().isValid(person);
+    return consoleUser != null && !gate.trust().consoleUsers().isValid(consoleUser);
   }
 
   private void reset() {
@@ -171,8 +171,9 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
     if (status == 401 || status == 403) {
       // Log no query, because it may hold a secret, and no control characters.
       String line = lastRequest.replaceFirst("(?s)[?#].*", "").replaceAll("[^ -~]", "?");
-      String source = person == null || status == 401 ? peer : person.name() + " at " + peer;
-      gate.trust().people().onRefused(line + " from " + source + " with status " + status);
+      String source =
+          consoleUser == null || status == 401 ? peer : consoleUser.name() + " at " + peer;
+      gate.trust().consoleUsers().onRefused(line + " from " + source + " with status " + status);
     }
   }
 }

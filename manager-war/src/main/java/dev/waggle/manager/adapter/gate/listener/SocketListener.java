@@ -43,7 +43,7 @@ public final class SocketListener {
 
   private final Path socket;
   private final ServerBootstrap bootstrap;
-  private final FrontInitializer front;
+  private final FrontendInitializer front;
   private final ChannelGroup connections =
       new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
   private final Optional<Path> permissionsFrom;
@@ -73,7 +73,7 @@ public final class SocketListener {
               + " are possible: choose a shorter data directory than "
               + this.socket.getParent());
     }
-    this.front = FrontInitializer.local(context);
+    this.front = FrontendInitializer.local(context);
     this.bootstrap =
         new ServerBootstrap()
             .group(acceptor, io)

@@ -27,14 +27,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Attaches a standalone container to swarm networks, for one request. The container joins each
- * network's stand-in: the engine network that implements it. The agent issues a ticket, which
- * reserves the address until the container exists. Confined to the request's event loop.
+ * network's backing network: the engine network that implements it. The agent issues a ticket,
+ * which reserves the address until the container exists. Confined to the request's event loop.
  */
 final class Attachment {
   private static final Set<String> MODES = Set.of("", "default", "bridge", "host", "none");
   private static final Duration POLL = Duration.ofMillis(200);
 
-  /** How long the agent may take to make a stand-in; Docker waits as long for an attachment. */
+  /**
+   * How long the agent may take to make a backing network; Docker waits as long for an attachment.
+   */
   private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(20);
 
   /** How long to wait for an unknown network: a worker cannot tell a new one from a typo. */
@@ -49,9 +51,9 @@ final class Attachment {
    *
    * @param ip empty if the engine is to choose
    */
-  record Binding(ListedNetwork standIn, Optional<String> ip) {
+  record Binding(ListedNetwork backingNetwork, Optional<String> ip) {
     Optional<String> ipv6() {
-      return standIn
+      return backingNetwork
           .pools()
           .flatMap(OverlayPools::ipv6)
           .flatMap(pool -> ip.filter(text -> Ipv4.parse(text).isPresent()).map(pool::address));
@@ -129,7 +131,7 @@ final class Attachment {
             ? getTicket(found, ip, step, Duration.ZERO)
             : new LocalDriverNetworks(upstreams)
                 .provide(network)
-                .thenApply(standIn -> new Binding(standIn, ip));
+                .thenApply(backingNetwork -> new Binding(backingNetwork, ip));
     return binding.thenApply(
         joined -> {
           bindings.put(network.id(), joined);
@@ -168,7 +170,7 @@ final class Attachment {
 
   /**
    * Gets a ticket, retrying while the agent starts or does not know the network yet. After a while
-   * an existing stand-in is enough: the engine picks an address from this node's IP range.
+   * an existing backing network is enough: the engine picks an address from this node's IP range.
    */
   private CompletableFuture<Binding> getTicket(
       NetworkSearch.OfSwarm found, Optional<String> ip, Step step, Duration waited) {
@@ -180,9 +182,12 @@ final class Attachment {
               if (answer.status() == 200) {
                 Attached ticket = EngineJson.log().fromJson(answer.body(), Attached.class);
                 tickets.add(ticket);
-                return standInOf(network)
-                    .thenCompose(standIn -> awaitStandIn(network, standIn, Duration.ZERO))
-                    .thenApply(standIn -> new Binding(standIn.orElseThrow(), ticket.ip()));
+                return backingNetworkOf(network)
+                    .thenCompose(
+                        backingNetwork ->
+                            awaitBackingNetwork(network, backingNetwork, Duration.ZERO))
+                    .thenApply(
+                        backingNetwork -> new Binding(backingNetwork.orElseThrow(), ticket.ip()));
               }
               if (answer.status() != 404 && answer.status() != 502) {
                 throw new Refusal(answer);
@@ -192,11 +197,11 @@ final class Attachment {
               }
               return upstreams
                   .pause(POLL)
-                  .thenCompose(slept -> standInOf(network))
+                  .thenCompose(slept -> backingNetworkOf(network))
                   .thenCompose(
-                      standIn ->
-                          standIn.isPresent() && waited.compareTo(UNKNOWN_NETWORK_WAIT) >= 0
-                              ? completedFuture(new Binding(standIn.get(), ip))
+                      backingNetwork ->
+                          backingNetwork.isPresent() && waited.compareTo(UNKNOWN_NETWORK_WAIT) >= 0
+                              ? completedFuture(new Binding(backingNetwork.get(), ip))
                               : getTicket(found, ip, step, waited.plus(POLL)));
             });
   }
@@ -226,21 +231,21 @@ final class Attachment {
             });
   }
 
-  private CompletableFuture<Optional<ListedNetwork>> awaitStandIn(
-      NetworkInspect network, Optional<ListedNetwork> standIn, Duration waited) {
-    if (standIn.isPresent()) {
-      return completedFuture(standIn);
+  private CompletableFuture<Optional<ListedNetwork>> awaitBackingNetwork(
+      NetworkInspect network, Optional<ListedNetwork> backingNetwork, Duration waited) {
+    if (backingNetwork.isPresent()) {
+      return completedFuture(backingNetwork);
     }
     if (waited.compareTo(SETUP_TIMEOUT) >= 0) {
       throw notSetUp(network);
     }
     return upstreams
         .pause(POLL)
-        .thenCompose(slept -> standInOf(network))
-        .thenCompose(found -> awaitStandIn(network, found, waited.plus(POLL)));
+        .thenCompose(slept -> backingNetworkOf(network))
+        .thenCompose(found -> awaitBackingNetwork(network, found, waited.plus(POLL)));
   }
 
-  private CompletableFuture<Optional<ListedNetwork>> standInOf(NetworkInspect network) {
+  private CompletableFuture<Optional<ListedNetwork>> backingNetworkOf(NetworkInspect network) {
     return new NetworkSearch(upstreams, "")
         .listEngine()
         .thenApply(all -> all.stream().filter(n -> n.swarmId().equals(network.id())).findFirst());

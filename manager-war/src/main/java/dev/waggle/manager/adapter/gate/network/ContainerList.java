@@ -31,16 +31,17 @@ public record ContainerList(KnownNetworks lookup) implements Handler {
               // Include networks that the engine lacks: a stopped container may name one.
               Stream<SwarmNetwork> all =
                   Stream.concat(
-                      search.standIns(onEngine).stream().map(SwarmNetwork::of),
+                      search.backingNetworks(onEngine).stream().map(SwarmNetwork::of),
                       swarmNetworks.stream());
               List<String> local =
                   search.hostNetworks(onEngine).stream().map(ListedNetwork::name).toList();
-              return new NextHop.Rewritten(withStandIns(request, all, local), request.body());
+              return new NextHop.Rewritten(
+                  withBackingNetworks(request, all, local), request.body());
             });
   }
 
   /** Extends the filter, whose values are ORed. A malformed filter is left to the engine. */
-  private static String withStandIns(
+  private static String withBackingNetworks(
       ApiRequest request, Stream<SwarmNetwork> networks, List<String> hostNames) {
     Map<String, List<String>> filters =
         new LinkedHashMap<>(FilterJson.parse(request.value("filters")).orElse(Map.of()));

@@ -114,7 +114,7 @@ public final class ContainerStart implements Handler {
           .filter(
               network ->
                   listed
-                      .map(standIn -> standIn.swarmId().equals(network.id()))
+                      .map(backingNetwork -> backingNetwork.swarmId().equals(network.id()))
                       .orElse(
                           !onEngine.isEmpty()
                               && EngineNetworkNames.all(network.name(), network.id(), false)
@@ -166,17 +166,17 @@ public final class ContainerStart implements Handler {
     // A recreated network may have another IPv6 subnet, or none.
     boolean keepsIpv6 =
         binding.ipv6().orElse("").equals(PairedAddress.of(settings))
-            || !binding.standIn().isOverlay();
+            || !binding.backingNetwork().isOverlay();
     boolean upToDate =
         keepsAddress
             && keepsIpv6
-            && (networkId.isEmpty() || networkId.equals(binding.standIn().id()));
+            && (networkId.isEmpty() || networkId.equals(binding.backingNetwork().id()));
     return upToDate
         ? completedFuture(binding)
         : container
             .reconnect(
                 name,
-                binding.standIn().name(),
+                binding.backingNetwork().name(),
                 binding.settings(keepsAddress ? settings : ChosenAddress.withoutAddress(settings)))
             .thenApply(DockerAnswer::requireOk);
   }

@@ -73,15 +73,15 @@ record InspectedContainer(Upstreams upstreams, Object json) {
    * disconnect first. If the engine refuses the settings, the old ones come back.
    */
   CompletableFuture<DockerAnswer> reconnect(
-      String network, String standIn, Map<String, @Nullable Object> settings) {
+      String network, String backingNetwork, Map<String, @Nullable Object> settings) {
     return post(network, "/disconnect", "Force", true)
         .thenApply(DockerAnswer::requireOk)
-        .thenCompose(done -> post(standIn, "/connect", "EndpointConfig", settings))
+        .thenCompose(done -> post(backingNetwork, "/connect", "EndpointConfig", settings))
         .thenCompose(
             answer ->
                 answer.status() == 200
                     ? completedFuture(answer)
-                    : post(standIn, "/connect", "EndpointConfig", settingsOn(network))
+                    : post(backingNetwork, "/connect", "EndpointConfig", settingsOn(network))
                         .thenApply(restored -> answer));
   }
 

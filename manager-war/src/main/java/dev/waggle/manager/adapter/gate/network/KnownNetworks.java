@@ -168,7 +168,9 @@ public final class KnownNetworks {
     }
 
     private Optional<SwarmNetwork> swarmNetwork(ListedNetwork network) {
-      return network.standsInFor(swarm) ? Optional.of(SwarmNetwork.of(network)) : Optional.empty();
+      return network.isBackingNetworkFor(swarm)
+          ? Optional.of(SwarmNetwork.of(network))
+          : Optional.empty();
     }
   }
 }

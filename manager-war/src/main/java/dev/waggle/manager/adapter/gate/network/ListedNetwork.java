@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A network as the host's engine shows it. It is either the host's own or a stand-in: the network
- * that the agent has made for a network of the swarm.
+ * A network as the host's engine shows it. It is either the host's own or a backing network: the
+ * network that the agent has made for a network of the swarm.
  */
 record ListedNetwork(Object json) {
   /** Parses the engine's list. Returns no networks if the request failed. */
@@ -68,13 +68,15 @@ record ListedNetwork(Object json) {
     return stringMap;
   }
 
-  /** Whether this is a stand-in of the given swarm. Those of another count as host networks. */
-  boolean standsInFor(Optional<String> swarm) {
+  /**
+   * Whether this is a backing network of the given swarm. Those of another count as host networks.
+   */
+  boolean isBackingNetworkFor(Optional<String> swarm) {
     return !swarmId().isEmpty()
         && swarm.filter(id -> !isOverlay() || id.equals(label(OverlayLabels.SWARM))).isPresent();
   }
 
-  /** The id of the swarm's network; empty unless this is a stand-in. */
+  /** The id of the swarm's network; empty unless this is a backing network. */
   String swarmId() {
     return mark().map(EngineNetworkNames.NameAndId::id).orElse(label(OverlayLabels.NETWORK));
   }
@@ -92,7 +94,7 @@ record ListedNetwork(Object json) {
   }
 
   boolean isMesh() {
-    return label(OverlayLabels.FORM).equals("mesh");
+    return label(OverlayLabels.MODE).equals("mesh");
   }
 
   /** {@code Subnet}, {@code Gateway} or {@code IPRange} of its first pool. */
@@ -112,7 +114,7 @@ record ListedNetwork(Object json) {
     return pools.configs().stream().map(NetworkIpamConfig::of).toList();
   }
 
-  /** Describes the swarm network from the data on this stand-in. */
+  /** Describes the swarm network from the data on this backing network. */
   NetworkInspect toInspect() {
     NetworkIpamConfig pool =
         new NetworkIpamConfig(
@@ -142,7 +144,9 @@ record ListedNetwork(Object json) {
         Extra.NONE);
   }
 
-  /** Only overlays have the swarm label. Stand-ins with a local driver, like macvlan, do not. */
+  /**
+   * Only overlays have the swarm label. Backing networks with a local driver, like macvlan, do not.
+   */
   boolean isOverlay() {
     return !label(OverlayLabels.SWARM).isEmpty();
   }

@@ -33,7 +33,7 @@ record LocalDriverNetworks(Upstreams upstreams) {
         .thenCompose(
             all ->
                 all.stream()
-                    .filter(standIn -> standIn.swarmId().equals(network.id()))
+                    .filter(backingNetwork -> backingNetwork.swarmId().equals(network.id()))
                     .findFirst()
                     .map(CompletableFuture::completedFuture)
                     .orElseGet(() -> retry(network, waited)));

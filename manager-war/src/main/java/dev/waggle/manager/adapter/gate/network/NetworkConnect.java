@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** {@code docker network connect}: maps a swarm network to its engine network (stand-in). */
+/** {@code docker network connect}: maps a swarm network to its backing network in the engine. */
 public final class NetworkConnect implements Handler {
   private static final String ENDPOINT = "EndpointConfig";
 
@@ -41,7 +41,7 @@ public final class NetworkConnect implements Handler {
       NetworkSearch.OfSwarm found,
       Optional<InspectedContainer> container) {
     Map<String, @Nullable Object> body = JsonTree.parse(request.body());
-    String network = found.standIn().map(ListedNetwork::name).orElse(found.network().name());
+    String network = found.backingNetwork().map(ListedNetwork::name).orElse(found.network().name());
     Optional<InspectedContainer> attached =
         container.filter(it -> it.endpoints().containsKey(network));
     boolean running = container.filter(InspectedContainer::isRunning).isPresent();
@@ -60,7 +60,9 @@ public final class NetworkConnect implements Handler {
                     ? attached
                         .get()
                         .reconnect(
-                            network, binding.standIn().name(), binding.settings(body.get(ENDPOINT)))
+                            network,
+                            binding.backingNetwork().name(),
+                            binding.settings(body.get(ENDPOINT)))
                         .<NextHop>thenApply(NextHop.Answered::new)
                     : connectNew(request, binding, attachment.hasTickets()))
         .thenCompose(
@@ -76,7 +78,7 @@ public final class NetworkConnect implements Handler {
     if (binding.ip().isPresent()) {
       body.put(ENDPOINT, binding.settings(body.get(ENDPOINT)));
     }
-    String target = NetworkSearch.of(request).path(binding.standIn().name()) + "/connect";
+    String target = NetworkSearch.of(request).path(binding.backingNetwork().name()) + "/connect";
     byte[] json = binding.ip().isPresent() ? EngineJson.api().toJsonBytes(body) : request.body();
     return await
         ? request.upstreams().engine(HttpMethod.POST, target, json).thenApply(NextHop.Answered::new)

@@ -17,7 +17,10 @@ public final class NetworkDisconnect implements Handler {
     NetworkSearch search = NetworkSearch.of(request);
     return search
         .find(request.name())
-        .thenApply(match -> search.redirectToStandIn(standIn(match), "/disconnect", request.body()))
+        .thenApply(
+            match ->
+                search.redirectToBackingNetwork(
+                    backingNetwork(match), "/disconnect", request.body()))
         .thenCompose(
             hop ->
                 hop instanceof NextHop.Rewritten next
@@ -45,10 +48,10 @@ public final class NetworkDisconnect implements Handler {
             answer -> attachment.awaitDns().thenApply(ready -> new NextHop.Answered(answer)));
   }
 
-  private static Optional<ListedNetwork> standIn(NetworkSearch.NetworkMatch match) {
+  private static Optional<ListedNetwork> backingNetwork(NetworkSearch.NetworkMatch match) {
     if (match instanceof NetworkSearch.Unknown unknown) {
       return unknown.leftover();
     }
-    return match instanceof NetworkSearch.OfSwarm found ? found.standIn() : Optional.empty();
+    return match instanceof NetworkSearch.OfSwarm found ? found.backingNetwork() : Optional.empty();
   }
 }

@@ -29,7 +29,8 @@ public final class NetworkInspection implements Handler {
             match -> {
               if (match instanceof NetworkSearch.OfSwarm found && (swarmOnly || scope.isEmpty())) {
                 return addDetails(request, found.network())
-                    .thenCompose(network -> withContainers(search, network, found.standIn()));
+                    .thenCompose(
+                        network -> withContainers(search, network, found.backingNetwork()));
               }
               if (swarmOnly) {
                 throw NetworkSearch.notFound(request.name());
@@ -44,19 +45,19 @@ public final class NetworkInspection implements Handler {
     if (request.upstreams().isManager()) {
       return completedFuture(network);
     }
-    boolean verbose = GoBoolean.loose(request.value("verbose"));
+    boolean verbose = GoBoolean.lenient(request.value("verbose"));
     return TableNetworks.of(request.upstreams(), AgentSocket.TABLE)
         .thenApply(table -> table.addDetails(network, verbose));
   }
 
   private static CompletableFuture<NextHop> withContainers(
-      NetworkSearch search, NetworkInspect network, Optional<ListedNetwork> standIn) {
-    if (standIn.isEmpty()) {
+      NetworkSearch search, NetworkInspect network, Optional<ListedNetwork> backingNetwork) {
+    if (backingNetwork.isEmpty()) {
       return completedFuture(NextHop.json(network));
     }
     return search
         .upstreams()
-        .engine(HttpMethod.GET, search.path(standIn.get().id()))
+        .engine(HttpMethod.GET, search.path(backingNetwork.get().id()))
         .thenApply(
             answer -> {
               Map<String, @Nullable Object> onEngine = JsonTree.parse(answer);
@@ -64,7 +65,7 @@ public final class NetworkInspection implements Handler {
                   JsonTree.parse(EngineJson.api().toJsonBytes(network));
               result.put("Containers", JsonTree.object(onEngine.get("Containers")));
               result.put("Labels", JsonTree.object(result.get("Labels")));
-              if (!standIn.get().isOverlay() && answer.status() == 200) {
+              if (!backingNetwork.get().isOverlay() && answer.status() == 200) {
                 // With a local driver each engine has its own addresses and options.
                 result.put("IPAM", onEngine.get("IPAM"));
                 result.put("Options", onEngine.get("Options"));

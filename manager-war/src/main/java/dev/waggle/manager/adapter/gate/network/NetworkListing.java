@@ -60,8 +60,8 @@ public final class NetworkListing implements Handler {
             TableNetworks.of(search.upstreams(), AgentSocket.NETWORKS),
             (all, table) -> {
               List<NetworkInspect> inUse =
-                  search.standIns(all).stream()
-                      .map(standIn -> table.addDetails(standIn.toInspect(), false))
+                  search.backingNetworks(all).stream()
+                      .map(backingNetwork -> table.addDetails(backingNetwork.toInspect(), false))
                       .collect(Collectors.toCollection(ArrayList::new));
               // As in Docker, a worker lists only networks in use. But Compose looks unused ones up
               // by name.

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One {@code docker network prune}. Prunes the host's networks, except those that implement a swarm
- * network (stand-ins), then the swarm's. As in Docker, those are skipped without a leader.
+ * network (backing networks), then the swarm's. As in Docker, those are skipped without a leader.
  */
 public final class NetworkPrune {
   private static final String DELETED = "NetworksDeleted";
@@ -65,8 +65,8 @@ public final class NetworkPrune {
 
   private CompletableFuture<?> pruneHost(
       Map<String, List<String>> filters, PruneFilter filter, List<ListedNetwork> all) {
-    // Remove one by one if a "label!" filter cannot protect the stand-ins: the engine would AND it
-    // with the client's own, and a stand-in with ConfigFrom has no labels.
+    // Remove one by one if a "label!" filter cannot protect the backing networks: the engine
+    // would AND it with the client's own, and one with ConfigFrom has no labels.
     if (filters.containsKey(PruneFilter.EXCLUDE_KEY)
         || all.stream().anyMatch(it -> !it.swarmId().isEmpty() && it.labels().isEmpty())) {
       return upstreams

@@ -20,13 +20,13 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Resolves a network reference by full id, then name, then id prefix. The host's networks take
- * precedence over the swarm's, so they work without a leader. A stand-in is the engine network that
- * implements a swarm network.
+ * precedence over the swarm's, so they work without a leader. A backing network is the engine
+ * network that implements a swarm network.
  *
  * @param version the version prefix of the client's request, such as {@code /v1.41}
  */
 record NetworkSearch(Upstreams upstreams, String version) {
-  /** The shortest id prefix that matches a stand-in, so that a name like "db" is no id. */
+  /** The shortest id prefix that matches a backing network, so that a name like "db" is no id. */
   static final int SHORT_ID = 12;
 
   sealed interface NetworkMatch {}
@@ -37,14 +37,16 @@ record NetworkSearch(Upstreams upstreams, String version) {
   /**
    * A network of the swarm.
    *
-   * @param standIn the engine's network that implements it; empty while there is none
+   * @param backingNetwork the engine's network that implements it; empty while there is none
    */
-  record OfSwarm(NetworkInspect network, Optional<ListedNetwork> standIn) implements NetworkMatch {}
+  record OfSwarm(NetworkInspect network, Optional<ListedNetwork> backingNetwork)
+      implements NetworkMatch {}
 
   /**
    * A network that this node does not know.
    *
-   * @param leftover a stand-in that the engine would match, such as that of a removed network
+   * @param leftover a backing network that the engine would match, such as that of a removed
+   *     network
    */
   record Unknown(Optional<ListedNetwork> leftover) implements NetworkMatch {}
 
@@ -57,7 +59,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
     return version + "/networks/" + network;
   }
 
-  /** Passes the request to the engine, unless the engine would match a stand-in. */
+  /** Passes the request to the engine, unless the engine would match a backing network. */
   NextHop leaveToEngine(NetworkMatch match, String reference) {
     if (match instanceof OfHost
         || match instanceof Unknown unknown
@@ -68,18 +70,21 @@ record NetworkSearch(Upstreams upstreams, String version) {
     throw notFound(reference);
   }
 
-  /** Sends a request for an action such as {@code /connect} to the stand-in, if there is one. */
-  NextHop redirectToStandIn(Optional<ListedNetwork> standIn, String action, byte[] body) {
-    return standIn.isEmpty()
+  /**
+   * Sends a request for an action such as {@code /connect} to the backing network, if there is one.
+   */
+  NextHop redirectToBackingNetwork(
+      Optional<ListedNetwork> backingNetwork, String action, byte[] body) {
+    return backingNetwork.isEmpty()
         ? new NextHop.Unchanged()
-        : new NextHop.Rewritten(path(standIn.get().name()) + action, body);
+        : new NextHop.Rewritten(path(backingNetwork.get().name()) + action, body);
   }
 
   static Refusal notFound(String network) {
     return new Refusal(404, "network " + network + " not found");
   }
 
-  /** The engine's networks, stand-ins included; none if it does not answer. */
+  /** The engine's networks, backing networks included; none if it does not answer. */
   CompletableFuture<List<ListedNetwork>> listEngine() {
     return upstreams.engine(HttpMethod.GET, "/networks").thenApply(ListedNetwork::parseAll);
   }
@@ -103,7 +108,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
                 return completedFuture(new OfHost());
               }
               long prefixMatches = local.stream().filter(n -> n.id().startsWith(reference)).count();
-              return findInSwarm(reference, standIns(all), verbose)
+              return findInSwarm(reference, backingNetworks(all), verbose)
                   .thenApply(
                       match ->
                           refuseUnknownIfStarting(
@@ -139,48 +144,51 @@ record NetworkSearch(Upstreams upstreams, String version) {
   }
 
   List<ListedNetwork> hostNetworks(List<ListedNetwork> all) {
-    return all.stream().filter(network -> !network.standsInFor(upstreams.swarm())).toList();
+    return all.stream().filter(network -> !network.isBackingNetworkFor(upstreams.swarm())).toList();
   }
 
-  List<ListedNetwork> standIns(List<ListedNetwork> all) {
-    return all.stream().filter(network -> network.standsInFor(upstreams.swarm())).toList();
+  List<ListedNetwork> backingNetworks(List<ListedNetwork> all) {
+    return all.stream().filter(network -> network.isBackingNetworkFor(upstreams.swarm())).toList();
   }
 
   private CompletableFuture<NetworkMatch> findInSwarm(
-      String reference, List<ListedNetwork> standIns, String verbose) {
+      String reference, List<ListedNetwork> backingNetworks, String verbose) {
     return readFromSwarm(reference, verbose)
         .thenCompose(
             answer -> {
               if (answer.status() == 200 || answer.status() == 400) {
-                return completedFuture(match(answer, reference, standIns));
+                return completedFuture(match(answer, reference, backingNetworks));
               }
               if (answer.status() != 404) {
-                return withoutManager(answer, reference, standIns);
+                return withoutManager(answer, reference, backingNetworks);
               }
-              // The reference may be a stand-in's id or name, so retry with its swarm id.
-              return standIn(reference, standIns)
+              // The reference may be a backing network's id or name, so retry with its swarm id.
+              return backingNetwork(reference, backingNetworks)
                   .map(known -> readFromSwarm(known.swarmId(), verbose))
                   .orElseGet(() -> completedFuture(answer))
-                  .thenApply(second -> match(second, reference, standIns));
+                  .thenApply(second -> match(second, reference, backingNetworks));
             });
   }
 
   private CompletableFuture<NetworkMatch> withoutManager(
-      DockerAnswer failure, String reference, List<ListedNetwork> standIns) {
+      DockerAnswer failure, String reference, List<ListedNetwork> backingNetworks) {
     return KnownOverlays.of(upstreams)
         .thenApply(
             known ->
-                standIn(reference, standIns)
+                backingNetwork(reference, backingNetworks)
                     .map(
-                        standIn ->
+                        backingNetwork ->
                             known
                                 .named(reference)
                                 .filter(
-                                    n -> !standIn.isOverlay() || !n.id().equals(standIn.swarmId())))
+                                    n ->
+                                        !backingNetwork.isOverlay()
+                                            || !n.id().equals(backingNetwork.swarmId())))
                     .orElseGet(() -> known.find(reference))
                     .<NetworkMatch>map(
-                        network -> new OfSwarm(network, standIn(network.id(), standIns)))
-                    .orElseGet(() -> match(failure, reference, standIns)));
+                        network ->
+                            new OfSwarm(network, backingNetwork(network.id(), backingNetworks)))
+                    .orElseGet(() -> match(failure, reference, backingNetworks)));
   }
 
   CompletableFuture<DockerAnswer> readFromSwarm(String reference, String verbose) {
@@ -192,30 +200,34 @@ record NetworkSearch(Upstreams upstreams, String version) {
   }
 
   private static NetworkMatch match(
-      DockerAnswer answer, String reference, List<ListedNetwork> standIns) {
+      DockerAnswer answer, String reference, List<ListedNetwork> backingNetworks) {
     if (answer.status() == 200) {
       NetworkInspect network = EngineJson.api().fromJson(answer.body(), NetworkInspect.class);
-      return new OfSwarm(network, standIn(network.id(), standIns));
+      return new OfSwarm(network, backingNetwork(network.id(), backingNetworks));
     }
     if (answer.status() == 400) {
       throw new Refusal(answer);
     }
-    Optional<ListedNetwork> standIn = standIn(reference, standIns);
-    return answer.status() == 404 || standIn.isEmpty()
+    Optional<ListedNetwork> backingNetwork = backingNetwork(reference, backingNetworks);
+    return answer.status() == 404 || backingNetwork.isEmpty()
         ? new Unknown(
-            standIn.or(
-                () -> standIns.stream().filter(n -> n.id().startsWith(reference)).findFirst()))
-        : new OfSwarm(standIn.get().toInspect(), standIn);
+            backingNetwork.or(
+                () ->
+                    backingNetworks.stream().filter(n -> n.id().startsWith(reference)).findFirst()))
+        : new OfSwarm(backingNetwork.get().toInspect(), backingNetwork);
   }
 
-  /** Finds a stand-in. Of two with one name, the older is a leftover of a removed network. */
-  private static Optional<ListedNetwork> standIn(String reference, List<ListedNetwork> standIns) {
+  /**
+   * Finds a backing network. Of two with one name, the older is a leftover of a removed network.
+   */
+  private static Optional<ListedNetwork> backingNetwork(
+      String reference, List<ListedNetwork> backingNetworks) {
     Optional<ListedNetwork> named =
-        standIns.stream()
+        backingNetworks.stream()
             .filter(n -> n.swarmName().equals(reference) || n.name().equals(reference))
             .max(Comparator.comparing(ListedNetwork::created));
     List<ListedNetwork> prefixMatches =
-        standIns.stream()
+        backingNetworks.stream()
             .filter(
                 n ->
                     n.swarmId().startsWith(reference)

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates a standalone container on swarm networks. Replaces each network by the engine network
- * that implements it (its stand-in), and assigns the addresses.
+ * that implements it (its backing network), and assigns the addresses.
  *
  * @param creation the request's last handler, which is called from here to see its result
  */
@@ -72,7 +72,7 @@ public record StandaloneContainers(Handler creation) implements Handler {
   private static CompletableFuture<Boolean> areBridges(
       Set<String> references, Map<String, Binding> bindings, ApiRequest request) {
     if (bindings.isEmpty()
-        || !bindings.values().stream().allMatch(binding -> binding.standIn().isBridge())) {
+        || !bindings.values().stream().allMatch(binding -> binding.backingNetwork().isBridge())) {
       return completedFuture(false);
     }
     List<String> hostRefs =
@@ -110,7 +110,7 @@ public record StandaloneContainers(Handler creation) implements Handler {
         JsonTree.object(container.get("NetworkingConfig")).get("EndpointsConfig"));
   }
 
-  /** Refers to stand-ins by name, because the id changes when the agent recreates one. */
+  /** Refers to backing networks by name, because the id changes when the agent recreates one. */
   private static byte[] rewritten(
       Map<String, @Nullable Object> container,
       Map<String, Binding> bindings,
@@ -124,25 +124,25 @@ public record StandaloneContainers(Handler creation) implements Handler {
     }
     bindings.forEach(
         (reference, binding) -> {
-          ListedNetwork standIn = binding.standIn();
+          ListedNetwork backingNetwork = binding.backingNetwork();
           if (reference.equals(mode)) {
-            host.put("NetworkMode", standIn.name());
+            host.put("NetworkMode", backingNetwork.name());
           }
           if (endpoints.containsKey(reference)) {
-            endpoints.put(standIn.name(), binding.settings(endpoints.remove(reference)));
+            endpoints.put(backingNetwork.name(), binding.settings(endpoints.remove(reference)));
           }
         });
     List<ContainerDns.Overlay> overlays =
         bindings.values().stream()
-            .map(Binding::standIn)
+            .map(Binding::backingNetwork)
             .filter(ListedNetwork::isMesh)
             .distinct()
             .map(
-                standIn ->
+                backingNetwork ->
                     new ContainerDns.Overlay(
-                        standIn.pool("Gateway").orElse(""),
-                        standIn.pool("Subnet").orElse(""),
-                        standIn.isSet("Internal"),
+                        backingNetwork.pool("Gateway").orElse(""),
+                        backingNetwork.pool("Subnet").orElse(""),
+                        backingNetwork.isSet("Internal"),
                         false))
             .toList();
     if (data.isPresent() && !overlays.isEmpty()) {

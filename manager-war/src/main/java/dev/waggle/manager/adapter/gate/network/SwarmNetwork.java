@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A swarm network as clients see it. Its stand-in is the engine network that implements it.
+ * A swarm network as clients see it. Its backing network is the engine network that implements it.
  *
- * @param driver empty if it equals the stand-in's driver
- * @param onEngine the names that the stand-in may have
+ * @param driver empty if it equals the backing network's driver
+ * @param onEngine the names that the backing network may have
  */
 public record SwarmNetwork(
     String id,
@@ -22,13 +22,13 @@ public record SwarmNetwork(
     Optional<String> gateway,
     List<String> onEngine) {
 
-  static SwarmNetwork of(ListedNetwork standIn) {
+  static SwarmNetwork of(ListedNetwork backingNetwork) {
     return new SwarmNetwork(
-        standIn.swarmId(),
-        standIn.swarmName(),
-        standIn.isOverlay() ? Optional.of(OverlayLabels.DRIVER) : Optional.empty(),
-        standIn.isOverlay() ? standIn.pool("Gateway") : Optional.empty(),
-        List.of(standIn.name()));
+        backingNetwork.swarmId(),
+        backingNetwork.swarmName(),
+        backingNetwork.isOverlay() ? Optional.of(OverlayLabels.DRIVER) : Optional.empty(),
+        backingNetwork.isOverlay() ? backingNetwork.pool("Gateway") : Optional.empty(),
+        List.of(backingNetwork.name()));
   }
 
   static SwarmNetwork of(NetworkRow row) {
@@ -50,7 +50,7 @@ public record SwarmNetwork(
         EngineNetworkNames.all(network.name(), network.id().value(), network.spec().isIngress()));
   }
 
-  /** Returns the network that a stand-in's name encodes, if any. */
+  /** Returns the network that a backing network's name encodes, if any. */
   static Optional<SwarmNetwork> fromEncodedName(String onEngine) {
     return EngineNetworkNames.parse(onEngine)
         .map(

@@ -72,7 +72,8 @@ record TableNetworks(NetworkTable table) {
   private NetworkInspect addDetails(NetworkInspect base, NetworkRow row, boolean verbose) {
     List<MemberRow> members =
         table.members().stream()
-            .filter(it -> !it.isLease() && it.duty() != MemberRow.Duty.COMING)
+            .filter(
+                it -> !it.isLease() && it.trafficState() != MemberRow.TrafficState.NOT_YET_SERVING)
             .filter(it -> it.addressOn(row.id()).isPresent())
             .toList();
     Map<String, Object> services = verbose ? services(row, members) : Map.of();

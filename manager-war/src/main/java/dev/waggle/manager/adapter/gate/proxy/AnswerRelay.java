@@ -39,7 +39,7 @@ final class AnswerRelay {
     void failed(Throwable cause);
   }
 
-  private final FrontHandler front;
+  private final FrontendHandler front;
   private final HttpRequest request;
   private final Progress progress;
   private final boolean toManager;
@@ -53,7 +53,7 @@ final class AnswerRelay {
   /**
    * @param toManager whether the caller is a forwarding manager, which gets internal headers
    */
-  AnswerRelay(FrontHandler front, HttpRequest request, Progress progress, boolean toManager) {
+  AnswerRelay(FrontendHandler front, HttpRequest request, Progress progress, boolean toManager) {
     this.front = front;
     this.request = request;
     this.progress = progress;

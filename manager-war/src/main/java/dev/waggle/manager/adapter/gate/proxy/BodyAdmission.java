@@ -46,10 +46,10 @@ final class BodyAdmission {
     if (unauthenticated) {
       return new Quota(budgets.unauthenticated(), "", GateLimits.UNAUTHENTICATED_BODY);
     }
-    if (origin instanceof Caller.Person person) {
-      return person.has(ConsoleRole.ADMINISTRATOR)
-          ? new Quota(budgets.administrators(), person.session().value(), Long.MAX_VALUE)
-          : new Quota(budgets.viewers(), person.session().value(), GateLimits.VIEWERS_BODY);
+    if (origin instanceof Caller.ConsoleUser consoleUser) {
+      return consoleUser.has(ConsoleRole.ADMINISTRATOR)
+          ? new Quota(budgets.administrators(), consoleUser.session().value(), Long.MAX_VALUE)
+          : new Quota(budgets.viewers(), consoleUser.session().value(), GateLimits.VIEWERS_BODY);
     }
     return origin.nodeId().isEmpty() || origin.isManager()
         ? new Quota(budgets.trusted(), "", Long.MAX_VALUE)

@@ -5,7 +5,7 @@ import dev.waggle.manager.adapter.gate.access.GateHeaders;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.EngineDialect;
 import dev.waggle.manager.adapter.gate.http.Refusal;
-import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import dev.waggle.manager.adapter.gate.upstream.BackendHandler;
 import dev.waggle.manager.adapter.gate.upstream.Backends;
 import dev.waggle.manager.adapter.gate.upstream.LeaderSearch;
 import dev.waggle.manager.adapter.gate.upstream.OutgoingHead;
@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It finds the leader if needed, connects and sends. {@link RetryBudget} limits the retries.
  */
-final class Delivery implements LeaderSearch.RequestSender, BackHandler.Receiver {
+final class Delivery implements LeaderSearch.RequestSender, BackendHandler.Receiver {
   private static final DockerAnswer UNKNOWN_OUTCOME =
       DockerAnswer.error(500, LeaderErrors.DEADLINE.message());
 
   private final Exchange exchange;
-  private final FrontHandler front;
+  private final FrontendHandler front;
   private final Backends backends;
   private final Duration leaderWait;
   private final HttpRequest request;
@@ -47,7 +47,7 @@ final class Delivery implements LeaderSearch.RequestSender, BackHandler.Receiver
   private final AnswerRelay answer;
   private RetryBudget tries = RetryBudget.once();
   private @Nullable LeaderSearch search;
-  private @Nullable BackHandler backend;
+  private @Nullable BackendHandler backend;
   private @Nullable FilteredBody filtered;
   private int dials;
 
@@ -65,7 +65,7 @@ final class Delivery implements LeaderSearch.RequestSender, BackHandler.Receiver
     this.answer = answer;
   }
 
-  @Nullable BackHandler backend() {
+  @Nullable BackendHandler backend() {
     return backend;
   }
 
@@ -102,7 +102,7 @@ final class Delivery implements LeaderSearch.RequestSender, BackHandler.Receiver
 
   @Override
   public void sendTo(Target target) {
-    BackHandler kept = front.backend();
+    BackendHandler kept = front.backend();
     if (kept != null
         && kept.target().equals(target)
         && kept.isOpen()
@@ -110,7 +110,7 @@ final class Delivery implements LeaderSearch.RequestSender, BackHandler.Receiver
       onConnected(kept, false);
       return;
     }
-    BackHandler idle = mayUsePool(target) ? backends.pool().take(target) : null;
+    BackendHandler idle = mayUsePool(target) ? backends.pool().take(target) : null;
     if (idle != null) {
       front.setBackend(idle);
       onConnected(idle, true);
@@ -136,7 +136,7 @@ final class Delivery implements LeaderSearch.RequestSender, BackHandler.Receiver
             : backends.dialer().dial(target, front.loop()))
         .addListener(
             dialed -> {
-              BackHandler fresh = dialed.isSuccess() ? (BackHandler) dialed.getNow() : null;
+              BackendHandler fresh = dialed.isSuccess() ? (BackendHandler) dialed.getNow() : null;
               if (exchange.isFinished() || dial != dials) {
                 if (fresh != null) {
                   fresh.close();
@@ -163,7 +163,7 @@ final class Delivery implements LeaderSearch.RequestSender, BackHandler.Receiver
     }
   }
 
-  private void onConnected(BackHandler conn, boolean pooled) {
+  private void onConnected(BackendHandler conn, boolean pooled) {
     backend = conn;
     if (search != null) {
       search.onSent(conn, pooled);
@@ -172,7 +172,7 @@ final class Delivery implements LeaderSearch.RequestSender, BackHandler.Receiver
     body.sendTo(conn);
   }
 
-  private HttpRequest head(BackHandler conn) {
+  private HttpRequest head(BackendHandler conn) {
     OutgoingHead head = new OutgoingHead(request, caller);
     if (conn.target() instanceof Target.Engine) {
       return head.toEngine().setUri(dialect.target(request.uri()));
@@ -324,7 +324,7 @@ final class Delivery implements LeaderSearch.RequestSender, BackHandler.Receiver
 
   @Override
   public void abandon(Throwable cause) {
-    BackHandler conn = backend;
+    BackendHandler conn = backend;
     if (conn != null && !answer.isStarted()) {
       conn.close();
       failed(cause);

@@ -6,7 +6,7 @@ import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.adapter.gate.handler.Responder;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.EngineDialect;
-import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import dev.waggle.manager.adapter.gate.upstream.BackendHandler;
 import dev.waggle.manager.adapter.gate.upstream.Target;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -37,13 +37,13 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
    * @param dialect read once, so that the request is sent in the version it was translated for
    */
   record RequestScope(
-      FrontHandler front,
+      FrontendHandler front,
       GateContext context,
       HttpRequest request,
       Caller caller,
       EngineDialect dialect) {}
 
-  private final FrontHandler front;
+  private final FrontendHandler front;
   private final GateContext context;
   private final HttpRequest request;
   private final IncomingBody body;
@@ -54,7 +54,7 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
   private @Nullable Responder responder;
   private boolean finished;
 
-  Exchange(FrontHandler front, GateContext context, HttpRequest request, Caller caller) {
+  Exchange(FrontendHandler front, GateContext context, HttpRequest request, Caller caller) {
     this.front = front;
     this.context = context;
     this.request = request;
@@ -163,7 +163,7 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
 
   @Override
   public void startTunnel() {
-    BackHandler backend = delivery.backend();
+    BackendHandler backend = delivery.backend();
     if (backend == null) {
       throw new AssertionError("an answer without a connection: " + request.uri());
     }
@@ -205,7 +205,7 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
       return;
     }
     finish();
-    BackHandler backend = delivery.backend();
+    BackendHandler backend = delivery.backend();
     if (backend != null) {
       if (answer.closesBackend()
           || !body.hasEnded()

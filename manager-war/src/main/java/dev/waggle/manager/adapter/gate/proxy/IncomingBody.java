@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.gate.proxy;
 
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
-import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import dev.waggle.manager.adapter.gate.upstream.BackendHandler;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
@@ -29,14 +29,14 @@ final class IncomingBody {
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.DELETE);
 
   private final Exchange exchange;
-  private final FrontHandler front;
+  private final FrontendHandler front;
   private final HttpRequest request;
   private final Duration readTimeout;
   private final BodyAdmission admission;
   private final OutgoingBody outgoing = new OutgoingBody();
   private @Nullable Runnable onComplete;
   private @Nullable Future<?> timeout;
-  private @Nullable BackHandler backend;
+  private @Nullable BackendHandler backend;
   private boolean unlimited;
   private boolean buffering;
   private boolean sentContinue;
@@ -179,7 +179,7 @@ final class IncomingBody {
 
   /** Flushes the received parts, and reads more once they are written. */
   void flushAndRead() {
-    BackHandler conn = backend;
+    BackendHandler conn = backend;
     if (conn == null) {
       // No backend yet: unless the body is being buffered, the rest waits in the kernel.
       paused = onComplete == null;
@@ -209,7 +209,7 @@ final class IncomingBody {
   }
 
   /** Sends the parts received so far, and later ones as they arrive. */
-  void sendTo(BackHandler conn) {
+  void sendTo(BackendHandler conn) {
     backend = conn;
     outgoing.sendTo(conn);
     conn.flush();

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.proxy;
 
-import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import dev.waggle.manager.adapter.gate.upstream.BackendHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
@@ -72,7 +72,7 @@ final class OutgoingBody {
   }
 
   /** Writes all queued parts, without a flush. */
-  void sendTo(BackHandler backend) {
+  void sendTo(BackendHandler backend) {
     while (!unsent.isEmpty()) {
       HttpContent part = unsent.remove();
       if (kept) {

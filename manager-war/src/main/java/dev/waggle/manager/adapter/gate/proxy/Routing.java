@@ -43,7 +43,7 @@ final class Routing implements HandlerChain.Client {
 
   private final Exchange exchange;
   private final Exchange.RequestScope scope;
-  private final FrontHandler front;
+  private final FrontendHandler front;
   private final Backends backends;
   private final HttpRequest request;
   private final IncomingBody body;
@@ -214,7 +214,8 @@ final class Routing implements HandlerChain.Client {
     // Check again: the caller's rights may have expired while the body was arriving.
     Trust trust = scope.context().trust();
     Optional<Route.Refused> expired = OriginGuard.recheck(scope.caller(), request, trust);
-    if (scope.caller() instanceof Caller.Person person && !trust.people().isValid(person)) {
+    if (scope.caller() instanceof Caller.ConsoleUser consoleUser
+        && !trust.consoleUsers().isValid(consoleUser)) {
       exchange.refuse(401, SessionCommands.NO_SESSION.message());
     } else if (expired.isPresent()) {
       Route.Refused refusal = expired.get();

@@ -20,7 +20,7 @@ public final class ConnectionPool {
   /** Idle connections to the leader expire, because it rechecks each one every second. */
   private static final long LEADER_IDLE_SECS = 60;
 
-  private record Idle(BackHandler back, @Nullable Future<?> expiry) {}
+  private record Idle(BackendHandler back, @Nullable Future<?> expiry) {}
 
   private static final class PerLoop extends FastThreadLocal<Deque<Idle>> {
     @Override
@@ -31,17 +31,17 @@ public final class ConnectionPool {
 
   private final PerLoop toServer = new PerLoop();
   private final PerLoop toLeader = new PerLoop();
-  private final Predicate<BackHandler> isOutdated;
+  private final Predicate<BackendHandler> isOutdated;
 
   /**
    * @param isOutdated whether a connection shows a certificate that this node has replaced
    */
-  public ConnectionPool(Predicate<BackHandler> isOutdated) {
+  public ConnectionPool(Predicate<BackendHandler> isOutdated) {
     this.isOutdated = isOutdated;
   }
 
   /** Pools or closes a connection that its client no longer uses. */
-  public void add(BackHandler back) {
+  public void add(BackendHandler back) {
     Deque<Idle> queue = queueFor(back.target());
     if (queue == null || !back.isIdle() || queue.size() >= MAX_IDLE) {
       back.close();
@@ -51,7 +51,7 @@ public final class ConnectionPool {
     }
   }
 
-  private static Future<?> expiry(BackHandler back, Deque<Idle> pool) {
+  private static Future<?> expiry(BackendHandler back, Deque<Idle> pool) {
     Runnable close =
         () -> {
           pool.removeIf(idle -> idle.back().equals(back));
@@ -61,14 +61,14 @@ public final class ConnectionPool {
   }
 
   /** Takes the most recently used open connection to the target; null if there is none. */
-  public @Nullable BackHandler take(Target target) {
+  public @Nullable BackendHandler take(Target target) {
     Deque<Idle> queue = queueFor(target);
     while (queue != null && !queue.isEmpty()) {
       Idle idle = queue.pop();
       if (idle.expiry() != null) {
         idle.expiry().cancel(false);
       }
-      BackHandler back = idle.back();
+      BackendHandler back = idle.back();
       if (back.isOpen() && back.target().equals(target) && !isOutdated.test(back)) {
         return back;
       }

@@ -46,8 +46,8 @@ public final class Dialer {
   }
 
   /** Connects to the target. For a leader, also verifies the identity in its certificate. */
-  public Future<BackHandler> dial(Target target, EventLoop loop) {
-    Promise<BackHandler> ready = loop.newPromise();
+  public Future<BackendHandler> dial(Target target, EventLoop loop) {
+    Promise<BackendHandler> ready = loop.newPromise();
     if (target instanceof Target.Leader leader) {
       dialLeader(leader, loop, ready);
     } else {
@@ -57,18 +57,18 @@ public final class Dialer {
   }
 
   /** Whether the connection uses a replaced certificate, whose root CA may be rotated out. */
-  public boolean isOutdated(BackHandler backend) {
+  public boolean isOutdated(BackendHandler backend) {
     SSLContext used = backend.channel().attr(DIALED_WITH).get();
     return used != null && !clientTls.get().equals(Optional.of(used));
   }
 
-  private void dialLocal(Target target, EventLoop loop, Promise<BackHandler> ready) {
+  private void dialLocal(Target target, EventLoop loop, Promise<BackendHandler> ready) {
     boolean engine = target instanceof Target.Engine;
     SocketAddress address =
         target instanceof Target.Engine e
             ? new DomainSocketAddress(e.socket().toFile())
             : new InetSocketAddress(server.host(), ((Target.Server) target).port());
-    BackHandler backend = new BackHandler(target);
+    BackendHandler backend = new BackendHandler(target);
     Bootstrap bootstrap =
         bootstrap(loop, backend, null, LOCAL_CONNECT_MILLIS)
             .channel(engine ? EpollDomainSocketChannel.class : EpollSocketChannel.class);
@@ -94,7 +94,7 @@ public final class Dialer {
             });
   }
 
-  private void dialLeader(Target.Leader leader, EventLoop loop, Promise<BackHandler> ready) {
+  private void dialLeader(Target.Leader leader, EventLoop loop, Promise<BackendHandler> ready) {
     Optional<SSLContext> tls = clientTls.get();
     if (tls.isEmpty()) {
       ready.tryFailure(new IOException("this node has no certificate of the swarm"));
@@ -106,7 +106,7 @@ public final class Dialer {
     engine.setEnabledProtocols(new String[] {"TLSv1.3"});
     SslHandler ssl = new SslHandler(engine);
     ssl.setHandshakeTimeoutMillis(LEADER_HANDSHAKE_MILLIS);
-    BackHandler backend = new BackHandler(leader);
+    BackendHandler backend = new BackendHandler(leader);
     ChannelFuture connecting =
         bootstrap(loop, backend, ssl, LEADER_CONNECT_MILLIS)
             .channel(EpollSocketChannel.class)
@@ -134,8 +134,8 @@ public final class Dialer {
       Future<? super Channel> handshake,
       SSLEngine engine,
       Target.Leader leader,
-      BackHandler backend,
-      Promise<BackHandler> ready) {
+      BackendHandler backend,
+      Promise<BackendHandler> ready) {
     if (!handshake.isSuccess()) {
       ready.tryFailure(handshake.cause());
       return;
@@ -162,7 +162,7 @@ public final class Dialer {
   }
 
   private static Bootstrap bootstrap(
-      EventLoop loop, BackHandler backend, @Nullable SslHandler ssl, int connectMillis) {
+      EventLoop loop, BackendHandler backend, @Nullable SslHandler ssl, int connectMillis) {
     return new Bootstrap()
         .group(loop)
         .option(ChannelOption.AUTO_READ, false)

@@ -15,14 +15,14 @@ import java.util.function.Consumer;
 final class LeaderProbe {
   private static final long DELAY_MILLIS = 500;
 
-  private final BackHandler pooled;
+  private final BackendHandler pooled;
   private final Runnable onAlive;
   private final Consumer<Throwable> onDead;
   private final Future<?> timer;
   private boolean cancelled;
 
   /** Calls one of {@code onAlive} and {@code onDead}, unless it is cancelled before. */
-  LeaderProbe(Dialer dialer, BackHandler pooled, Runnable onAlive, Consumer<Throwable> onDead) {
+  LeaderProbe(Dialer dialer, BackendHandler pooled, Runnable onAlive, Consumer<Throwable> onDead) {
     this.pooled = pooled;
     this.onAlive = onAlive;
     this.onDead = onDead;
@@ -32,7 +32,7 @@ final class LeaderProbe {
   }
 
   private void onDialed(Future<?> dial) {
-    if (dial.getNow() instanceof BackHandler fresh) {
+    if (dial.getNow() instanceof BackendHandler fresh) {
       fresh.close();
     }
     if (cancelled) {

@@ -185,7 +185,7 @@ public final class LeaderSearch {
    *
    * @param pooled whether the connection was reused, so no handshake has proved the leader alive
    */
-  public void onSent(BackHandler backend, boolean pooled) {
+  public void onSent(BackendHandler backend, boolean pooled) {
     sent = true;
     stopTimer();
     if (pooled && backend.target() instanceof Target.Leader) {

@@ -99,7 +99,7 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
   }
 
   @Override
-  public Future<BackHandler> dialEngine() {
+  public Future<BackendHandler> dialEngine() {
     return backends
         .engine()
         .socket()
@@ -177,7 +177,7 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
         .addListener(
             dialed -> {
               if (dialed.isSuccess()) {
-                send((BackHandler) dialed.getNow(), request, answer);
+                send((BackendHandler) dialed.getNow(), request, answer);
               } else {
                 answer.failed(dialed.cause());
               }
@@ -185,7 +185,7 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
     return answer.result;
   }
 
-  private void send(BackHandler backend, HttpRequest request, BufferedAnswer answer) {
+  private void send(BackendHandler backend, HttpRequest request, BufferedAnswer answer) {
     answer.result.thenRun(backend::close);
     if (answer.result.isDone()) {
       return;
@@ -205,7 +205,7 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
     backend.flush();
   }
 
-  private static final class BufferedAnswer implements BackHandler.Receiver {
+  private static final class BufferedAnswer implements BackendHandler.Receiver {
     final CompletableFuture<DockerAnswer> result = new CompletableFuture<>();
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
     private final String peer;

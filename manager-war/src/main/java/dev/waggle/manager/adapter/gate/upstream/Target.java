@@ -22,7 +22,7 @@ public sealed interface Target {
   /** The engine of another node, for one request. */
   non-sealed interface RemoteEngine extends Target {
     /** Connects on the client's event loop; fails with a {@link Refusal}. */
-    Future<BackHandler> dial(Channel client);
+    Future<BackendHandler> dial(Channel client);
 
     /** Whether a response with this status may be relayed from the node to the client. */
     boolean mayAnswer(HttpRequest request, int status);

@@ -41,7 +41,7 @@ public interface Upstreams {
   }
 
   /** A connection to the engine, for an answer that streams. It has no time limit. */
-  Future<BackHandler> dialEngine();
+  Future<BackendHandler> dialEngine();
 
   /** Queries this node's agent at a path of {@code AgentSocket}; 502 if it does not answer. */
   CompletableFuture<DockerAnswer> agent(String path, Object body);

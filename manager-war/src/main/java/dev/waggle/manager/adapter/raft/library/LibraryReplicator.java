@@ -20,7 +20,7 @@ import org.jgroups.View;
  */
 public final class LibraryReplicator implements Replicator {
   /** The number of heartbeat intervals after which an unacknowledged append counts as lost. */
-  private static final int ACK_TIMEOUT_BEATS = 4;
+  private static final int ACK_TIMEOUT_HEARTBEATS = 4;
 
   private final GuardedRaft raft;
   private final Outgoing outgoing;
@@ -34,7 +34,7 @@ public final class LibraryReplicator implements Replicator {
     this.log = raft.replica.log();
     this.rules = raft.replica.rules();
     this.ackTimeoutMillis =
-        ACK_TIMEOUT_BEATS * raft.replica.member().tuning().resendInterval().toMillis();
+        ACK_TIMEOUT_HEARTBEATS * raft.replica.member().tuning().resendInterval().toMillis();
   }
 
   @Override

@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.rest.console;
 import dev.waggle.manager.adapter.rest.QueryFlag;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
-import dev.waggle.manager.core.reading.data.VolumeSurvey;
+import dev.waggle.manager.core.reading.data.VolumeScan;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
@@ -43,8 +43,8 @@ public class LocalVolumesResource {
 
   /** Reads the state first, or a volume recorded after the nodes answered would seem missing. */
   private VolumeListing queryNodes(boolean withSizes) {
-    VolumeSurvey survey = new VolumeSurvey(proposals.read());
-    return survey.listing(disks.ask(survey.nodes(), survey.query().withSizes(withSizes)));
+    VolumeScan scan = new VolumeScan(proposals.read());
+    return scan.listing(disks.ask(scan.nodes(), scan.query().withSizes(withSizes)));
   }
 
   private static VolumeListing busy() {

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.rest.network;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.lookup.StandaloneAttachments;
 import dev.waggle.manager.core.state.lookup.TaskNames;
@@ -56,8 +56,8 @@ record NetworkDetails(ClusterState state, NetworkId network) {
 
   private Map<String, Object> status(Overlay overlay) {
     Set<Long> used = overlay.pools().reserved();
-    state.holdings().held(Holding.addresses(network)).forEach(used::add);
-    state.holdings().held(Holding.standalone(network)).forEach(used::add);
+    state.allocations().held(AllocatedNumber.addresses(network)).forEach(used::add);
+    state.allocations().held(AllocatedNumber.standalone(network)).forEach(used::add);
     Map<String, Object> subnets = new TreeMap<>();
     for (OverlayPools.Pool pool : overlay.pools().ipv4()) {
       long free = pool.range().size() - used.stream().filter(pool.range()::contains).count();
@@ -132,7 +132,7 @@ record NetworkDetails(ClusterState state, NetworkId network) {
     return node.bookkeeping()
         .network()
         .map(NodeNetwork::reported)
-        .filter(NodeNetwork.Reported::carries)
+        .filter(NodeNetwork.Reported::overlayReady)
         .map(NodeNetwork.Reported::address);
   }
 }

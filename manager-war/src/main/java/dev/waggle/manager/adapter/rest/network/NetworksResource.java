@@ -71,7 +71,7 @@ public class NetworksResource {
     List<NetworkInspect> all =
         state.networks().stream()
             .filter(network -> !PredefinedNetworks.isPredefined(network))
-            .map(network -> NetworkForms.toApi(network, version))
+            .map(network -> NetworkTranslator.toApi(network, version))
             .toList();
     NetworkUsers users = new NetworkUsers(state);
     return NetworkList.of(
@@ -93,7 +93,8 @@ public class NetworksResource {
     Network network = References.network(state, id).orThrow();
     ApiVersion version = ApiVersionFilter.of(request);
     NetworkDetails details = new NetworkDetails(state, network.id());
-    NetworkInspect result = details.addedTo(NetworkForms.toApi(network, version), withServices);
+    NetworkInspect result =
+        details.addedTo(NetworkTranslator.toApi(network, version), withServices);
     return version.isBelow("1.52") ? result : details.withStatus(result);
   }
 
@@ -101,7 +102,7 @@ public class NetworksResource {
   @Path("create")
   public Response create(byte[] body) {
     NetworkCreateRequest request = RequestBody.decode(body, NetworkCreateRequest.class);
-    NetworkSpec spec = NetworkForms.spec(request);
+    NetworkSpec spec = NetworkTranslator.spec(request);
     requireManager(membership.local());
     NetworkId id = proposals.submit(NetworkCommands.create(spec));
     String warning = String.join("; ", ObjectWarnings.network(request));

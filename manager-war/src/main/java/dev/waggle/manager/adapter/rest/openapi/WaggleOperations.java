@@ -6,7 +6,7 @@ import static dev.waggle.manager.adapter.rest.openapi.Shapes.TEXT;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.listOrNull;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.object;
 
-import dev.waggle.manager.core.agents.dispatch.ShownAnswer;
+import dev.waggle.manager.core.agents.dispatch.LiveStatusAnswer;
 import dev.waggle.manager.core.deciders.network.IngressExtensions;
 import dev.waggle.manager.core.deciders.schedule.PlacementReport;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
@@ -32,7 +32,7 @@ import dev.waggle.protocol.JoinGrant;
 import dev.waggle.protocol.JoinRequest;
 import dev.waggle.protocol.Paths;
 import dev.waggle.protocol.ProbeAnswer;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import dev.waggle.protocol.RenewGrant;
 import dev.waggle.protocol.RenewRequest;
 import dev.waggle.protocol.RootAnswer;
@@ -303,13 +303,13 @@ final class WaggleOperations {
     api.post(Paths.RENEW, "renewNode", "Renews a node's certificate.")
         .takes(RenewRequest.class)
         .answers(RenewGrant.class);
-    api.post(Paths.TAKE_SEAT, "takeSeat", "Makes a manager a voter once it has caught up.")
+    api.post(Paths.JOIN_VOTERS, "takeSeat", "Makes a manager a voter once it has caught up.")
         .answersNothing(200);
-    api.post(Paths.LEAVE_SEAT, "leaveSeat", "Removes the calling manager from the voters.")
+    api.post(Paths.LEAVE_VOTERS, "leaveSeat", "Removes the calling manager from the voters.")
         .answersNothing(200);
     api.post(Paths.READMIT, "seatAgain", "Readmits a manager that has lost its log.")
-        .answers(RaftSeat.class);
-    api.post(Paths.SEAT_ADDRESS, "moveSeat", "Records a manager's new address.")
+        .answers(RaftMembership.class);
+    api.post(Paths.VOTER_ADDRESS, "moveSeat", "Records a manager's new address.")
         .takes(AddressChange.class)
         .answersNothing(200);
     api.get(
@@ -330,7 +330,7 @@ final class WaggleOperations {
             Paths.LIVE_STATUS,
             "showRemarks",
             "Lists the live statuses of nodes, which only the leader knows.")
-        .answers(ShownAnswer.class);
+        .answers(LiveStatusAnswer.class);
   }
 
   /** Agent messages use the Raft log's JSON format, which is internal and has no schema here. */

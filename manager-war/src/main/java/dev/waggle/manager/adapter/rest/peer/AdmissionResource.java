@@ -11,7 +11,7 @@ import dev.waggle.protocol.Headers;
 import dev.waggle.protocol.JoinGrant;
 import dev.waggle.protocol.JoinRequest;
 import dev.waggle.protocol.Paths;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import dev.waggle.protocol.RenewGrant;
 import dev.waggle.protocol.RenewRequest;
 import dev.waggle.protocol.RootAnswer;
@@ -27,8 +27,8 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 
 /**
- * The membership routes of the cluster port: fetch the root CA, join, renew a certificate, and take
- * or leave a seat (a vote in Raft). The gate identifies the calling node by its certificate.
+ * The membership routes of the cluster port: fetch the root CA, join, renew a certificate, and join
+ * or leave the Raft voters. The gate identifies the calling node by its certificate.
  */
 @RestResource
 @Path("/")
@@ -71,27 +71,27 @@ public class AdmissionResource {
   }
 
   @POST
-  @Path(Paths.TAKE_SEAT)
-  public Response takeSeat(@Context SecurityContext caller) {
-    admission.takeSeat(CallerNode.manager(caller));
+  @Path(Paths.JOIN_VOTERS)
+  public Response joinVoters(@Context SecurityContext caller) {
+    admission.joinVoters(CallerNode.manager(caller));
     return EmptyAnswer.ok();
   }
 
   @POST
-  @Path(Paths.LEAVE_SEAT)
-  public Response leaveSeat(@Context SecurityContext caller) {
-    admission.leaveSeat(CallerNode.manager(caller));
+  @Path(Paths.LEAVE_VOTERS)
+  public Response leaveVoters(@Context SecurityContext caller) {
+    admission.leaveVoters(CallerNode.manager(caller));
     return EmptyAnswer.ok();
   }
 
   @POST
   @Path(Paths.READMIT)
-  public RaftSeat seatAgain(@Context SecurityContext caller) {
+  public RaftMembership readmit(@Context SecurityContext caller) {
     return admission.readmit(CallerNode.manager(caller));
   }
 
   @POST
-  @Path(Paths.SEAT_ADDRESS)
+  @Path(Paths.VOTER_ADDRESS)
   public Response changeAddress(@Context SecurityContext caller, byte[] body) {
     admission.updateAddresses(
         CallerNode.manager(caller), RequestBody.decode(body, AddressChange.class));

@@ -5,10 +5,10 @@ import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.Sources;
 import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.compose.export.ComposeExport;
-import dev.waggle.manager.adapter.rest.network.NetworkForms;
+import dev.waggle.manager.adapter.rest.network.NetworkTranslator;
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
-import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.commands.data.deploy.HidingVolumes;
 import dev.waggle.manager.core.commands.data.deploy.StackData;
 import dev.waggle.manager.core.commands.stack.FailedLookups;
@@ -187,7 +187,7 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
     DesiredStack wanted =
         new DesiredStack(
             pins.pinned(found),
-            specs.networks().stream().map(NetworkForms::spec).toList(),
+            specs.networks().stream().map(NetworkTranslator::spec).toList(),
             Stream.<PayloadSpec>concat(specs.secrets().stream(), specs.configs().stream()).toList(),
             request.prune(),
             dialect,
@@ -196,7 +196,7 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
             notes,
             Optional.empty(),
             StackMemory.NONE.withRules(rules),
-            DataSurvey.NONE,
+            DataScan.NONE,
             loaded.inactive(),
             pins.checkedLogins(found));
     return new StackData(
@@ -245,7 +245,7 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
         services.stream()
             .map(spec -> PayloadReferences.withIdsOf(spec, any -> false, any -> false))
             .toList(),
-        stack.networks().stream().map(NetworkForms::request).toList(),
+        stack.networks().stream().map(NetworkTranslator::request).toList(),
         List.of(),
         List.of());
   }

@@ -21,6 +21,6 @@ public final class NodeWrite {
   }
 
   public static Command<NodeId> remove(String id, String force) {
-    return NodeCommands.remove(id, QueryFlag.loose(force));
+    return NodeCommands.remove(id, QueryFlag.lenient(force));
   }
 }

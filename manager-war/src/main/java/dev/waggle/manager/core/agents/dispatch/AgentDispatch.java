@@ -7,7 +7,7 @@ import dev.waggle.protocol.AgentMessage.Statuses;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.SessionId;
-import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.compact.TableBase;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.manager.core.deciders.update.SpecProof;
+import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.ManagerMessage;
@@ -16,17 +16,17 @@ import java.util.TreeSet;
 public final class AssignmentFeed {
   private final NodeId node;
   private final long term;
-  private final SpecProof proof;
+  private final EarlyCheckRule earlyCheckRule;
   private final Set<NodeId> sentRemovals = new TreeSet<>();
   private ClusterState lastSent;
   private long sequence;
 
   /**
    * @param term the Raft term in which the session was opened
-   * @param proof shared by all feeds of the thread
+   * @param earlyCheckRule shared by all feeds of the thread
    */
-  public AssignmentFeed(NodeId node, long term, SpecProof proof) {
-    this.proof = proof;
+  public AssignmentFeed(NodeId node, long term, EarlyCheckRule earlyCheckRule) {
+    this.earlyCheckRule = earlyCheckRule;
     this.node = node;
     this.term = term;
     this.lastSent = ClusterState.empty();
@@ -36,7 +36,7 @@ public final class AssignmentFeed {
   public ManagerMessage.Complete completeSet(ClusterState state) {
     lastSent = state;
     return new ManagerMessage.Complete(
-        AssignmentPlanner.completeSet(state, node, term, ++sequence, proof));
+        AssignmentPlanner.completeSet(state, node, term, ++sequence, earlyCheckRule));
   }
 
   /**
@@ -52,7 +52,7 @@ public final class AssignmentFeed {
       return Optional.of(completeSet(state));
     }
     Optional<ManagerMessage> message =
-        AssignmentPlanner.diff(lastSent, state, node, term, sequence + 1, proof)
+        AssignmentPlanner.diff(lastSent, state, node, term, sequence + 1, earlyCheckRule)
             .map(ManagerMessage.Incremental::new);
     message.ifPresent(sent -> sequence++);
     lastSent = state;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.agents.dispatch;
 
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
+import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.deciders.update.RegistryLogin;
-import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.ObjectKind;
@@ -95,11 +95,11 @@ public final class AssignmentPlanner {
 
   /** Returns everything that the node has to run. {@code term} is this leader's Raft term. */
   static AssignmentSet completeSet(
-      ClusterState state, NodeId node, long term, long sequence, SpecProof proof) {
+      ClusterState state, NodeId node, long term, long sequence, EarlyCheckRule earlyCheckRule) {
     List<AssignedTask> tasks =
         state.tasksOn(node).stream()
             .filter(AssignmentPlanner::isAssigned)
-            .map(task -> assignment(state, task, proof))
+            .map(task -> assignment(state, task, earlyCheckRule))
             .toList();
     NeededPayloads needed = NeededPayloads.of(state, node);
     return new AssignmentSet(
@@ -117,7 +117,7 @@ public final class AssignmentPlanner {
       NodeId node,
       long term,
       long sequence,
-      SpecProof proof) {
+      EarlyCheckRule earlyCheckRule) {
     Map<TaskId, Task> previous = new LinkedHashMap<>();
     before.tasksOn(node).forEach(task -> previous.put(task.id(), task));
     List<AssignedTask> changed =
@@ -128,7 +128,7 @@ public final class AssignmentPlanner {
                     needsSending(Optional.ofNullable(previous.get(task.id())), task)
                         || !login(before, task).equals(login(after, task))
                         || !dataGuard(before, task).equals(dataGuard(after, task)))
-            .map(task -> assignment(after, task, proof))
+            .map(task -> assignment(after, task, earlyCheckRule))
             .toList();
     after.tasksOn(node).forEach(task -> previous.remove(task.id()));
     List<TaskId> removed =
@@ -162,7 +162,8 @@ public final class AssignmentPlanner {
         .isEmpty();
   }
 
-  private static AssignedTask assignment(ClusterState state, Task task, SpecProof proof) {
+  private static AssignedTask assignment(
+      ClusterState state, Task task, EarlyCheckRule earlyCheckRule) {
     RetainedSpec spec =
         state
             .specWithDefaultsOf(task)
@@ -185,7 +186,7 @@ public final class AssignmentPlanner {
         spec.policiesOrNone().run(),
         dataGuard(state, task),
         logins.stream().skip(1).findFirst(),
-        proof.earlyChecks(state, task));
+        earlyCheckRule.earlyChecks(state, task));
   }
 
   /** Returns the node's pre-start check of the task's volumes; empty once the task has started. */

@@ -4,7 +4,7 @@ import dev.waggle.manager.core.agents.nettable.Impairments;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
@@ -121,7 +121,7 @@ final class DegradedNodes implements Impairments.Presence {
       impairments.tick(state, clusterMillis);
     }
     impairments.missed().forEach(this::expireIfAbsent);
-    toMarkDown.keySet().removeIf(id -> NodeStanding.isLost(state, id));
+    toMarkDown.keySet().removeIf(id -> NodeConditions.isLost(state, id));
     toMarkReady.removeIf(id -> state.nodes().get(id).filter(DegradedNodes::lacksEngine).isEmpty());
     if (changedMillis.size() > state.nodes().size()) {
       for (Map<NodeId, ?> byNode : List.of(faults, changedMillis, engineDownSince)) {

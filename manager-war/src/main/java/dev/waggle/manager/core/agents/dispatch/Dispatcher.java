@@ -14,7 +14,7 @@ import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.SoftState;
 import dev.waggle.manager.core.state.decision.Verdict;
-import dev.waggle.manager.core.state.usage.UsageBook;
+import dev.waggle.manager.core.state.usage.UsageCollector;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
@@ -50,7 +50,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
   private final Sessions sessions = new Sessions();
   private final NodeLiveness liveness = new NodeLiveness();
   private final NodeReports reports = new NodeReports();
-  private final UsageBook usage = new UsageBook();
+  private final UsageCollector usage = new UsageCollector();
   private final ImagePulls pulls = new ImagePulls(this::takesTasks, this::isSettled);
   private final WriteBudget budget = new WriteBudget();
   private final DegradedNodes degraded = new DegradedNodes(sessions, liveness);
@@ -117,7 +117,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
       tableDigests.remove(hello.nodeId());
       hello.table().ifPresent(digest -> tableDigests.put(hello.nodeId(), digest));
       degraded.onSessionOpened(draft.state(), node.get(), context.clusterMillis());
-      if (Impairments.isSealed(node.get())) {
+      if (Impairments.isSuspended(node.get())) {
         draft.markDirty(hello.nodeId()); // so that Impairments clears the flag in this round
       }
       sessions.open(hello.nodeId(), id, hello.processId(), context.clusterMillis());
@@ -127,7 +127,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
           new ManagerMessage.SessionStarted(
               AgentMessage.FORMAT,
               id,
-              Duration.ofMillis(HeartbeatTimeouts.of(draft.state()).beatMillis()),
+              Duration.ofMillis(HeartbeatTimeouts.of(draft.state()).heartbeatMillis()),
               AssignmentPlanner.managers(draft.state()),
               Optional.of(draft.state().nodes().size()),
               true));
@@ -194,7 +194,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
       if (!sessions.isCurrent(node, session)) {
         return Verdict.refused(Rejection.invalidArgument("session invalid"));
       }
-      NodeDeparture.onFarewell(draft, node, statuses, context);
+      NodeDeparture.onStopNotice(draft, node, statuses, context);
       return StatusIngest.store(draft, node, statuses.updates(), context, budget, onPostponed);
     };
   }
@@ -207,7 +207,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
         : budget.spend(state, node, WriteBudget.Cost.SESSION, atMillis);
   }
 
-  public UsageBook usage() {
+  public UsageCollector usage() {
     return usage;
   }
 
@@ -223,18 +223,19 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
    * @param sentSequence the sequence number of the session's last assignment message
    */
   public HeartbeatResult heartbeat(
-      NodeId node, SessionId session, Heartbeat beat, long sentSequence, long atMillis) {
+      NodeId node, SessionId session, Heartbeat heartbeat, long sentSequence, long atMillis) {
     if (!sessions.isCurrent(node, session)) {
       return HeartbeatResult.NO_SESSION;
     }
     liveness.onHeartbeat(node, atMillis);
-    beat.network()
+    heartbeat
+        .network()
         .ifPresentOrElse(
             report -> reports.onReport(node, report), () -> reports.onMissingReport(node));
-    degraded.onHeartbeat(node, beat.faults().orElse(NodeFaults.NONE), atMillis);
-    beat.pulls().ifPresent(all -> pulls.onReports(node, all, atMillis));
+    degraded.onHeartbeat(node, heartbeat.faults().orElse(NodeFaults.NONE), atMillis);
+    heartbeat.pulls().ifPresent(all -> pulls.onReports(node, all, atMillis));
     boolean wasReady = takesTasks(node);
-    boolean keepsSession = sessions.onHeartbeat(node, beat, sentSequence, atMillis);
+    boolean keepsSession = sessions.onHeartbeat(node, heartbeat, sentSequence, atMillis);
     readinessChanged |= takesTasks(node) != wasReady;
     return keepsSession ? HeartbeatResult.ACCEPTED : HeartbeatResult.TOO_FAR_BEHIND;
   }
@@ -450,7 +451,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
   }
 
   /** Returns the live node statuses that differ from the stored ones. */
-  public SortedMap<NodeId, ShownStatus> liveStatuses(ClusterState state) {
+  public SortedMap<NodeId, LiveStatus> liveStatuses(ClusterState state) {
     return statusCache.get(
         new LiveStatuses(sessions, liveness, reports, degraded, termSinceMillis, nowMillis),
         state,

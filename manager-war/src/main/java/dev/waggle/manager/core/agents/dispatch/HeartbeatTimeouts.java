@@ -28,8 +28,8 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
 
   private static final long MAX_SETTLING = 5_000;
   private static final long SETTLING_PER_NODE = 20;
-  private static final int BEATS_PER_PERIOD = 5;
-  private static final int LATE_BEATS = 3;
+  private static final int HEARTBEATS_PER_PERIOD = 5;
+  private static final int LATE_HEARTBEATS = 3;
 
   static HeartbeatTimeouts of(ClusterState state) {
     Duration period =
@@ -40,13 +40,13 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
   }
 
   /** The interval between an agent's heartbeats: 1 s. */
-  long beatMillis() {
-    return Math.max(1, periodMillis / BEATS_PER_PERIOD);
+  long heartbeatMillis() {
+    return Math.max(1, periodMillis / HEARTBEATS_PER_PERIOD);
   }
 
   /** The silence after which a session ends and the machine is probed: 3 s. */
   long lateMillis() {
-    return LATE_BEATS * beatMillis();
+    return LATE_HEARTBEATS * heartbeatMillis();
   }
 
   /**

@@ -181,9 +181,9 @@ public final class ImageCleanup {
   }
 
   /** For {@code docker info}: one line for the nodes with clean-up, one for those without. */
-  public static List<String> warnings(ClusterState state, Map<NodeId, ShownStatus> shown) {
+  public static List<String> warnings(ClusterState state, Map<NodeId, LiveStatus> liveStatuses) {
     Map<String, List<Node>> byAdvice =
-        shown.entrySet().stream()
+        liveStatuses.entrySet().stream()
             .filter(status -> FrozenText.DISK_PRESSURE.isIn(status.getValue().message()))
             .flatMap(status -> state.nodes().get(status.getKey()).stream())
             .collect(

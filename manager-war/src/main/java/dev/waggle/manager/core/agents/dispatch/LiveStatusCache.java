@@ -16,7 +16,7 @@ final class LiveStatusCache {
   private static final long MAX_AGE_MILLIS = 10_000;
 
   private final SwarmThrottle pace = new SwarmThrottle();
-  private SortedMap<NodeId, ShownStatus> statuses = new TreeMap<>();
+  private SortedMap<NodeId, LiveStatus> statuses = new TreeMap<>();
   private List<Object> inputs = List.of();
   private long computedMillis;
 
@@ -28,7 +28,7 @@ final class LiveStatusCache {
   /**
    * @param revision see {@link Dispatcher#revision}
    */
-  SortedMap<NodeId, ShownStatus> get(LiveStatuses source, ClusterState state, long revision) {
+  SortedMap<NodeId, LiveStatus> get(LiveStatuses source, ClusterState state, long revision) {
     long now = source.nowMillis();
     if (!pace.allows(now)) {
       return statuses;
@@ -37,8 +37,8 @@ final class LiveStatusCache {
         List.of(
             revision,
             state.nodes(),
-            state.holdings().onAllNodes(),
-            state.holdings().hasTasks(),
+            state.allocations().overlaysOnAllNodes(),
+            state.allocations().hasTasks(),
             Map.copyOf(source.degraded().impairments().missed()));
     if (!newInputs.equals(inputs) || now - computedMillis >= MAX_AGE_MILLIS) {
       statuses = source.compute(state);

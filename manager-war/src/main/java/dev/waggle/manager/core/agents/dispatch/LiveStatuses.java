@@ -26,17 +26,17 @@ record LiveStatuses(
     long termSinceMillis,
     long nowMillis) {
 
-  private static final ShownStatus LOCKED =
-      new ShownStatus(
+  private static final LiveStatus LOCKED =
+      new LiveStatus(
           NodeState.UNKNOWN,
           "locked, its tasks keep running: run \"docker swarm unlock\" on that node");
-  private static final ShownStatus AWAITS_CA =
-      new ShownStatus(
+  private static final LiveStatus AWAITS_CA =
+      new LiveStatus(
           NodeState.UNKNOWN,
           "no heartbeat, its tasks are kept: certificates have expired and wait for the external CA, see \"docker info\"");
 
-  SortedMap<NodeId, ShownStatus> compute(ClusterState state) {
-    SortedMap<NodeId, ShownStatus> live = new TreeMap<>();
+  SortedMap<NodeId, LiveStatus> compute(ClusterState state) {
+    SortedMap<NodeId, LiveStatus> live = new TreeMap<>();
     state.nodes().stream()
         .filter(node -> node.status().state() == NodeState.READY)
         .forEach(node -> liveStatus(state, node.id()).ifPresent(why -> live.put(node.id(), why)));
@@ -46,21 +46,21 @@ record LiveStatuses(
     for (NodeId id : degraded.impairments().missed().keySet()) {
       Optional<NodeStatus> stored = state.nodes().get(id).map(Node::status);
       if (stored.filter(status -> status.state() != NodeState.DOWN).isPresent()) {
-        ShownStatus before =
+        LiveStatus before =
             live.getOrDefault(
-                id, new ShownStatus(stored.get().state(), stored.get().message().orElse("")));
+                id, new LiveStatus(stored.get().state(), stored.get().message().orElse("")));
         String prefix = before.message().isEmpty() ? "" : before.message() + "; ";
-        live.put(id, new ShownStatus(before.state(), prefix + degraded.warning(id).orElse("")));
+        live.put(id, new LiveStatus(before.state(), prefix + degraded.warning(id).orElse("")));
       }
     }
     return live;
   }
 
-  private Optional<ShownStatus> liveStatus(ClusterState state, NodeId node) {
+  private Optional<LiveStatus> liveStatus(ClusterState state, NodeId node) {
     if (sessions.has(node)) {
       return sessions
           .notReady(node)
-          .map(why -> new ShownStatus(NodeState.UNKNOWN, why))
+          .map(why -> new LiveStatus(NodeState.UNKNOWN, why))
           .or(() -> sessions.cloneAttemptAt(node).flatMap(at -> cloneWarning(at)))
           .or(() -> warnings(state, node));
     }
@@ -70,14 +70,14 @@ record LiveStatuses(
     return tooLong ? Optional.of(withoutSession(since.getAsLong())) : Optional.empty();
   }
 
-  private Optional<ShownStatus> warnings(ClusterState state, NodeId node) {
+  private Optional<LiveStatus> warnings(ClusterState state, NodeId node) {
     Optional<String> own =
         sessions
             .warning(node)
             .or(
                 () ->
-                    ShownStatus.leftoverWarning(state, sessions.colocated(node))
-                        .map(ShownStatus::message));
+                    LiveStatus.leftoverWarning(state, sessions.colocated(node))
+                        .map(LiveStatus::message));
     Node stored = state.nodes().get(node).orElseThrow();
     String all =
         Stream.of(
@@ -87,7 +87,7 @@ record LiveStatuses(
             .flatMap(Function.identity())
             .distinct()
             .collect(Collectors.joining("; "));
-    return all.isEmpty() ? Optional.empty() : Optional.of(new ShownStatus(NodeState.READY, all));
+    return all.isEmpty() ? Optional.empty() : Optional.of(new LiveStatus(NodeState.READY, all));
   }
 
   private Optional<String> probeWarning(Node node) {
@@ -100,20 +100,20 @@ record LiveStatuses(
         : Optional.empty();
   }
 
-  private Optional<ShownStatus> cloneWarning(long attemptMillis) {
+  private Optional<LiveStatus> cloneWarning(long attemptMillis) {
     return nowMillis - attemptMillis < HeartbeatTimeouts.CLONE_WARNING_TTL
         ? Optional.of(
-            new ShownStatus(
+            new LiveStatus(
                 NodeState.READY,
                 "a second machine uses this node's identity and is refused: was its disk copied?"))
         : Optional.empty();
   }
 
-  private ShownStatus withoutSession(long sinceMillis) {
+  private LiveStatus withoutSession(long sinceMillis) {
     if (liveness.awaitsCa(nowMillis)) {
       return AWAITS_CA;
     }
-    return new ShownStatus(
+    return new LiveStatus(
         NodeState.UNKNOWN,
         sinceMillis <= termSinceMillis
             ? "Node moved to \"unknown\" state due to leadership change in cluster"

@@ -2,28 +2,29 @@ package dev.waggle.manager.core.agents.dispatch;
 
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.protocol.AgentMessage;
-import dev.waggle.protocol.Farewell;
+import dev.waggle.protocol.StopNotice;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Marks a node Down or Disconnected, after a timeout or its farewell (stop or leave notice). */
+/** Marks a node Down or Disconnected, after a timeout or its stop notice. */
 public final class NodeDeparture {
   private NodeDeparture() {}
 
   /**
-   * Handles a farewell. A node that only stops keeps its tasks and becomes {@code Disconnected}.
+   * Handles a stop notice. A node that only stops keeps its tasks and becomes {@code Disconnected}.
    * Older managers know that state too, and treat the node like any silent one.
    */
-  static void onFarewell(
+  static void onStopNotice(
       Draft draft, NodeId node, AgentMessage.Statuses report, DecisionContext context) {
-    if (report.farewell().equals(Optional.of(Farewell.LEAVING))) {
+    if (report.stopNotice().equals(Optional.of(StopNotice.LEAVING))) {
       markDown(draft, node, FrozenText.NODE_LEFT.text(), context);
-    } else if (report.farewell().isPresent() && !NodeStanding.isShuttingDown(draft.state(), node)) {
+    } else if (report.stopNotice().isPresent()
+        && !NodeConditions.isShuttingDown(draft.state(), node)) {
       String reason =
           report.shutdown().orElse(false)
               ? FrozenText.NODE_SHUTTING_DOWN.text()

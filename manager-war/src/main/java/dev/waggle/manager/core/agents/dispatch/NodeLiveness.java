@@ -3,7 +3,7 @@ package dev.waggle.manager.core.agents.dispatch;
 import dev.waggle.manager.core.agents.nettable.SwarmThrottle;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Table;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Node.ProbeTarget;
@@ -138,7 +138,7 @@ final class NodeLiveness {
     boolean late =
         expectedMillis.isPresent()
             && nowMillis - expectedMillis.getAsLong() > HeartbeatTimeouts.PAUSE_THRESHOLD;
-    expectedMillis = OptionalLong.of(nowMillis + timeouts.beatMillis());
+    expectedMillis = OptionalLong.of(nowMillis + timeouts.heartbeatMillis());
     if (late) {
       watches.values().forEach(watch -> watch.resetTimeout(nowMillis));
     }
@@ -154,7 +154,7 @@ final class NodeLiveness {
     long lateMillis = firstLateMillis(nowMillis);
     boolean allHealthy = nowMillis < lateMillis && unreachable.isEmpty() && firstAnswers.isEmpty();
     healthyNodes = allHealthy ? Optional.of(state.nodes()) : Optional.empty();
-    long pause = Math.min(watches.size() / CHECKED_PER_MILLI, timeouts.beatMillis() / 2);
+    long pause = Math.min(watches.size() / CHECKED_PER_MILLI, timeouts.heartbeatMillis() / 2);
     pace.pause(watches.size(), pause, nowMillis);
     dueMillis =
         Math.max(
@@ -175,7 +175,7 @@ final class NodeLiveness {
   private long firstLateMillis(long nowMillis) {
     long oldest = nowMillis;
     for (NodeWatch watch : watches.values()) {
-      oldest = Math.min(oldest, watch.beatMillis());
+      oldest = Math.min(oldest, watch.heartbeatMillis());
     }
     return oldest + timeouts.lateMillis();
   }
@@ -207,7 +207,7 @@ final class NodeLiveness {
     List<NodeWatch> late = new ArrayList<>();
     watches.forEach(
         (id, watch) -> {
-          if (nowMillis - watch.beatMillis() >= timeouts.lateMillis()) {
+          if (nowMillis - watch.heartbeatMillis() >= timeouts.lateMillis()) {
             state
                 .nodes()
                 .get(id)
@@ -230,8 +230,8 @@ final class NodeLiveness {
         if (isOff(node, watch)) {
           offNodes.add(node.id());
         }
-        boolean isLate = nowMillis - watch.beatMillis() >= timeouts.lateMillis();
-        if (isLate && !NodeStanding.mustRejoin(node) && isNewlyStarting(node, watch)) {
+        boolean isLate = nowMillis - watch.heartbeatMillis() >= timeouts.lateMillis();
+        if (isLate && !NodeConditions.mustRejoin(node) && isNewlyStarting(node, watch)) {
           toMarkStarting.add(node.id());
         } else if (isLate) {
           downReason(node, watch, quorum, suspectsSelf, nowMillis)
@@ -248,8 +248,9 @@ final class NodeLiveness {
    */
   private boolean isNewlyStarting(Node node, NodeWatch watch) {
     long locked = watch.lockedMillis(node);
-    return watch.startingMillis(node) > Math.max(watch.beatMillis(), locked + timeouts.lateMillis())
-        && (!NodeStanding.isStarting(node) || locked > stoppedMillis(node).orElse(locked));
+    return watch.startingMillis(node)
+            > Math.max(watch.heartbeatMillis(), locked + timeouts.lateMillis())
+        && (!NodeConditions.isStarting(node) || locked > stoppedMillis(node).orElse(locked));
   }
 
   private static boolean isOff(Node node, NodeWatch watch) {
@@ -263,7 +264,7 @@ final class NodeLiveness {
 
   private void probeIfDue(Node node, NodeWatch watch, long nowMillis) {
     Optional<ProbeTarget> target = node.bookkeeping().probe();
-    boolean late = nowMillis - watch.beatMillis() >= timeouts.lateMillis();
+    boolean late = nowMillis - watch.heartbeatMillis() >= timeouts.lateMillis();
     boolean unconfirmed = target.filter(t -> !t.answers()).isPresent();
     boolean needsFirstAnswer = unconfirmed && !watch.hasAnswered();
     if (unconfirmed && watch.hasAnswered()) {
@@ -272,7 +273,7 @@ final class NodeLiveness {
     if (needsFirstAnswer) {
       neverAnswered.add(watch);
     }
-    long interval = late ? timeouts.beatMillis() : FIRST_PROBE_GAP;
+    long interval = late ? timeouts.heartbeatMillis() : FIRST_PROBE_GAP;
     // While many nodes are late, skip those that just answered, to relieve the leader.
     boolean hasJustAnswered =
         watch.extensionMillis() > 0
@@ -287,7 +288,7 @@ final class NodeLiveness {
       boolean leaderOnly =
           isLarge()
               && !watch.missedAnyProbe()
-              && nowMillis - watch.beatMillis() - watch.extensionMillis()
+              && nowMillis - watch.heartbeatMillis() - watch.extensionMillis()
                   < timeouts.hungMillis() / 2;
       requests.add(new ProbeRequest(node.id(), target.get().address(), nowMillis, leaderOnly));
     }
@@ -296,11 +297,11 @@ final class NodeLiveness {
   private Optional<String> downReason(
       Node node, NodeWatch watch, ProbeQuorum quorum, boolean suspectsSelf, long nowMillis) {
     // A firewall may drop the probes of a restored manager, whose address is new.
-    if (NodeStanding.mustRejoin(node) && node.role() == Role.WORKER) {
+    if (NodeConditions.mustRejoin(node) && node.role() == Role.WORKER) {
       long waited = nowMillis - stoppedMillis(node).orElse(nowMillis);
       return waited >= timeouts.stoppedMillis()
               && !awaitsCa(nowMillis)
-              && nowMillis - watch.beatMillis() >= timeouts.hungMillis()
+              && nowMillis - watch.heartbeatMillis() >= timeouts.hungMillis()
           ? Optional.of("the node has not rejoined within " + seconds(waited) + " of the restore")
           : Optional.empty();
     }
@@ -314,7 +315,7 @@ final class NodeLiveness {
             && silence >= timeout(watch, timeouts.noProbeMillis())) {
       return Optional.of("heartbeat failure: no heartbeat for " + seconds(silence));
     }
-    long sinceHeartbeat = nowMillis - Math.max(watch.beatMillis(), watch.lockedMillis(node));
+    long sinceHeartbeat = nowMillis - Math.max(watch.heartbeatMillis(), watch.lockedMillis(node));
     if (!awaitsCa(nowMillis) && sinceHeartbeat >= timeout(watch, timeouts.hungMillis())) {
       OptionalLong stopped = stoppedMillis(node);
       long downtime = nowMillis - stopped.orElse(nowMillis);
@@ -324,7 +325,7 @@ final class NodeLiveness {
                 + seconds(sinceHeartbeat));
       }
       if (downtime >= timeouts.stoppedMillis()) {
-        String what = NodeStanding.isStarting(node) ? "began starting " : "was stopped ";
+        String what = NodeConditions.isStarting(node) ? "began starting " : "was stopped ";
         return Optional.of("the node " + what + seconds(downtime) + " ago and has not come back");
       }
     }
@@ -420,7 +421,7 @@ final class NodeLiveness {
     NodeWatch watch = watches.get(node.id());
     return watch != null
         && watch.lockedMillis(node)
-            > Math.max(watch.beatMillis(), nowMillis - timeouts.lateMillis());
+            > Math.max(watch.heartbeatMillis(), nowMillis - timeouts.lateMillis());
   }
 
   /** Whether its machine was probed and has never answered: a firewall is in the way. */
@@ -432,7 +433,7 @@ final class NodeLiveness {
   /** Returns the time of the node's last heartbeat; empty if it is Down. */
   OptionalLong silentSince(NodeId node) {
     NodeWatch watch = watches.get(node);
-    return watch == null ? OptionalLong.empty() : OptionalLong.of(watch.beatMillis());
+    return watch == null ? OptionalLong.empty() : OptionalLong.of(watch.heartbeatMillis());
   }
 
   HeartbeatTimeouts timeouts() {
@@ -445,7 +446,7 @@ final class NodeLiveness {
     return due;
   }
 
-  /** Returns when a node would next be late, but at most one beat ahead, to detect pauses. */
+  /** Returns when a node would next be late, but at most one heartbeat ahead, to detect pauses. */
   long nextTickMillis() {
     return watches.isEmpty()
         ? Long.MAX_VALUE

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.agents.dispatch;
 
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Node.ProbeTarget;
 import dev.waggle.model.object.Task;
@@ -78,7 +78,7 @@ final class NodeRegistration {
   }
 
   private static Task failed(Task task, DecisionContext context) {
-    return TaskStamps.observed(
+    return TaskTransitions.observed(
         task,
         task.status()
             .withState(TaskState.FAILED)

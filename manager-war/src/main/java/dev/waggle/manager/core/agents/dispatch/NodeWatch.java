@@ -13,7 +13,7 @@ final class NodeWatch {
   private static final int PROBES_AFTER_PAUSE = 3;
 
   private final Map<NodeId, Integer> failedProbes = new TreeMap<>();
-  private long beatMillis;
+  private long heartbeatMillis;
   private long raftMillis = NEVER;
   private long answerMillis = NEVER;
   private long leaderAnswerMillis = NEVER;
@@ -29,11 +29,11 @@ final class NodeWatch {
 
   /** Starts as if a heartbeat had arrived at {@code sinceMillis}. */
   NodeWatch(long sinceMillis) {
-    beatMillis = sinceMillis;
+    heartbeatMillis = sinceMillis;
   }
 
   void onHeartbeat(long nowMillis) {
-    beatMillis = Math.max(beatMillis, nowMillis);
+    heartbeatMillis = Math.max(heartbeatMillis, nowMillis);
     hadHeartbeat = true;
     extensionMillis = 0;
     probesNeeded = PROBES;
@@ -43,7 +43,7 @@ final class NodeWatch {
   /** Records Raft contact, which may date from before this leader's election. */
   void onRaftContact(long atMillis) {
     if (!hadHeartbeat) {
-      beatMillis = Math.min(beatMillis, atMillis);
+      heartbeatMillis = Math.min(heartbeatMillis, atMillis);
     }
     raftMillis = Math.max(raftMillis, atMillis);
     if (raftMillis > answerMillis) {
@@ -67,7 +67,7 @@ final class NodeWatch {
       leaderAnswerMillis =
           byLeader ? Math.max(leaderAnswerMillis, result.sentAtMillis()) : leaderAnswerMillis;
       failedProbes.remove(result.prober());
-    } else if (result.sentAtMillis() > Math.max(beatMillis, raftMillis)) {
+    } else if (result.sentAtMillis() > Math.max(heartbeatMillis, raftMillis)) {
       failedProbes.merge(result.prober(), 1, Integer::sum);
       failedProbeMillis =
           byLeader ? Math.max(failedProbeMillis, result.sentAtMillis()) : failedProbeMillis;
@@ -77,7 +77,7 @@ final class NodeWatch {
   /** Restarts the timeout after a pause of the leader, and requires more failed probes. */
   void resetTimeout(long nowMillis) {
     probesNeeded = PROBES_AFTER_PAUSE;
-    beatMillis = Math.max(beatMillis, nowMillis);
+    heartbeatMillis = Math.max(heartbeatMillis, nowMillis);
     failedProbes.clear();
   }
 
@@ -100,18 +100,18 @@ final class NodeWatch {
     return starting.millis(node);
   }
 
-  long beatMillis() {
-    return beatMillis;
+  long heartbeatMillis() {
+    return heartbeatMillis;
   }
 
   /** Returns the machine's last sign of life at any manager. */
   long lastSeenMillis() {
-    return Math.max(beatMillis, Math.max(raftMillis, answerMillis));
+    return Math.max(heartbeatMillis, Math.max(raftMillis, answerMillis));
   }
 
   /** Returns the machine's last sign of life at the leader. */
   long lastSeenByLeaderMillis() {
-    return Math.max(beatMillis, Math.max(raftMillis, leaderAnswerMillis));
+    return Math.max(heartbeatMillis, Math.max(raftMillis, leaderAnswerMillis));
   }
 
   /** Returns whether enough of that manager's probes failed since the last sign of life. */

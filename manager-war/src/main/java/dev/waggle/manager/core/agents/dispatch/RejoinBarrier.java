@@ -2,7 +2,7 @@ package dev.waggle.manager.core.agents.dispatch;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -42,18 +42,18 @@ final class RejoinBarrier {
         && state
             .nodes()
             .get(hello.nodeId())
-            .map(node -> NodeStanding.missesRestore(state, node))
+            .map(node -> NodeConditions.missesRestore(state, node))
             .orElse(true);
   }
 
   /** Records that the node is ready to rejoin, and returns whether it may do so now. */
   boolean admits(ClusterState state, Node node) {
-    if (!NodeStanding.mustRejoin(node)) {
+    if (!NodeConditions.mustRejoin(node)) {
       return true;
     }
     readyToRejoin.add(node.id());
     return state.nodes().stream()
-        .filter(NodeStanding::mustRejoin)
+        .filter(NodeConditions::mustRejoin)
         .map(Node::id)
         .allMatch(readyToRejoin::contains);
   }

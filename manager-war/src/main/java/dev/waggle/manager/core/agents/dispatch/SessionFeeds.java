@@ -3,7 +3,7 @@ package dev.waggle.manager.core.agents.dispatch;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.agents.nettable.SwarmThrottle;
 import dev.waggle.manager.core.agents.nettable.TableFeeds;
-import dev.waggle.manager.core.deciders.update.SpecProof;
+import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
@@ -16,7 +16,7 @@ import dev.waggle.protocol.ImageQuestion;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.SessionId;
-import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.compact.TableBase;
 import dev.waggle.protocol.network.NetworkReport;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class SessionFeeds {
 
   private final SwarmThrottle sweeps = new SwarmThrottle();
   private final ImageCleanup cleanup = new ImageCleanup();
-  private final SpecProof proof = new SpecProof();
+  private final EarlyCheckRule earlyCheckRule = new EarlyCheckRule();
   private final Dispatcher dispatcher;
   private final TableFeeds tables;
   private final PullFeed pulls;
@@ -135,7 +135,8 @@ public final class SessionFeeds {
   /** Sends the complete set; a second stream of the session takes the place of the first. */
   public void open(NodeId node, SessionId session, Stream stream, ClusterState state) {
     close(node);
-    OpenStream opened = new OpenStream(session, stream, new AssignmentFeed(node, term, proof));
+    OpenStream opened =
+        new OpenStream(session, stream, new AssignmentFeed(node, term, earlyCheckRule));
     streams.put(node, opened);
     pulls.onOpened(node);
     tables.onOpened(node, dispatcher.takeTableDigest(node));
@@ -155,16 +156,16 @@ public final class SessionFeeds {
   }
 
   /** Records the node's applied network table, and other nodes' containers on its engine. */
-  public void onHeartbeat(NodeId node, Heartbeat beat) {
+  public void onHeartbeat(NodeId node, Heartbeat heartbeat) {
     OpenStream found = streams.get(node);
     if (found != null) {
-      long applied = beat.network().map(NetworkReport::applied).orElse(0L);
+      long applied = heartbeat.network().map(NetworkReport::applied).orElse(0L);
       wantsSweep |= found.appliedTable != applied;
-      nodesDirty |= !found.colocated.equals(beat.beside());
+      nodesDirty |= !found.colocated.equals(heartbeat.beside());
       found.appliedTable = applied;
-      found.colocated = beat.beside();
-      beat.pulls().ifPresent(any -> pulls.onReports(node));
-      found.idleSeconds = beat.patience().map(SessionFeeds::idleSeconds).orElse(1);
+      found.colocated = heartbeat.beside();
+      heartbeat.pulls().ifPresent(any -> pulls.onReports(node));
+      found.idleSeconds = heartbeat.patience().map(SessionFeeds::idleSeconds).orElse(1);
     }
   }
 

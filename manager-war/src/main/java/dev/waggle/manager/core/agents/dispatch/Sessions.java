@@ -17,16 +17,16 @@ import java.util.TreeMap;
 
 /** The agents' sessions in this term. Not replicated; confined to the control thread. */
 final class Sessions {
-  private static final int MAX_STALLED_BEATS = 3;
+  private static final int MAX_STALLED_HEARTBEATS = 3;
 
   /** Heartbeats allowed for the first message, which holds all tasks, secrets and configs. */
   private static final int MAX_INITIAL_STALL = 20;
 
   /** Closer heartbeats count as one, since agents also send one after each network table. */
-  private static final long ONE_BEAT_MILLIS = 900;
+  private static final long ONE_HEARTBEAT_MILLIS = 900;
 
   /** The initial sequence, chosen so that the first heartbeat does not count as progress. */
-  private static final long NO_BEAT_YET = Long.MAX_VALUE;
+  private static final long NO_HEARTBEAT_YET = Long.MAX_VALUE;
 
   /** Ignores higher reported epochs, so that a forged one cannot make the next epoch overflow. */
   private static final long MAX_EPOCH = 1L << 40;
@@ -51,18 +51,19 @@ final class Sessions {
       List<NodeId> colocated,
       Optional<NetworkReport> network)
       implements SessionsSessionBuilder.With {
-    Session withHeartbeat(long nowMillis, int stalls, Optional<String> notReady, Heartbeat beat) {
+    Session withHeartbeat(
+        long nowMillis, int stalls, Optional<String> notReady, Heartbeat heartbeat) {
       return new Session(
           id,
           processId,
           Math.max(heartbeatMillis, nowMillis),
-          beat.sequence(),
+          heartbeat.sequence(),
           stalls,
           stalls == this.stalls ? stalledMillis : nowMillis,
           notReady,
-          beat.remark().map(ReportLimits::text),
-          beat.beside(),
-          beat.network());
+          heartbeat.remark().map(ReportLimits::text),
+          heartbeat.beside(),
+          heartbeat.network());
     }
 
     /** Returns whether both report the same, ignoring the progress on the stream. */
@@ -123,7 +124,7 @@ final class Sessions {
             id,
             processId,
             nowMillis,
-            NO_BEAT_YET,
+            NO_HEARTBEAT_YET,
             0,
             nowMillis,
             Optional.empty(),
@@ -143,29 +144,32 @@ final class Sessions {
    * @return false if the session ends because the agent made no progress for three heartbeats. An
    *     agent that refuses its assignments is exempt, and the first message gets more time
    */
-  boolean onHeartbeat(NodeId node, Heartbeat beat, long sentSequence, long nowMillis) {
+  boolean onHeartbeat(NodeId node, Heartbeat heartbeat, long sentSequence, long nowMillis) {
     Session session = find(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
-    beat.refused()
+    heartbeat
+        .refused()
         .filter(ahead -> ahead.epoch() <= MAX_EPOCH)
         .ifPresent(ahead -> highestEpoch = Math.max(highestEpoch, ahead.epoch()));
     // Lag alone is normal: while a large service starts, some message is always in transit.
     boolean isStalled =
-        beat.sequence() < sentSequence
-            && beat.sequence() <= session.sequence()
-            && beat.refused().isEmpty();
-    boolean isNewBeat =
-        beat.network().isEmpty() || nowMillis - session.stalledMillis() >= ONE_BEAT_MILLIS;
-    int stalls = isStalled ? session.stalls() + (isNewBeat ? 1 : 0) : 0;
+        heartbeat.sequence() < sentSequence
+            && heartbeat.sequence() <= session.sequence()
+            && heartbeat.refused().isEmpty();
+    boolean isNewHeartbeat =
+        heartbeat.network().isEmpty()
+            || nowMillis - session.stalledMillis() >= ONE_HEARTBEAT_MILLIS;
+    int stalls = isStalled ? session.stalls() + (isNewHeartbeat ? 1 : 0) : 0;
     Optional<String> reason =
-        beat.refused()
+        heartbeat
+            .refused()
             .map(Sessions::aheadMessage)
-            .or(() -> beat.notReady().map(ReportLimits::text));
+            .or(() -> heartbeat.notReady().map(ReportLimits::text));
     byNode.remove(node);
-    if (stalls >= (beat.sequence() == 0 ? MAX_INITIAL_STALL : MAX_STALLED_BEATS)) {
+    if (stalls >= (heartbeat.sequence() == 0 ? MAX_INITIAL_STALL : MAX_STALLED_HEARTBEATS)) {
       revision++;
       return false;
     }
-    Session updated = session.withHeartbeat(nowMillis, stalls, reason, beat);
+    Session updated = session.withHeartbeat(nowMillis, stalls, reason, heartbeat);
     byNode.put(node, updated);
     if (!updated.hasSameReport(session)) {
       revision++;

@@ -4,7 +4,7 @@ import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.RetainedSpec;
@@ -49,7 +49,7 @@ final class StatusIngest {
           onPostponed.run();
           continue;
         }
-        draft.put(TaskStamps.observed(task.get(), reported, context));
+        draft.put(TaskTransitions.observed(task.get(), reported, context));
         changed++;
       } else if (isAwaitedEnd(task.get(), reported)) {
         draft.put(RestartRule.confirmStop(task.get(), context.clusterMillis()));

@@ -64,7 +64,7 @@ public final class WriteBudget {
   boolean admits(ClusterState state, NodeId node, Statuses statuses, long nowMillis) {
     return StatusIngest.advancesState(state, node, statuses.updates())
         || spend(
-            state, node, statuses.farewell().isPresent() ? Cost.SESSION : Cost.CHANGE, nowMillis);
+            state, node, statuses.stopNotice().isPresent() ? Cost.SESSION : Cost.CHANGE, nowMillis);
   }
 
   void earn(NodeId node) {

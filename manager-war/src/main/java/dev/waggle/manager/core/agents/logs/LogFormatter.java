@@ -2,7 +2,7 @@ package dev.waggle.manager.core.agents.logs;
 
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Printable;
-import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogFrame;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -28,14 +28,14 @@ record LogFormatter(LogQuery logQuery, boolean idsOnly) {
   private static final int HEADER_BYTES = 8;
 
   /** Formats the first piece of a line. Further pieces are written unchanged. */
-  ByteBuffer line(String node, LogPiece first) {
+  ByteBuffer line(String node, LogFrame first) {
     String prefix =
         (logQuery.timestamps() ? TIME.format(Instant.EPOCH.plusNanos(first.nanos())) : "")
             + (logQuery.details() ? details(node, first) : "");
     int length = prefix.length() + first.text().remaining();
     ByteBuffer line = ByteBuffer.allocate(HEADER_BYTES + length);
     if (!logQuery.terminal()) {
-      line.putInt((first.kind() == LogPiece.Kind.STDOUT ? 1 : 2) << 24)
+      line.putInt((first.kind() == LogFrame.Kind.STDOUT ? 1 : 2) << 24)
           .putInt(length + first.rest());
     }
     return line.put(prefix.getBytes(StandardCharsets.US_ASCII))
@@ -48,13 +48,13 @@ record LogFormatter(LogQuery logQuery, boolean idsOnly) {
     String text = "warning: " + Printable.line(message) + (logQuery.terminal() ? "\r\n" : "\n");
     return line(
         node,
-        new LogPiece(
-            LogPiece.Kind.STDERR, task, nanos, 0, "", StandardCharsets.UTF_8.encode(text)));
+        new LogFrame(
+            LogFrame.Kind.STDERR, task, nanos, 0, "", StandardCharsets.UTF_8.encode(text)));
   }
 
-  private String details(String node, LogPiece piece) {
+  private String details(String node, LogFrame logFrame) {
     SortedMap<String, String> all = new TreeMap<>();
-    for (String detail : piece.details().split(",", -1)) {
+    for (String detail : logFrame.details().split(",", -1)) {
       if (!idsOnly && DETAIL.matcher(detail).matches()) {
         int equals = detail.indexOf('=');
         all.put(detail.substring(0, equals), detail.substring(equals + 1));
@@ -64,7 +64,7 @@ record LogFormatter(LogQuery logQuery, boolean idsOnly) {
     all.keySet().removeIf(key -> key.matches("(?i).*%(2e|6[1-9a-f]|7[0-9a]).*"));
     all.put("com.docker.swarm.node.id", node);
     all.put("com.docker.swarm.service.id", logQuery.service().value());
-    all.put("com.docker.swarm.task.id", piece.task().value());
+    all.put("com.docker.swarm.task.id", logFrame.task().value());
     StringJoiner joined = new StringJoiner(",", "", " ");
     all.forEach((key, value) -> joined.add(key + "=" + value));
     return joined.toString();

@@ -7,7 +7,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.task.TaskState;
-import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogFrame;
 import dev.waggle.protocol.logs.LogSelection;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +43,7 @@ public final class LogMerge {
   }
 
   /** The next line of a node. */
-  private record Head(NodeLogs node, LogPiece line) {}
+  private record Head(NodeLogs node, LogFrame line) {}
 
   private final LogQuery logQuery;
   private final LogFormatter formatter;
@@ -119,7 +119,7 @@ public final class LogMerge {
   private void readNodes(ClusterState state) {
     for (int left = nodes.size(); left > 0 && writePaddingAndWarnings(); left--) {
       NodeLogs node = nodes.getFirst();
-      Optional<LogPiece> nextLine = readNode(node, state);
+      Optional<LogFrame> nextLine = readNode(node, state);
       if (nextLine.isEmpty() && node.missingBytes() > 0) {
         nodes.stream().skip(1).forEach(NodeLogs::resetTimeout);
         break;
@@ -195,7 +195,7 @@ public final class LogMerge {
   /**
    * Writes the node's buffered output. In sorted mode, returns its next line for merging instead.
    */
-  private Optional<LogPiece> readNode(NodeLogs node, ClusterState state) {
+  private Optional<LogFrame> readNode(NodeLogs node, ClusterState state) {
     Optional<Node> stored = state.nodes().get(node.id());
     boolean down = stored.filter(it -> it.status().state() != NodeState.DOWN).isEmpty();
     if (!down) {
@@ -203,19 +203,19 @@ public final class LogMerge {
     }
     node.retryFailed(state.tasks()::contains, nowMillis);
     while (writePaddingAndWarnings() && !node.tasks().isEmpty()) {
-      Optional<LogPiece> piece = node.next(nowMillis);
-      if (piece.isEmpty()) {
+      Optional<LogFrame> logFrame = node.next(nowMillis);
+      if (logFrame.isEmpty()) {
         (down
                 ? Optional.of(stored.isPresent() ? "is down" : "was removed")
                 : node.fault(calls, nowMillis))
             .ifPresent(why -> onNodeFailure(node, state, why));
         break;
       }
-      if (!logQuery.selection().follow() && piece.get().beginsLine()) {
-        return piece;
+      if (!logQuery.selection().follow() && logFrame.get().beginsLine()) {
+        return logFrame;
       }
-      writePiece(node, piece.get());
-      if (piece.get().kind() == LogPiece.Kind.MORE && node.missingBytes() == 0) {
+      writeLogFrame(node, logFrame.get());
+      if (logFrame.get().kind() == LogFrame.Kind.MORE && node.missingBytes() == 0) {
         wakeUp.run(); // serve the nodes that have waited for this long line first
         break;
       }
@@ -223,17 +223,17 @@ public final class LogMerge {
     return Optional.empty();
   }
 
-  private void writePiece(NodeLogs node, LogPiece piece) {
+  private void writeLogFrame(NodeLogs node, LogFrame logFrame) {
     warnedNodes.remove(node.id());
-    switch (piece.kind()) {
-      case STDOUT, STDERR -> out.write(formatter.line(node.id().value(), piece));
-      case MORE -> out.write(piece.text());
+    switch (logFrame.kind()) {
+      case STDOUT, STDERR -> out.write(formatter.line(node.id().value(), logFrame));
+      case MORE -> out.write(logFrame.text());
       case END -> {
-        if (piece.text().hasRemaining()) {
+        if (logFrame.text().hasRemaining()) {
           warn(
               node.id().value(),
-              piece.task(),
-              "incomplete logs: " + StandardCharsets.UTF_8.decode(piece.text()));
+              logFrame.task(),
+              "incomplete logs: " + StandardCharsets.UTF_8.decode(logFrame.text()));
         }
       }
       case ALIVE -> {}
@@ -273,7 +273,7 @@ public final class LogMerge {
   private boolean writePaddingAndWarnings() {
     while (out.hasRoom()) {
       if (padding > 0) {
-        int chunk = Math.min(padding, LogPiece.TEXT_BYTES);
+        int chunk = Math.min(padding, LogFrame.TEXT_BYTES);
         padding -= chunk;
         out.write(
             StandardCharsets.US_ASCII.encode(" ".repeat(chunk - 1) + (padding == 0 ? "\n" : " ")));

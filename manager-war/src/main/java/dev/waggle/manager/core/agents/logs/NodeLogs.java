@@ -2,7 +2,7 @@ package dev.waggle.manager.core.agents.logs;
 
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogFrame;
 import dev.waggle.protocol.logs.LogQuestion;
 import dev.waggle.protocol.logs.LogSelection;
 import java.nio.ByteBuffer;
@@ -116,13 +116,13 @@ final class NodeLogs implements Calls.Listener {
   }
 
   /** Returns the next buffered piece. If there is none, requests more data. */
-  Optional<LogPiece> next(long nowMillis) {
+  Optional<LogFrame> next(long nowMillis) {
     try {
-      Optional<LogPiece> piece = LogPiece.decode(unread);
-      if (piece.isPresent()) {
-        trackProgress(piece.get());
+      Optional<LogFrame> logFrame = LogFrame.decode(unread);
+      if (logFrame.isPresent()) {
+        trackProgress(logFrame.get());
         waitsSince = OptionalLong.empty();
-        return piece.map(it -> it.kind() == LogPiece.Kind.END ? onEnd(it, nowMillis) : it);
+        return logFrame.map(it -> it.kind() == LogFrame.Kind.END ? onEnd(it, nowMillis) : it);
       }
       call.ifPresent(Calls.Call::read);
     } catch (IllegalArgumentException e) {
@@ -132,35 +132,36 @@ final class NodeLogs implements Calls.Listener {
     return Optional.empty();
   }
 
-  private void trackProgress(LogPiece piece) {
-    LogPiece.Kind kind = piece.kind();
+  private void trackProgress(LogFrame logFrame) {
+    LogFrame.Kind kind = logFrame.kind();
     boolean isValid =
         switch (kind) {
-          case ALIVE -> missingBytes == 0 && piece.rest() == 0;
+          case ALIVE -> missingBytes == 0 && logFrame.rest() == 0;
           case END ->
-              missingBytes == 0 && piece.rest() == 0 && selections.containsKey(piece.task());
+              missingBytes == 0 && logFrame.rest() == 0 && selections.containsKey(logFrame.task());
           case STDOUT, STDERR ->
               missingBytes == 0
-                  && piece.text().hasRemaining()
-                  && selections.containsKey(piece.task());
-          case MORE -> missingBytes > 0 && missingBytes == piece.text().remaining() + piece.rest();
+                  && logFrame.text().hasRemaining()
+                  && selections.containsKey(logFrame.task());
+          case MORE ->
+              missingBytes > 0 && missingBytes == logFrame.text().remaining() + logFrame.rest();
         };
     if (!isValid) {
       throw new IllegalArgumentException("unexpected log frame");
     }
-    missingBytes = piece.rest();
-    if (kind != LogPiece.Kind.END && kind != LogPiece.Kind.ALIVE && missingBytes == 0) {
+    missingBytes = logFrame.rest();
+    if (kind != LogFrame.Kind.END && kind != LogFrame.Kind.ALIVE && missingBytes == 0) {
       selections.computeIfPresent(
-          piece.task(), (task, selection) -> selection.allSince(piece.nanos() + 1));
-      failed.forget(piece.task());
+          logFrame.task(), (task, selection) -> selection.allSince(logFrame.nanos() + 1));
+      failed.forget(logFrame.task());
     }
   }
 
   /** Handles the end of a task's log. Strips an error that the client was already warned of. */
-  private LogPiece onEnd(LogPiece end, long nowMillis) {
+  private LogFrame onEnd(LogFrame end, long nowMillis) {
     LogSelection selection = selections.get(end.task());
     if (end.text().hasRemaining() && selection != null && selection.follow()) {
-      return failed.add(end.task(), nowMillis) ? end : LogPiece.end(end.task(), "");
+      return failed.add(end.task(), nowMillis) ? end : LogFrame.end(end.task(), "");
     }
     selections.remove(end.task());
     failed.forget(end.task());

@@ -9,7 +9,7 @@ import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import dev.waggle.protocol.network.NetworkReport;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,24 +36,24 @@ record CheckedReport(NodeNetwork.Reported storable, List<String> problems) {
 
   static CheckedReport of(NetworkReport raw) {
     NetworkReport reported = ReportLimits.network(raw);
-    boolean local = reported.form().equals(Optional.of(NetworkForm.LOCAL));
+    boolean local = reported.mode().equals(Optional.of(NetworkMode.LOCAL));
     String address =
         reported.address().equals("::1") ? "127.0.0.1" : Ipv6.canonical(reported.address());
     boolean hasAddress = Ipv4.parse(address).isPresent() || isHostAddress(address);
-    boolean hasOverlays = local || (reported.form().isPresent() && hasAddress);
+    boolean hasOverlays = local || (reported.mode().isPresent() && hasAddress);
     NodeNetwork.Reported storable =
         new NodeNetwork.Reported(
             hasOverlays,
-            reported.form().isPresent() && !hasOverlays
+            reported.mode().isPresent() && !hasOverlays
                 ? Optional.of(
                     "overlay networks need a routable address: join with --data-path-addr")
-                : reported.lack(),
+                : reported.whyNotReady(),
             local,
             hasAddress ? address : local ? "127.0.0.1" : "",
             reported.mtu() < MIN_MTU || reported.mtu() > MAX_MTU ? DEFAULT_MTU : reported.mtu(),
             subnets(reported.used()),
             reported.tunnelKey().filter(SafePatterns.TUNNEL_KEY),
-            reported.guests().stream()
+            reported.standaloneContainers().stream()
                 .filter(container -> SafePatterns.CONTAINER.test(container.id()))
                 .sorted(Comparator.comparing(MemberRow::id))
                 .map(CheckedReport::standalone)

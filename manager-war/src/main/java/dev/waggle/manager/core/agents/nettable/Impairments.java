@@ -4,7 +4,7 @@ import dev.waggle.manager.core.deciders.restart.Orphaning;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Releases;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
@@ -24,22 +24,23 @@ import java.util.TreeSet;
 
 /**
  * Tracks how far each node has applied the network table, and writes its {@link Impairment}. A node
- * that falls behind is <em>sealed</em>: the addresses and VXLAN ids that its last table may contain
- * are reserved for their owners. Confined to the control thread.
+ * that falls behind is <em>suspended</em>: the addresses and VXLAN ids that its last table may
+ * contain are reserved for their owners. Confined to the control thread.
  *
  * <ul>
- *   <li>following → sealed: it has no session, or has applied no pending change for 15 s
- *   <li>sealed → unsealed: it opens a session
- *   <li>unsealed → sealed: it falls behind again; both reservations count
- *   <li>sealed, unsealed → following: it has applied the whole table of this session
+ *   <li>following → suspended: it has no session, or has applied no pending change for 15 s
+ *   <li>suspended → resumed: it opens a session
+ *   <li>resumed → suspended: it falls behind again; both reservations count
+ *   <li>suspended, resumed → following: it has applied the whole table of this session
  *   <li>any → no impairment: it has left the swarm, or has been Down for a day
  * </ul>
  *
- * A freed address goes to another service only after all nodes that are not sealed have confirmed.
+ * A freed address goes to another service only after all nodes that are not suspended have
+ * confirmed.
  *
- * <p>When many nodes of a large swarm lag, the leader is the bottleneck, and sealing them would add
- * load. So they get five minutes, unless an address is freed: only a stored seal tells the next
- * leader not to reuse that address.
+ * <p>When many nodes of a large swarm lag, the leader is the bottleneck, and suspending them would
+ * add load. So they get five minutes, unless an address is freed: only a stored suspension tells
+ * the next leader not to reuse that address.
  */
 public final class Impairments {
   private static final long LAG_MILLIS = 15_000;
@@ -93,7 +94,7 @@ public final class Impairments {
     /** Whether the node has confirmed no table in its session yet. */
     private boolean isNew = true;
 
-    /** Whether the node has confirmed a table since it opened its session or was sealed. */
+    /** Whether the node has confirmed a table since it opened its session or was suspended. */
     private boolean isFollowing;
 
     TableProgress(long ackedIndex, long nowMillis) {
@@ -268,7 +269,7 @@ public final class Impairments {
             .map(
                 faults ->
                     stored
-                        .withBlind(faults.engineAway())
+                        .withEngineUnreachable(faults.engineAway())
                         .withBroken(brokenNetworks(state, faults))
                         .withDisk(faults.disk()))
             .orElse(stored);
@@ -276,17 +277,17 @@ public final class Impairments {
     boolean hasExtension =
         areManyBehind
             && isUp(node)
-            && !isSealed(node)
+            && !isSuspended(node)
             && !releases.hasAnyAfter(progress.ackedIndex)
             && nowMillis - progress.progressMillis < MASS_LAG_MILLIS;
     if (behind.isPresent() && !hasExtension) {
       progress.isFollowing = false;
       long since = behind.getAsLong();
-      return isSealed(node)
+      return isSuspended(node)
           ? withFaults
           : withFaults.withLastTable(
               tables
-                  .map(all -> all.seal(node, progress.ackedIndex, since))
+                  .map(all -> all.suspend(node, progress.ackedIndex, since))
                   .or(() -> Optional.of(new Impairment.LastTable(0, since, true, Map.of()))));
     }
     if (!hasSession) {
@@ -295,7 +296,7 @@ public final class Impairments {
     return withFaults.withLastTable(
         progress.isFollowing
             ? Optional.empty()
-            : stored.lastTable().map(last -> last.withSealed(false)));
+            : stored.lastTable().map(last -> last.withSuspended(false)));
   }
 
   private static List<NetworkId> brokenNetworks(ClusterState state, NodeFaults faults) {
@@ -349,7 +350,7 @@ public final class Impairments {
 
   /** Returns whether freed addresses wait for this node's confirmation. */
   private static boolean mustConfirm(ClusterState state, Node node, long nowMillis) {
-    return hasNetworks(node) && !isSealed(node) && !isGivenUp(state, node, nowMillis);
+    return hasNetworks(node) && !isSuspended(node) && !isGivenUp(state, node, nowMillis);
   }
 
   private static boolean hasNetworks(Node node) {
@@ -357,13 +358,13 @@ public final class Impairments {
   }
 
   /** Whether the addresses in the node's last table are reserved, so that it need not confirm. */
-  public static boolean isSealed(Node node) {
-    return Impairment.of(node).lastTable().filter(Impairment.LastTable::sealed).isPresent();
+  public static boolean isSuspended(Node node) {
+    return Impairment.of(node).lastTable().filter(Impairment.LastTable::suspended).isPresent();
   }
 
   private static boolean isGivenUp(ClusterState state, Node node, long nowMillis) {
     return node.status().state() == NodeState.DOWN
-        && (NodeStanding.hasLeft(state, node.id())
+        && (NodeConditions.hasLeft(state, node.id())
             || Orphaning.deadlines(node).anyMatch(at -> at <= nowMillis));
   }
 }

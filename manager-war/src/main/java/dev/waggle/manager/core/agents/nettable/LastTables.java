@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.agents.nettable;
 
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.NumberRuns;
 import dev.waggle.manager.core.state.Releases;
 import dev.waggle.model.id.NetworkId;
@@ -51,22 +51,23 @@ final class LastTables {
    *
    * @param ackedIndex the index up to which the node has confirmed all changes
    */
-  Impairment.LastTable seal(Node node, long ackedIndex, long sinceMillis) {
+  Impairment.LastTable suspend(Node node, long ackedIndex, long sinceMillis) {
     Map<String, NumberRuns> numbers = new TreeMap<>();
     BiConsumer<String, NumberRuns> add =
         (space, runs) -> numbers.merge(space, runs, NumberRuns::union);
     for (NetworkId network : networks(node)) {
-      add.accept(Holding.addresses(network), allocated(Holding.addresses(network)));
-      add.accept(Holding.addresses(network), allocated(Holding.standalone(network)));
+      add.accept(AllocatedNumber.addresses(network), allocated(AllocatedNumber.addresses(network)));
+      add.accept(
+          AllocatedNumber.addresses(network), allocated(AllocatedNumber.standalone(network)));
     }
-    add.accept(Holding.VNIS, allocated(Holding.VNIS));
+    add.accept(AllocatedNumber.VNIS, allocated(AllocatedNumber.VNIS));
     // Include all networks: the node's last task on a network may have ended since.
     releases
         .freedAfter(ackedIndex)
-        .collect(Collectors.groupingBy(Holding::space))
+        .collect(Collectors.groupingBy(AllocatedNumber::space))
         .forEach(
             (space, all) ->
-                add.accept(space, NumberRuns.of(all.stream().mapToLong(Holding::number))));
+                add.accept(space, NumberRuns.of(all.stream().mapToLong(AllocatedNumber::number))));
     Optional<Impairment.LastTable> before = Impairment.of(node).lastTable();
     before
         .map(Impairment.LastTable::numbers)
@@ -83,12 +84,12 @@ final class LastTables {
 
   private NumberRuns allocated(String space) {
     return allocated.computeIfAbsent(
-        space, key -> NumberRuns.of(state.holdings().held(space).mapToLong(number -> number)));
+        space, key -> NumberRuns.of(state.allocations().held(space).mapToLong(number -> number)));
   }
 
   /** Returns the networks on which the node may send or receive traffic. */
   private Set<NetworkId> networks(Node node) {
-    Set<NetworkId> all = new HashSet<>(state.holdings().onAllNodes().keys().toList());
+    Set<NetworkId> all = new HashSet<>(state.allocations().overlaysOnAllNodes().keys().toList());
     state.tasksOn(node.id()).stream()
         .flatMap(task -> task.attachmentsOrEmpty().stream())
         .forEach(link -> all.add(link.network().id()));
@@ -108,7 +109,7 @@ final class LastTables {
   }
 
   private Optional<String> missedChange(Network network, Impairment.LastTable last) {
-    String space = Holding.addresses(network.id());
+    String space = AllocatedNumber.addresses(network.id());
     NumberRuns reserved = NumberRuns.parse(last.numbers().getOrDefault(space, ""));
     Stream<ServiceId> started =
         running.computeIfAbsent(network.id(), this::runningOn).stream()
@@ -144,7 +145,7 @@ final class LastTables {
 
   private List<RunningTasks> runningOn(NetworkId network) {
     return state
-        .holdings()
+        .allocations()
         .tasksOn(network)
         .flatMap(id -> state.tasks().get(id).stream())
         .filter(task -> isRunning(task) && task.serviceId().isPresent())

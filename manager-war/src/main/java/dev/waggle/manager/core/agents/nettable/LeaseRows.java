@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.agents.nettable;
 
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
@@ -72,7 +72,8 @@ final class LeaseRows {
   private static Stream<String> idleAddresses(ClusterState state, Node node, NetworkId network) {
     return of(node)
         .flatMap(lease -> lease.addressOn(network).stream())
-        .filter(ip -> !state.holdings().isHeld(Holding.standalone(network), Ipv4.number(ip)))
+        .filter(
+            ip -> !state.allocations().isHeld(AllocatedNumber.standalone(network), Ipv4.number(ip)))
         .limit(MAX_RECLAIMS_PER_NODE);
   }
 

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.agents.nettable;
 
+import dev.waggle.manager.core.state.AllocatedNumber;
+import dev.waggle.manager.core.state.AllocationIndex;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Holding;
-import dev.waggle.manager.core.state.Holdings;
 import dev.waggle.manager.core.state.lookup.StandaloneAttachments;
 import dev.waggle.manager.core.state.lookup.TaskNames;
 import dev.waggle.model.net.Ipv4;
@@ -64,14 +64,14 @@ final class MemberRows {
                                 task.id().value(),
                                 task.serviceId(),
                                 node.id(),
-                                duty(task, node),
+                                trafficState(task, node),
                                 addresses,
                                 names(TaskNames.of(state, task), task, spec, node),
                                 nameservers(spec),
                                 ports(state, spec))));
   }
 
-  private static MemberRow.Duty duty(Task task, Node node) {
+  private static MemberRow.TrafficState trafficState(Task task, Node node) {
     boolean isStopping =
         node.bookkeeping()
             .network()
@@ -80,9 +80,11 @@ final class MemberRows {
     if (isStopping
         || task.desiredState().isAfter(TaskState.COMPLETE)
         || task.state().isTerminal()) {
-      return MemberRow.Duty.LEAVING;
+      return MemberRow.TrafficState.LEAVING;
     }
-    return task.state() == TaskState.RUNNING ? MemberRow.Duty.SERVING : MemberRow.Duty.COMING;
+    return task.state() == TaskState.RUNNING
+        ? MemberRow.TrafficState.SERVING
+        : MemberRow.TrafficState.NOT_YET_SERVING;
   }
 
   private static List<String> names(String name, Task task, RetainedSpec spec, Node node) {
@@ -196,7 +198,7 @@ final class MemberRows {
                         (machineAddress(node)
                                     .equals(
                                         leased.get(MemberRow.Address.of(addr.network(), addr.ip())))
-                                || isOpenToStandalone(state.holdings(), addr))
+                                || isOpenToStandalone(state.allocations(), addr))
                             && taken.add(MemberRow.Address.of(addr.network(), addr.ip())))
                 .map(
                     addr ->
@@ -210,7 +212,7 @@ final class MemberRows {
                   container.id(),
                   Optional.empty(),
                   node.id(),
-                  MemberRow.Duty.SERVING,
+                  MemberRow.TrafficState.SERVING,
                   addresses,
                   container.names(),
                   container.nameservers(),
@@ -225,11 +227,12 @@ final class MemberRows {
     return node.bookkeeping().network().map(part -> part.reported().address()).orElse("");
   }
 
-  private static boolean isOpenToStandalone(Holdings holdings, NodeNetwork.StandaloneAddress addr) {
+  private static boolean isOpenToStandalone(
+      AllocationIndex allocations, NodeNetwork.StandaloneAddress addr) {
     long address = Ipv4.number(addr.ip());
-    return !holdings.isHeld(Holding.addresses(addr.network()), address)
-        && holdings
-            .onAllNodes()
+    return !allocations.isHeld(AllocatedNumber.addresses(addr.network()), address)
+        && allocations
+            .overlaysOnAllNodes()
             .get(addr.network())
             .filter(
                 overlay ->

@@ -28,9 +28,9 @@ import java.util.stream.Stream;
  */
 public final class NodeReports {
   /** After this many heartbeats without a report, the agent counts as an older version. */
-  private static final int BEATS_TO_REPORT = 10;
+  private static final int HEARTBEATS_TO_REPORT = 10;
 
-  private final Map<NodeId, Integer> beatsWithoutReport = new HashMap<>();
+  private final Map<NodeId, Integer> heartbeatsWithoutReport = new HashMap<>();
   private final Map<NodeId, Received> byNode = new HashMap<>();
   private final Set<NodeId> unwritten = new HashSet<>();
 
@@ -43,13 +43,13 @@ public final class NodeReports {
   /** Cached because the leader may recompute node statuses after every batch of events. */
   private final Map<NodeId, CachedWarnings> warningCache = new HashMap<>();
 
-  private record CachedWarnings(NetworkRemarks from, List<String> texts) {}
+  private record CachedWarnings(NetworkWarnings from, List<String> texts) {}
 
   private record Received(NetworkReport latest, CheckedReport checked) {}
 
   public void clear() {
     byNode.clear();
-    beatsWithoutReport.clear();
+    heartbeatsWithoutReport.clear();
     warningCache.clear();
     postponed.clear();
     refusals.clear();
@@ -59,7 +59,7 @@ public final class NodeReports {
   /** Drops the node's report when it opens a session, since its version may have changed. */
   public void forget(NodeId node) {
     byNode.remove(node);
-    beatsWithoutReport.remove(node);
+    heartbeatsWithoutReport.remove(node);
     warningCache.remove(node);
     postponed.remove(node);
     refusals.remove(node);
@@ -89,7 +89,7 @@ public final class NodeReports {
 
   public void onMissingReport(NodeId node) {
     if (!byNode.containsKey(node)
-        && beatsWithoutReport.merge(node, 1, Integer::sum) == BEATS_TO_REPORT) {
+        && heartbeatsWithoutReport.merge(node, 1, Integer::sum) == HEARTBEATS_TO_REPORT) {
       unwritten.add(node);
     }
   }
@@ -129,8 +129,9 @@ public final class NodeReports {
 
   private void write(
       Draft draft, Node node, NodeNetwork.Reported current, Predicate<NodeId> trySpend) {
-    Claims.Decision decision =
-        new Claims(draft.state(), byNode::containsKey).decide(node, withReport(node, current));
+    DataPathConflicts.Decision decision =
+        new DataPathConflicts(draft.state(), byNode::containsKey)
+            .decide(node, withReport(node, current));
     refusals.remove(node.id());
     decision.refusal().ifPresent(why -> refusals.put(node.id(), why));
     if (!decision.node().equals(node) && !trySpend.test(node.id())) {
@@ -162,8 +163,8 @@ public final class NodeReports {
   }
 
   private Optional<NodeNetwork.Reported> disabledIfDowngraded(Node node) {
-    return beatsWithoutReport.getOrDefault(node.id(), 0) >= BEATS_TO_REPORT
-        ? node.bookkeeping().network().map(part -> part.reported().withCarries(false))
+    return heartbeatsWithoutReport.getOrDefault(node.id(), 0) >= HEARTBEATS_TO_REPORT
+        ? node.bookkeeping().network().map(part -> part.reported().withOverlayReady(false))
         : Optional.empty();
   }
 
@@ -197,12 +198,12 @@ public final class NodeReports {
     if (report.isEmpty()) {
       return List.of();
     }
-    NetworkRemarks current =
-        new NetworkRemarks(
+    NetworkWarnings current =
+        new NetworkWarnings(
             report.get(),
             node.bookkeeping().network(),
-            state.holdings().onAllNodes(),
-            state.holdings().hasTasks());
+            state.allocations().overlaysOnAllNodes(),
+            state.allocations().hasTasks());
     CachedWarnings previous = warningCache.get(node.id());
     CachedWarnings latest =
         new CachedWarnings(

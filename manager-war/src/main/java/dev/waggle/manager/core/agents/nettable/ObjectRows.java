@@ -3,7 +3,7 @@ package dev.waggle.manager.core.agents.nettable;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Ipv6;
@@ -69,7 +69,7 @@ final class ObjectRows {
                         .orElse(node.id().value()),
                     part.number(),
                     part.reported().address(),
-                    state.holdings().ingressShare(part).map(share -> Ipv4.text(share.first())),
+                    state.allocations().ingressShare(part).map(share -> Ipv4.text(share.first())),
                     part.reported().tunnelKey(),
                     node.bookkeeping()
                         .probe()
@@ -77,7 +77,7 @@ final class ObjectRows {
                         .filter(SafePatterns.HOST_AND_PORT),
                     isReachable && node.status().state() != NodeState.DOWN,
                     part.reported().otherAddresses(),
-                    NodeStanding.isDoubted(node),
+                    NodeConditions.isSuspect(node),
                     Impairment.of(node).broken()));
   }
 
@@ -123,7 +123,7 @@ final class ObjectRows {
         .get(id)
         .or(
             () ->
-                state.holdings().tasksOn(id).findFirst().flatMap(state.tasks()::get).stream()
+                state.allocations().tasksOn(id).findFirst().flatMap(state.tasks()::get).stream()
                     .flatMap(task -> task.attachmentsOrEmpty().stream())
                     .map(NetworkAttachment::network)
                     .filter(network -> network.id().equals(id))
@@ -155,7 +155,7 @@ final class ObjectRows {
         (overlay.isEncrypted() ? ENCRYPTED_BYTES : VXLAN_BYTES) + (path.ipv6() ? IPV6_BYTES : 0);
     int mtu = Math.max(spec.asksForIpv6() ? Ipv6Pool.MIN_MTU : MIN_MTU, baseMtu - headers);
     boolean hasSuccessor =
-        !state.networks().contains(overlay.id()) && state.holdings().ingress().isPresent();
+        !state.networks().contains(overlay.id()) && state.allocations().ingress().isPresent();
     return new NetworkRow(
         overlay.id(),
         spec.nameOrEmpty(),

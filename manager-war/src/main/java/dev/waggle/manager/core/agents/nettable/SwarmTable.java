@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.agents.nettable;
 
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.Table;
 import dev.waggle.model.id.NetworkId;
@@ -16,7 +16,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.protocol.ManagerMessage;
-import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.compact.TableBase;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
@@ -103,12 +103,12 @@ final class SwarmTable {
   void onApplied(ClusterEvent event, ClusterState state) {
     event.before().ifPresent(this::markDirty);
     event.after().ifPresent(this::markDirty);
-    if (!standaloneDirty && !Holding.isUnchanged(event.before(), event.after())) {
+    if (!standaloneDirty && !AllocatedNumber.isUnchanged(event.before(), event.after())) {
       // A standalone container may have been waiting for this address.
       standaloneDirty =
           event.before().stream()
-              .flatMap(former -> Holding.of(former).stream())
-              .anyMatch(held -> state.holdings().isHeldByStandalone(held));
+              .flatMap(former -> AllocatedNumber.of(former).stream())
+              .anyMatch(held -> state.allocations().isHeldByStandalone(held));
     }
   }
 
@@ -166,15 +166,16 @@ final class SwarmTable {
   }
 
   private void updateSharedNetworks(ClusterState state) {
-    Optional<NetworkId> latest = state.holdings().ingress().map(Network::id);
+    Optional<NetworkId> latest = state.allocations().ingress().map(Network::id);
     if (!latest.equals(ingress)) {
       state.services().keys().forEach(dirtyServices::add);
     }
-    if (!latest.equals(ingress) || !overlaysOnAllNodes.equals(state.holdings().onAllNodes())) {
+    if (!latest.equals(ingress)
+        || !overlaysOnAllNodes.equals(state.allocations().overlaysOnAllNodes())) {
       state.nodes().keys().forEach(dirtyNodes::add);
     }
     ingress = latest;
-    overlaysOnAllNodes = state.holdings().onAllNodes();
+    overlaysOnAllNodes = state.allocations().overlaysOnAllNodes();
   }
 
   private void updateNodes(ClusterState state) {
@@ -226,7 +227,7 @@ final class SwarmTable {
     Optional<MemberRow> before = members.set(id, row);
     before.ifPresent(was -> count(was, -1));
     long since = before.flatMap(this::forgetLeaving).map(Leaving::since).orElse(index);
-    row.filter(latest -> latest.duty() == MemberRow.Duty.LEAVING)
+    row.filter(latest -> latest.trafficState() == MemberRow.TrafficState.LEAVING)
         .ifPresent(
             latest ->
                 leaving

@@ -61,7 +61,11 @@ final class TableFeed {
     }
     List<MemberRow> own =
         rows.stream()
-            .map(row -> drained.contains(row.id()) ? row.withDuty(MemberRow.Duty.DRAINED) : row)
+            .map(
+                row ->
+                    drained.contains(row.id())
+                        ? row.withTrafficState(MemberRow.TrafficState.DRAINED)
+                        : row)
             .toList();
     return shared.withMembers(own);
   }
@@ -87,7 +91,7 @@ final class TableFeed {
     List<MemberRow> rows =
         leaving.stream()
             .filter(one -> !drained.contains(one.row().id()) && isDrained.test(one))
-            .map(one -> one.row().withDuty(MemberRow.Duty.DRAINED))
+            .map(one -> one.row().withTrafficState(MemberRow.TrafficState.DRAINED))
             .toList();
     rows.forEach(row -> drained.add(row.id()));
     return rows.isEmpty()

@@ -10,7 +10,7 @@ import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerMessage.Networks;
-import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.compact.TableBase;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.protocol.network.TableDigest;
 import java.util.ArrayList;
@@ -277,7 +277,10 @@ public final class TableFeeds {
     return state.nodes().stream()
         .filter(
             node ->
-                node.bookkeeping().network().filter(part -> part.reported().carries()).isPresent())
+                node.bookkeeping()
+                    .network()
+                    .filter(part -> part.reported().overlayReady())
+                    .isPresent())
         .map(Node::id)
         .filter(connectivity::hasSession)
         .toList();

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.commands.image;
 
 import dev.waggle.manager.core.deciders.image.ImageCopies;
-import dev.waggle.manager.core.deciders.image.ImageKeeper;
+import dev.waggle.manager.core.deciders.image.ImageReaper;
 import dev.waggle.manager.core.deciders.image.ImageUsers;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.ClusterState;
@@ -61,7 +61,7 @@ public final class ImageCommands {
             return Verdict.refused(refusal.get());
           }
           OptionalLong expires =
-              OptionalLong.of(context.clusterMillis() + ImageKeeper.UNUSED_MILLIS);
+              OptionalLong.of(context.clusterMillis() + ImageReaper.UNUSED_MILLIS);
           StoredImage image =
               state
                   .images()
@@ -79,7 +79,7 @@ public final class ImageCommands {
           // Only a near deadline moves, so that adding again usually writes nothing.
           boolean expiresSoon =
               image.expiresMillis().orElse(Long.MAX_VALUE)
-                  < context.clusterMillis() + ImageKeeper.UNUSED_MILLIS / 2;
+                  < context.clusterMillis() + ImageReaper.UNUSED_MILLIS / 2;
           draft.put(expiresSoon ? image.withExpiresMillis(expires) : image);
           return setHolder(image.key(), holder, true).decide(draft, context);
         });

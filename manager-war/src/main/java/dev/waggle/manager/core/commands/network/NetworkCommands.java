@@ -90,8 +90,8 @@ public final class NetworkCommands {
     if (inUseReason.isPresent()) {
       return Verdict.refused(Rejection.failedPrecondition(inUseReason.get()));
     }
-    if (draft.state().holdings().ingress().equals(Optional.of(network))) {
-      draft.state().holdings().ingressNetworks().skip(1).toList().forEach(draft::remove);
+    if (draft.state().allocations().ingress().equals(Optional.of(network))) {
+      draft.state().allocations().ingressNetworks().skip(1).toList().forEach(draft::remove);
     }
     draft.remove(network);
     return Verdict.accepted(network.id());

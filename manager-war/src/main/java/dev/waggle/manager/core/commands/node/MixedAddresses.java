@@ -2,7 +2,7 @@ package dev.waggle.manager.core.commands.node;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.net.HostAndPort;
 import dev.waggle.model.net.IpVersion;
@@ -80,13 +80,13 @@ public final class MixedAddresses {
     return members(state)
         .flatMap(node -> node.bookkeeping().network().stream())
         .map(NodeNetwork::reported)
-        .filter(report -> report.carries() && !report.local())
+        .filter(report -> report.overlayReady() && !report.local())
         .map(NodeNetwork.Reported::address);
   }
 
   /** Skips former members: a backup may have been restored on machines of the other family. */
   private static Stream<Node> members(ClusterState state) {
-    return state.nodes().stream().filter(node -> NodeStanding.isMember(state, node));
+    return state.nodes().stream().filter(node -> NodeConditions.isMember(state, node));
   }
 
   /** The swarm's family, if the node has only the other one. */

@@ -7,9 +7,9 @@ import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.LostData;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.decision.Verdict;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Printable;
@@ -51,7 +51,8 @@ final class NodeRemoval {
         .cluster()
         .ifPresent(cluster -> draft.put(withBlockedNode(cluster, node, context)));
     boolean isLost =
-        node.status().state() == NodeState.DOWN && !NodeStanding.hasLeft(draft.state(), node.id());
+        node.status().state() == NodeState.DOWN
+            && !NodeConditions.hasLeft(draft.state(), node.id());
     String why = isLost ? FrozenText.NODE_LOST.text() : DELETED;
     draft.state().tasksOn(node.id()).stream()
         .filter(task -> task.state().isBefore(TaskState.COMPLETE))
@@ -75,7 +76,7 @@ final class NodeRemoval {
     }
     List<LocalData> pinned =
         Labels.pins(node.spec()).stream().map(key -> NodePins.data(node, key)).toList();
-    if (node.status().state() == NodeState.READY || NodeStanding.isStarting(node)) {
+    if (node.status().state() == NodeState.READY || NodeConditions.isStarting(node)) {
       String notDown = "node " + node.id() + " is not down and can't be removed";
       return Optional.of(
           Rejection.failedPrecondition(
@@ -118,12 +119,15 @@ final class NodeRemoval {
     return """
         The %s belongs to a cluster: give it up with "%s", and restore no backup while another member has the data.
         """
-        .formatted(data.shown(), NodePins.resetCommand(data));
+        .formatted(data.kindAndName(), NodePins.resetCommand(data));
   }
 
   private static String listed(List<LocalData> pinned) {
     String shown =
-        pinned.stream().limit(MAX_LISTED).map(LocalData::shown).collect(Collectors.joining(", "));
+        pinned.stream()
+            .limit(MAX_LISTED)
+            .map(LocalData::kindAndName)
+            .collect(Collectors.joining(", "));
     return Printable.line(shown)
         + (pinned.size() > MAX_LISTED ? " and " + (pinned.size() - MAX_LISTED) + " more" : "");
   }
@@ -141,7 +145,7 @@ final class NodeRemoval {
   }
 
   private static Task orphaned(Task task, String why, DecisionContext context) {
-    return TaskStamps.observed(
+    return TaskTransitions.observed(
         task,
         task.status()
             .withState(TaskState.ORPHANED)

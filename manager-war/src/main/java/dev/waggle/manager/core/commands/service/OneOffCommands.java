@@ -11,7 +11,7 @@ import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Features;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.manager.core.state.slot.DesiredState;
@@ -129,7 +129,8 @@ public final class OneOffCommands {
                                       && task.desiredState() == TaskState.READY)
                           .forEach(
                               task ->
-                                  draft.put(TaskStamps.desired(task, TaskState.COMPLETE, context)));
+                                  draft.put(
+                                      TaskTransitions.desired(task, TaskState.COMPLETE, context)));
                       return Verdict.accepted(job);
                     }));
   }

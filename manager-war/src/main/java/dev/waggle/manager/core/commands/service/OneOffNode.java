@@ -34,7 +34,7 @@ record OneOffNode(ClusterState state, Service service, Optional<Inventory> inven
   /** Refuses if the data may be on a silent node: elsewhere the run would get an empty volume. */
   Verdict<Optional<Node>> choose() {
     List<LocalData> data = DataClaims.mounted(service.spec(), 1);
-    if (VolumePins.of(state).tiedData(service, 1).stream().anyMatch(data::contains)) {
+    if (VolumePins.of(state).pinnedData(service, 1).stream().anyMatch(data::contains)) {
       return Verdict.accepted(Optional.empty());
     }
     boolean needsData = !data.isEmpty() && service.dataPolicy().followsPins();
@@ -70,7 +70,8 @@ record OneOffNode(ClusterState state, Service service, Optional<Inventory> inven
                     Rejection.conflict(
                         "%s, and may have %s: bring that node back, or remove it"
                             .formatted(
-                                inventory.orElseThrow().whySilent(node), data.get(0).shown()))));
+                                inventory.orElseThrow().whySilent(node),
+                                data.get(0).kindAndName()))));
   }
 
   private Stream<Node> formerNodes() {

@@ -202,7 +202,7 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
         (spec.isJob() || state.serviceNamed(service.name()).isEmpty())
             && !wordsOf(container).isEmpty()
             && !wordsOf(container).equals(wordsOf(others));
-    return own.isTwinOf(its) || (own.hasImageOf(its) && !isTool);
+    return own.isDuplicateOf(its) || (own.hasImageOf(its) && !isTool);
   }
 
   private static List<String> wordsOf(ContainerSpec container) {

@@ -147,15 +147,15 @@ public record ServiceAdjustment(
       return Optional.empty();
     }
     VolumePins pins = VolumePins.of(state);
-    return pins.tiedData(service, 1).stream()
+    return pins.pinnedData(service, 1).stream()
         .filter(LocalData::writable)
-        .filter(pins.tiedData(service, 2)::contains)
+        .filter(pins.pinnedData(service, 2)::contains)
         .findFirst()
         .map(
             data ->
                 Rejection.forbidden(
                     "all replicas of %s would write to %s, and a second writer can corrupt it: ask an administrator to scale it"
-                        .formatted(service.name(), data.shown())));
+                        .formatted(service.name(), data.kindAndName())));
   }
 
   private Optional<Rejection> otherRepository(Service service) {

@@ -11,7 +11,7 @@ public sealed interface SessionChange {
   /** The body of the request. */
   record RequestBody(SessionChange change) {}
 
-  record Link(ConsoleSessionId id, LinkTerms terms, String codeHash, Requester asker)
+  record Link(ConsoleSessionId id, LinkTerms terms, String codeHash, Requester requester)
       implements SessionChange {}
 
   /**
@@ -27,15 +27,15 @@ public sealed interface SessionChange {
    * @param id empty for all
    * @param keepMade whether to keep the links and sessions that it created; older managers omit it
    */
-  record End(Optional<ConsoleSessionId> id, Requester asker, Optional<Boolean> keepMade)
+  record End(Optional<ConsoleSessionId> id, Requester requester, Optional<Boolean> keepMade)
       implements SessionChange {
     /** Uses the default: derived sessions are kept only if a session ends itself. */
-    public End(Optional<ConsoleSessionId> id, Requester asker) {
-      this(id, asker, Optional.empty());
+    public End(Optional<ConsoleSessionId> id, Requester requester) {
+      this(id, requester, Optional.empty());
     }
 
     boolean keepsMade() {
-      return keepMade.orElse(id.equals(asker.session()));
+      return keepMade.orElse(id.equals(requester.session()));
     }
   }
 }

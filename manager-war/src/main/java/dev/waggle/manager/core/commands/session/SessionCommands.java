@@ -47,8 +47,8 @@ public final class SessionCommands {
   public static Command<Boolean> of(SessionChange change) {
     if (change instanceof SessionChange.Link link) {
       return attributed(
-          link.asker().actor(),
-          link.asker().session(),
+          link.requester().actor(),
+          link.requester().session(),
           (draft, context) -> createLink(link, draft, context));
     }
     if (change instanceof SessionChange.Open open) {
@@ -57,7 +57,9 @@ public final class SessionCommands {
     }
     SessionChange.End end = (SessionChange.End) change;
     return attributed(
-        end.asker().actor(), end.asker().session(), (draft, context) -> end(end, draft, context));
+        end.requester().actor(),
+        end.requester().session(),
+        (draft, context) -> end(end, draft, context));
   }
 
   private static Command<Boolean> attributed(
@@ -103,8 +105,8 @@ public final class SessionCommands {
     }
     LinkTerms terms = link.terms();
     Instant now = context.wallClock();
-    Optional<ConsoleSession> caller = administrator(link.asker(), draft, context);
-    if (link.asker().session().isPresent()) {
+    Optional<ConsoleSession> caller = administrator(link.requester(), draft, context);
+    if (link.requester().session().isPresent()) {
       if (caller.isEmpty()) {
         return Verdict.refused(NO_SESSION);
       }
@@ -127,7 +129,7 @@ public final class SessionCommands {
     if (draft.state().consoleSessions().size() >= MAX_SESSIONS) {
       return Verdict.refused(limitReached());
     }
-    String createdBy = actorName(link.asker().actor(), link.asker().session(), draft);
+    String createdBy = actorName(link.requester().actor(), link.requester().session(), draft);
     ConsoleSession made =
         terms.newLink(link.id(), link.codeHash(), createdBy, now, context.clusterMillis());
     draft.put(caller.map(maker -> LinkCreators.withMaker(maker, made)).orElse(made));
@@ -154,10 +156,10 @@ public final class SessionCommands {
 
   private static Verdict<Boolean> end(SessionChange.End end, Draft draft, DecisionContext context) {
     List<ConsoleSession> ended = sessionsToEnd(end, draft.state());
-    Optional<ConsoleSessionId> ownId = end.asker().session();
+    Optional<ConsoleSessionId> ownId = end.requester().session();
     boolean endsOthers =
         ownId.isPresent() && ended.stream().anyMatch(one -> !one.id().equals(ownId.get()));
-    if (endsOthers && administrator(end.asker(), draft, context).isEmpty()) {
+    if (endsOthers && administrator(end.requester(), draft, context).isEmpty()) {
       return Verdict.refused(NO_SESSION);
     }
     ended.forEach(draft::remove);
@@ -179,8 +181,8 @@ public final class SessionCommands {
 
   /** Returns the caller's administrator session. The forwarding manager's check may be stale. */
   private static Optional<ConsoleSession> administrator(
-      Requester asker, Draft draft, DecisionContext context) {
-    return asker
+      Requester requester, Draft draft, DecisionContext context) {
+    return requester
         .session()
         .flatMap(id -> validSession(id, draft, context))
         .filter(one -> one.isOpened() && one.role() == ConsoleRole.ADMINISTRATOR);

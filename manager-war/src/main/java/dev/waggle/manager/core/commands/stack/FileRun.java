@@ -90,7 +90,7 @@ public record FileRun(String stack, DesiredStack wanted, FileRunRequest request)
                     service,
                     request.name(),
                     request.run(),
-                    Optional.of(wanted.survey().inventory()),
+                    Optional.of(wanted.dataScan().inventory()),
                     draft,
                     context));
   }

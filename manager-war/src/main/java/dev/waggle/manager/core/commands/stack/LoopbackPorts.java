@@ -78,7 +78,7 @@ public final class LoopbackPorts {
   }
 
   private static Optional<String> whyClosed(Stack stack, PortConfig port, List<Service> others) {
-    if (stack.state().holdings().ingress().isEmpty()) {
+    if (stack.state().allocations().ingress().isEmpty()) {
       return Optional.of(
           "the swarm has no ingress network: run \"docker network create -d overlay --ingress ingress\"");
     }

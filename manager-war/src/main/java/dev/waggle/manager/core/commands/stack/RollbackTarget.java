@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.stack;
 
-import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.commands.data.deploy.BindSources;
 import dev.waggle.manager.core.commands.data.deploy.Specs;
 import dev.waggle.manager.core.commands.payload.StackPayloads;
@@ -113,7 +113,7 @@ final class RollbackTarget {
         notes,
         Optional.of(target),
         BindSources.merge(stack.memory(), Stack.memoryOf(target)).withRules(stack.memory().rules()),
-        DataSurvey.NONE,
+        DataScan.NONE,
         spared,
         SentLogins.of(request.registryAuth()));
   }

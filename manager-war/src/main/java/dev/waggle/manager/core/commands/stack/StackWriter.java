@@ -131,7 +131,8 @@ record StackWriter(
                 node ->
                     node.bookkeeping().network().stream()
                         .anyMatch(
-                            part -> part.reported().carries() && !part.reported().canEncrypt()))
+                            part ->
+                                part.reported().overlayReady() && !part.reported().canEncrypt()))
             .toList();
     if (!lacking.isEmpty()) {
       notes.add(

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.commands.volume;
 
-import dev.waggle.manager.core.deciders.csi.VolumeKeeper;
 import dev.waggle.manager.core.deciders.csi.VolumeNeed;
+import dev.waggle.manager.core.deciders.csi.VolumeReconciler;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
@@ -70,7 +70,7 @@ public final class VolumeCommands {
                               Optional.of(driver),
                               false,
                               secrets,
-                              VolumeKeeper.epoch(draft.state()),
+                              VolumeReconciler.epoch(draft.state()),
                               List.of(),
                               Optional.empty(),
                               OptionalLong.empty(),
@@ -195,11 +195,11 @@ public final class VolumeCommands {
         volume ->
             (draft, context) -> {
               for (Publication publication : volume.publications()) {
-                VolumeKeeper.users(draft.state(), volume, publication).stream()
+                VolumeReconciler.users(draft.state(), volume, publication).stream()
                     .filter(task -> task.state().isBefore(TaskState.RUNNING))
                     .forEach(
                         task ->
-                            VolumeKeeper.evict(
+                            VolumeReconciler.evict(
                                 draft,
                                 task,
                                 "its volume " + volume.name() + " was removed",

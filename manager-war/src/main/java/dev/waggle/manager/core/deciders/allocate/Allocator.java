@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.deciders.allocate;
 
 import dev.waggle.manager.core.deciders.network.IngressExtensions;
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.Releases;
 import dev.waggle.manager.core.state.Table;
@@ -99,8 +99,8 @@ public final class Allocator implements Decider {
   }
 
   private static List<String> ingressSpaces(ClusterState state) {
-    return state.holdings().ingressOverlays().stream()
-        .map(overlay -> Holding.addresses(overlay.id()))
+    return state.allocations().ingressOverlays().stream()
+        .map(overlay -> AllocatedNumber.addresses(overlay.id()))
         .toList();
   }
 
@@ -113,7 +113,7 @@ public final class Allocator implements Decider {
             || waitingNodes.stream()
                 .flatMap(id -> state.nodes().get(id).stream())
                 .flatMap(node -> node.bookkeeping().network().stream())
-                .anyMatch(nodeNet -> state.holdings().ingressShare(nodeNet).isEmpty());
+                .anyMatch(nodeNet -> state.allocations().ingressShare(nodeNet).isEmpty());
     if (isFull
         && IngressExtensions.mayGrow(state)
         && new SubnetChoice(draft, quarantine, hostSubnets).forExtension().isPresent()) {
@@ -193,12 +193,12 @@ public final class Allocator implements Decider {
 
   private void allocateNodes(Draft draft, Pools pools, boolean anyFreed) {
     SortedSet<NodeId> toCheck = draft.changedNodes();
-    if (!lastOverlaysOnAllNodes.equals(draft.state().holdings().onAllNodes())) {
+    if (!lastOverlaysOnAllNodes.equals(draft.state().allocations().overlaysOnAllNodes())) {
       draft.state().nodes().keys().forEach(toCheck::add);
     } else if (anyFreed) {
       toCheck.addAll(waitingNodes);
     }
-    lastOverlaysOnAllNodes = draft.state().holdings().onAllNodes();
+    lastOverlaysOnAllNodes = draft.state().allocations().overlaysOnAllNodes();
     NodeAllocation allocation = new NodeAllocation(draft, pools);
     for (NodeId id : toCheck) {
       if (draft.state().nodes().get(id).map(allocation::reconcile).orElse(true)) {
@@ -218,7 +218,7 @@ public final class Allocator implements Decider {
       Stream.concat(state.services().keys(), state.servicesWithTasks()).forEach(toCheck::add);
     }
     networks.stream()
-        .flatMap(state.holdings()::tasksOn)
+        .flatMap(state.allocations()::tasksOn)
         .forEach(id -> state.tasks().get(id).flatMap(Task::serviceId).ifPresent(toCheck::add));
     // A removed node or standalone container frees addresses that tasks can use, but these are
     // recorded in other number spaces than the tasks wait for. So retry every service.
@@ -273,7 +273,7 @@ public final class Allocator implements Decider {
   private static boolean isReplacement(Task task) {
     return task.bookkeeping().awaits().isPresent()
         || task.bookkeeping().startAtMillis().isPresent()
-        || task.bookkeeping().trial().isPresent();
+        || task.bookkeeping().monitorPeriod().isPresent();
   }
 
   /** Records the service's shortage. Returns false if it was already recorded. */

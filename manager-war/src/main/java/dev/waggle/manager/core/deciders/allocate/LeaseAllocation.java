@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.allocate;
 
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
@@ -116,7 +116,7 @@ record LeaseAllocation(Draft draft, Pools pools) {
 
   private static Set<Claim> inUse(NodeNetwork nodeNet) {
     Set<Claim> inUse = new HashSet<>();
-    nodeNet.reported().guests().stream()
+    nodeNet.reported().standaloneContainers().stream()
         .flatMap(container -> container.addresses().stream())
         .forEach(at -> inUse.add(Claim.of(at.network(), at.ip())));
     return inUse;
@@ -125,15 +125,15 @@ record LeaseAllocation(Draft draft, Pools pools) {
   private boolean isGrantable(Claim address, boolean usedByNode) {
     long number = Ipv4.number(address.ip().orElseThrow());
     return pools.isRequestable(overlay(address).orElseThrow(), number)
-        && (usedByNode || pools.isFree(Holding.standalone(address.network()), number));
+        && (usedByNode || pools.isFree(AllocatedNumber.standalone(address.network()), number));
   }
 
   /** Returns the network, if it is attachable and its subnet contains the address. */
   private Optional<Overlay> overlay(Claim address) {
     return draft
         .state()
-        .holdings()
-        .onAllNodes()
+        .allocations()
+        .overlaysOnAllNodes()
         .get(address.network())
         .filter(overlay -> overlay.network().spec().isAttachable())
         .filter(

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.deciders.allocate;
 
 import dev.waggle.manager.core.deciders.allocate.LeaseAllocation.Claim;
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Features;
@@ -60,8 +60,8 @@ final class Leases {
     }
     List<Claim> claims = new ArrayList<>();
     unmetClaims.values().forEach(claims::addAll);
-    for (Overlay overlay : draft.state().holdings().onAllNodes()) {
-      String space = Holding.addresses(overlay.id());
+    for (Overlay overlay : draft.state().allocations().overlaysOnAllNodes()) {
+      String space = AllocatedNumber.addresses(overlay.id());
       if (overlay.network().spec().isAttachable()
           && awaited.stream().anyMatch(spaces -> spaces.contains(space))) {
         claims.add(new Claim(overlay.id(), Optional.empty()));
@@ -88,7 +88,7 @@ final class Leases {
                 one -> one.ip().map(ip -> isIn(nodeNet.shareOf(one.network()), ip)).orElse(true))
             .map(Claim::network)
             // Otherwise the next round would end the recall and start it again.
-            .filter(id -> NodeAllocation.isRecallNeeded(draft.state().holdings(), nodeNet, id));
+            .filter(id -> NodeAllocation.isRecallNeeded(draft.state().allocations(), nodeNet, id));
     List<NetworkId> all = Stream.concat(nodeNet.recalled().stream(), needed).distinct().toList();
     return all.equals(nodeNet.recalled())
         ? Optional.empty()

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.deciders.allocate;
 
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.lookup.PredefinedNetworks;
@@ -67,11 +67,11 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
 
   private static boolean isInUse(ClusterState state, NetworkId id) {
     return state
-            .holdings()
+            .allocations()
             .tasksOn(id)
             .flatMap(task -> state.tasks().get(task).stream())
             .anyMatch(task -> !task.state().isBefore(TaskState.ASSIGNED))
-        || state.holdings().count(Holding.standalone(id)) > 0
+        || state.allocations().count(AllocatedNumber.standalone(id)) > 0
         || state.nodes().stream()
             .flatMap(node -> node.bookkeeping().network().stream())
             .flatMap(nodeNet -> nodeNet.leases().stream())
@@ -113,7 +113,9 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
     Optional<Long> vni =
         requestedVni.isEmpty()
             ? pools.vnis().take()
-            : requestedVni.map(Long::valueOf).filter(number -> pools.isFree(Holding.VNIS, number));
+            : requestedVni
+                .map(Long::valueOf)
+                .filter(number -> pools.isFree(AllocatedNumber.VNIS, number));
     vni.ifPresent(number -> put(network, subnet, number));
     return vni.isPresent()
         ? Optional.empty()
@@ -156,7 +158,8 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
     Optional<Subnet> range = requested.flatMap(IpamConfig::range).flatMap(Subnet::parse);
     long first = Math.max(subnet.first() + 1, range.orElse(subnet).first());
     while (first < subnet.last() - 1
-        && (!pools.isFree(Holding.MACHINES, first) || auxiliary.containsValue(Ipv4.text(first)))) {
+        && (!pools.isFree(AllocatedNumber.MACHINES, first)
+            || auxiliary.containsValue(Ipv4.text(first)))) {
       first++;
     }
     long gateway = Ipv4.parse(requested.flatMap(IpamConfig::gateway).orElse("")).orElse(first);

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.deciders.allocate;
 
+import dev.waggle.manager.core.state.AllocatedNumber;
+import dev.waggle.manager.core.state.AllocationIndex;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Holding;
-import dev.waggle.manager.core.state.Holdings;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.id.NetworkId;
@@ -25,30 +25,30 @@ record NodeAllocation(Draft draft, Pools pools) {
     Optional<NodeNetwork> found =
         node.bookkeeping()
             .network()
-            .filter(nodeNet -> nodeNet.reported().carries() || nodeNet.number() != 0);
+            .filter(nodeNet -> nodeNet.reported().overlayReady() || nodeNet.number() != 0);
     if (found.isEmpty()) {
       return true;
     }
     NodeNetwork nodeNet = found.get();
-    Holdings holdings = draft.state().holdings();
+    AllocationIndex allocations = draft.state().allocations();
     // Keep a removed network's slice until its tasks stop: the engine cannot change it in use.
     Map<String, String> shares = new TreeMap<>(nodeNet.shares());
     shares
         .keySet()
         .removeIf(
             id ->
-                holdings.onAllNodes().contains(new NetworkId(id))
-                    || holdings.tasksOn(new NetworkId(id)).findAny().isEmpty());
+                allocations.overlaysOnAllNodes().contains(new NetworkId(id))
+                    || allocations.tasksOn(new NetworkId(id)).findAny().isEmpty());
     boolean complete = shares.isEmpty();
     List<NetworkId> recalled =
-        nodeNet.recalled().stream().filter(id -> isRecallNeeded(holdings, nodeNet, id)).toList();
+        nodeNet.recalled().stream().filter(id -> isRecallNeeded(allocations, nodeNet, id)).toList();
     complete &= recalled.isEmpty();
     Optional<Overlay> ingress =
-        holdings.ingressOverlays().stream()
+        allocations.ingressOverlays().stream()
             .filter(one -> nodeNet.shareOf(one.id()).filter(one.subnet()::overlaps).isPresent())
             .findFirst()
             .or(() -> pools.ingress(Optional.empty()));
-    for (Overlay overlay : holdings.onAllNodes()) {
+    for (Overlay overlay : allocations.overlaysOnAllNodes()) {
       if (overlay.network().spec().isIngress() && !ingress.equals(Optional.of(overlay))) {
         continue; // one address serves all ingress networks
       }
@@ -62,13 +62,14 @@ record NodeAllocation(Draft draft, Pools pools) {
           nodeNet
               .shareOf(overlay.id())
               .filter(overlay.subnet()::overlaps)
-              .filter(held -> hasOneHolder(Holding.share(overlay.id(), held)))
+              .filter(held -> hasOneHolder(AllocatedNumber.share(overlay.id(), held)))
               .or(() -> allocateShare(overlay, nodeNet));
       share.ifPresent(subnet -> shares.put(overlay.id().value(), subnet.toString()));
       complete &= share.isPresent();
     }
     int number =
-        nodeNet.number() != 0 && hasOneHolder(new Holding(Holding.NODE_NUMBERS, nodeNet.number()))
+        nodeNet.number() != 0
+                && hasOneHolder(new AllocatedNumber(AllocatedNumber.NODE_NUMBERS, nodeNet.number()))
             ? nodeNet.number()
             : pools.nodeNumbers().take().orElse(0L).intValue();
     draft.put(
@@ -84,15 +85,16 @@ record NodeAllocation(Draft draft, Pools pools) {
    * Whether the leader must keep asking the node to give its slice back. The recall lasts until the
    * node has seen the slice removed, so that a stale report cannot free the node's next slice.
    */
-  static boolean isRecallNeeded(Holdings holdings, NodeNetwork nodeNet, NetworkId id) {
-    return holdings
-        .onAllNodes()
+  static boolean isRecallNeeded(AllocationIndex allocations, NodeNetwork nodeNet, NetworkId id) {
+    return allocations
+        .overlaysOnAllNodes()
         .get(id)
         .filter(
             overlay ->
                 nodeNet.shareOf(id).isPresent()
                     || isReturned(nodeNet, id)
-                    || holdings.count(Holding.addresses(id)) > overlay.range().size() / 4)
+                    || allocations.count(AllocatedNumber.addresses(id))
+                        > overlay.range().size() / 4)
         .isPresent();
   }
 
@@ -104,8 +106,8 @@ record NodeAllocation(Draft draft, Pools pools) {
    * Whether the number has only one holder. A manager that joined with an older version lacks the
    * nodes' allocations, and may have allocated it twice.
    */
-  private boolean hasOneHolder(Holding held) {
-    return !draft.state().holdings().isShared(held.space(), held.number());
+  private boolean hasOneHolder(AllocatedNumber held) {
+    return !draft.state().allocations().isShared(held.space(), held.number());
   }
 
   private Optional<Subnet> allocateShare(Overlay overlay, NodeNetwork nodeNet) {

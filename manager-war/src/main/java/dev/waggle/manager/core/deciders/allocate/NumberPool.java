@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.allocate;
 
-import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.model.id.ServiceId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,11 +55,11 @@ final class NumberPool {
       if (!isFree.test(number)) {
         continue;
       }
-      if (quarantine.pins().isPinned(new Holding(space, number))) {
+      if (quarantine.pins().isPinned(new AllocatedNumber(space, number))) {
         pinned.add(number);
       } else {
         quarantine
-            .freedAt(new Holding(space, number))
+            .freedAt(new AllocatedNumber(space, number))
             .ifPresentOrElse(
                 since -> quarantined.add(new Quarantined(since, number)),
                 () -> next = OptionalLong.of(number));
@@ -70,7 +70,7 @@ final class NumberPool {
     }
     if (next.isEmpty() && !waitRecorded) {
       waitRecorded = true;
-      pinned.forEach(number -> quarantine.pins().await(new Holding(space, number)));
+      pinned.forEach(number -> quarantine.pins().await(new AllocatedNumber(space, number)));
     }
     return next.isPresent() || fallback.filter(NumberPool::hasNext).isPresent();
   }
@@ -92,14 +92,14 @@ final class NumberPool {
   /** Returns the name of an absent node that pins numbers. Valid once the pool is exhausted. */
   Optional<String> pinnedBy() {
     return pinned.stream()
-        .flatMap(number -> quarantine.pins().holder(new Holding(space, number)).stream())
+        .flatMap(number -> quarantine.pins().holder(new AllocatedNumber(space, number)).stream())
         .findFirst()
         .or(() -> fallback.flatMap(NumberPool::pinnedBy));
   }
 
   private Optional<Long> pinnedOf(ServiceId service) {
     return pinned.stream()
-        .filter(number -> quarantine.pins().belongsTo(new Holding(space, number), service))
+        .filter(number -> quarantine.pins().belongsTo(new AllocatedNumber(space, number), service))
         .filter(isFree::test)
         .findFirst();
   }

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.allocate;
 
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.net.Subnet;
@@ -45,12 +45,12 @@ final class Pools {
   }
 
   NumberPool ports(PortProtocol protocol) {
-    return roundRobinPool(Holding.ports(protocol), FIRST_PORT, LAST_PORT);
+    return roundRobinPool(AllocatedNumber.ports(protocol), FIRST_PORT, LAST_PORT);
   }
 
   /** Returns the first ingress network with an address for the service, or else the first. */
   Optional<Overlay> ingress(Optional<ServiceId> service) {
-    List<Overlay> all = draft.state().holdings().ingressOverlays();
+    List<Overlay> all = draft.state().allocations().ingressOverlays();
     return Stream.concat(
             all.stream().filter(one -> addresses(one).hasNext()),
             all.stream().filter(one -> service.filter(addresses(one)::hasNext).isPresent()))
@@ -59,11 +59,11 @@ final class Pools {
   }
 
   NumberPool vnis() {
-    return roundRobinPool(Holding.VNIS, FIRST_VNI, LAST_VNI);
+    return roundRobinPool(AllocatedNumber.VNIS, FIRST_VNI, LAST_VNI);
   }
 
   NumberPool nodeNumbers() {
-    return roundRobinPool(Holding.NODE_NUMBERS, 1, LAST_NODE);
+    return roundRobinPool(AllocatedNumber.NODE_NUMBERS, 1, LAST_NODE);
   }
 
   /**
@@ -72,7 +72,7 @@ final class Pools {
    */
   NumberPool addresses(Overlay overlay) {
     return pools.computeIfAbsent(
-        Holding.addresses(overlay.id()), space -> addresses(overlay, space));
+        AllocatedNumber.addresses(overlay.id()), space -> addresses(overlay, space));
   }
 
   private NumberPool addresses(Overlay overlay, String space) {
@@ -83,7 +83,7 @@ final class Pools {
         address ->
             !reserved.contains(address)
                 && isUnused(overlay, address)
-                && isFree(Holding.slices(overlay.id()), slice(overlay, address).first());
+                && isFree(AllocatedNumber.slices(overlay.id()), slice(overlay, address).first());
     LongStream rest =
         overlay.pools().ipv4().stream()
             .skip(1)
@@ -100,12 +100,12 @@ final class Pools {
    * @param limitSlices whether to limit a small network's slices, as nodes can lease addresses
    */
   Optional<Subnet> takeSlice(Overlay overlay, boolean limitSlices) {
-    String space = Holding.slices(overlay.id());
+    String space = AllocatedNumber.slices(overlay.id());
     Subnet range = overlay.range();
     if (range.length() > MAX_SLICED_PREFIX
         || (limitSlices
             && range.length() >= SMALL_PREFIX
-            && draft.state().holdings().count(space) >= MAX_SMALL_SLICES)) {
+            && draft.state().allocations().count(space) >= MAX_SMALL_SLICES)) {
       return Optional.empty();
     }
     long size = slice(overlay, range.last()).size();
@@ -130,9 +130,9 @@ final class Pools {
   /** Whether a user may request the address. Ignores running standalone containers. */
   boolean isRequestable(Overlay overlay, long address) {
     return overlay.pools().hasHost(address)
-        && isFree(Holding.MACHINES, address)
-        && isFree(Holding.addresses(overlay.id()), address)
-        && isFree(Holding.slices(overlay.id()), slice(overlay, address).first());
+        && isFree(AllocatedNumber.MACHINES, address)
+        && isFree(AllocatedNumber.addresses(overlay.id()), address)
+        && isFree(AllocatedNumber.slices(overlay.id()), slice(overlay, address).first());
   }
 
   /** The slice around an address: a 128th of the range, but 8 to 256 addresses. */
@@ -141,14 +141,14 @@ final class Pools {
   }
 
   boolean isFree(String space, long number) {
-    return !draft.state().holdings().isHeld(space, number)
-        && !draft.base().holdings().isHeld(space, number);
+    return !draft.state().allocations().isHeld(space, number)
+        && !draft.base().allocations().isHeld(space, number);
   }
 
   private boolean isUnused(Overlay overlay, long address) {
-    return isFree(Holding.MACHINES, address)
-        && isFree(Holding.standalone(overlay.id()), address)
-        && isFree(Holding.addresses(overlay.id()), address);
+    return isFree(AllocatedNumber.MACHINES, address)
+        && isFree(AllocatedNumber.standalone(overlay.id()), address)
+        && isFree(AllocatedNumber.addresses(overlay.id()), address);
   }
 
   private static long middle(Subnet range) {
@@ -169,7 +169,7 @@ final class Pools {
     long cursor =
         quarantine
             .lastTaken(space)
-            .or(() -> draft.base().holdings().highest(space, last))
+            .or(() -> draft.base().allocations().highest(space, last))
             .filter(number -> first <= number && number <= last)
             .orElse(last);
     return LongStream.concat(

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.allocate;
 
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Releases;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -20,7 +20,7 @@ final class Quarantine {
 
   private static final int MAX_CURSORS = 4_096;
 
-  private final Map<Holding, Long> freedMillis = new LinkedHashMap<>();
+  private final Map<AllocatedNumber, Long> freedMillis = new LinkedHashMap<>();
   private final Map<String, Long> lastTaken = new LinkedHashMap<>();
 
   private final StaleAddresses pins;
@@ -44,10 +44,10 @@ final class Quarantine {
     }
     Set<String> spaces = pins.update(draft);
     draft.events().stream()
-        .filter(event -> !Holding.isUnchanged(event.before(), event.after()))
+        .filter(event -> !AllocatedNumber.isUnchanged(event.before(), event.after()))
         .flatMap(event -> event.before().stream())
-        .flatMap(former -> Holding.of(former).stream())
-        .filter(held -> !draft.base().holdings().isHeld(held.space(), held.number()))
+        .flatMap(former -> AllocatedNumber.of(former).stream())
+        .filter(held -> !draft.base().allocations().isHeld(held.space(), held.number()))
         .forEach(
             freed -> {
               freedMillis.remove(freed);
@@ -58,7 +58,7 @@ final class Quarantine {
   }
 
   /** Returns the cluster time at which the number was freed, if it is still quarantined. */
-  Optional<Long> freedAt(Holding free) {
+  Optional<Long> freedAt(AllocatedNumber free) {
     return Optional.ofNullable(freedMillis.get(free));
   }
 

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.allocate;
 
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
@@ -67,7 +67,7 @@ record ServiceAllocation(Draft draft, Pools pools) {
 
   /** Returns the ingress network on which the service has a VIP, or can get one. */
   private Optional<Network> ingress(Service service) {
-    return draft.state().holdings().ingressOverlays().stream()
+    return draft.state().allocations().ingressOverlays().stream()
         .filter(overlay -> service.endpoint().vipOn(overlay.id()).filter(overlay::has).isPresent())
         .findFirst()
         .or(() -> pools.ingress(Optional.of(service.id())))
@@ -97,8 +97,9 @@ record ServiceAllocation(Draft draft, Pools pools) {
         && (port.isDynamic()
             || draft
                 .state()
-                .holdings()
-                .isShared(Holding.ports(port.protocolOrDefault()), port.publishedPortOrZero()));
+                .allocations()
+                .isShared(
+                    AllocatedNumber.ports(port.protocolOrDefault()), port.publishedPortOrZero()));
   }
 
   private PortConfig allocatePort(PortConfig port, List<Shortage> shortages) {

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.allocate;
 
 import dev.waggle.manager.core.deciders.network.IngressExtensions;
-import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.spec.network.PortProtocol;
 import java.util.stream.Collectors;
@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  */
 record Shortage(String space, String text) {
   static Shortage ofNetwork(String text) {
-    return new Shortage(Holding.SUBNETS, text);
+    return new Shortage(AllocatedNumber.SUBNETS, text);
   }
 
   static Shortage ofAddresses(Overlay overlay, NumberPool exhaustedPool) {
@@ -38,7 +38,7 @@ record Shortage(String space, String text) {
                     ? IngressExtensions.ADVICE
                     : prune + "run fewer tasks on it, or create it with a larger --subnet");
     return new Shortage(
-        Holding.addresses(overlay.id()),
+        AllocatedNumber.addresses(overlay.id()),
         "network "
             + overlay.network().name()
             + ": no free address in "
@@ -51,7 +51,7 @@ record Shortage(String space, String text) {
 
   static Shortage ofPorts(PortProtocol protocol) {
     return new Shortage(
-        Holding.ports(protocol),
+        AllocatedNumber.ports(protocol),
         "no free port from "
             + Pools.FIRST_PORT
             + " to "

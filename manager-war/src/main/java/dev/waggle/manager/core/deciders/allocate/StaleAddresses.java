@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.allocate;
 
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.NumberRuns;
 import dev.waggle.manager.core.state.Releases;
 import dev.waggle.model.id.NodeId;
@@ -36,7 +36,7 @@ final class StaleAddresses {
       return new AbsentNode(node.hostname(), stored, runs);
     }
 
-    boolean has(Holding freed) {
+    boolean has(AllocatedNumber freed) {
       NumberRuns numbers = runs.get(freed.space());
       return numbers != null && numbers.contains(freed.number());
     }
@@ -74,7 +74,7 @@ final class StaleAddresses {
     return spaces;
   }
 
-  boolean isPinned(Holding freed) {
+  boolean isPinned(AllocatedNumber freed) {
     return releases.isUnconfirmed(freed)
         || pinnedBySpace.computeIfAbsent(freed.space(), this::union).contains(freed.number());
   }
@@ -86,19 +86,19 @@ final class StaleAddresses {
   }
 
   /** Returns the hostname of an absent node that pins the number. */
-  Optional<String> holder(Holding freed) {
+  Optional<String> holder(AllocatedNumber freed) {
     return absentNodes.values().stream()
         .filter(node -> node.has(freed))
         .findFirst()
         .map(AbsentNode::hostname);
   }
 
-  boolean belongsTo(Holding freed, ServiceId service) {
+  boolean belongsTo(AllocatedNumber freed, ServiceId service) {
     return releases.ownerOf(freed).filter(service::equals).isPresent();
   }
 
   /** Records that an allocation waits for this pinned number. */
-  void await(Holding freed) {
+  void await(AllocatedNumber freed) {
     releases.await(freed);
   }
 }

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.allocate;
 
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.ReservedSubnets;
@@ -152,7 +152,7 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> hostSubnets)
                 .or(() -> ReservedSubnets.overlapping(candidate))
                 .or(() -> hostOverlap(candidate));
         if (obstacle.isEmpty()) {
-          Optional<Long> since = quarantine.freedAt(Holding.subnet(candidate));
+          Optional<Long> since = quarantine.freedAt(AllocatedNumber.subnet(candidate));
           if (since.isEmpty()) {
             return Optional.of(candidate);
           }
@@ -167,9 +167,9 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> hostSubnets)
   Optional<Subnet> networkOverlap(Subnet subnet) {
     return draft
         .state()
-        .holdings()
+        .allocations()
         .overlapping(subnet)
-        .or(() -> draft.base().holdings().overlapping(subnet));
+        .or(() -> draft.base().allocations().overlapping(subnet));
   }
 
   Optional<Subnet> hostOverlap(Subnet subnet) {

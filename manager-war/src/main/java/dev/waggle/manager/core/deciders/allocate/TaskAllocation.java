@@ -6,7 +6,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Features;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
@@ -138,7 +138,7 @@ record TaskAllocation(
 
   /** Returns an attachment to the ingress network where the task has or can get an address. */
   private NetworkAttachment onIngress(Task task, RetainedSpec spec, NetworkAttachment first) {
-    return draft.state().holdings().ingressOverlays().stream()
+    return draft.state().allocations().ingressOverlays().stream()
         .filter(overlay -> allocatedOn(task, overlay).isPresent())
         .findFirst()
         .or(() -> pools.ingress(Optional.of(spec.serviceId())))
@@ -158,7 +158,7 @@ record TaskAllocation(
             .map(
                 needs ->
                     fault(
-                        state.holdings().ingress(),
+                        state.allocations().ingress(),
                         Features.isEnabled(state, Feature.OVERLAY_NETWORKS)
                             ? "no ingress network is present: create one with \"docker network"
                                 + " create --driver overlay --ingress ingress\""
@@ -221,6 +221,6 @@ record TaskAllocation(
     TaskStatus status = task.status().withMessage(message).withErr(err);
     return status.equals(task.status())
         ? task
-        : TaskStamps.observed(task, status.withTimestamp(context.wallClock()), context);
+        : TaskTransitions.observed(task, status.withTimestamp(context.wallClock()), context);
   }
 }

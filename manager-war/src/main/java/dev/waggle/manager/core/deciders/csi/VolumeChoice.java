@@ -76,7 +76,7 @@ public final class VolumeChoice {
             publication.withHolder(
                 Optional.of(new Holder(Optional.of(task.id()), context.freshId(), false)));
       }
-      VolumeKeeper.write(
+      VolumeReconciler.write(
           draft,
           volume.withPublication(
               publication.withStopMillis(Math.max(graceMillis, publication.stopMillis()))),
@@ -128,7 +128,7 @@ public final class VolumeChoice {
       return Optional.of(
           "is not created yet" + VolumeTroubles.of(state, volume).map(": "::concat).orElse(""));
     }
-    if (!VolumeKeeper.isOfThisEpoch(state, volume)) {
+    if (!VolumeReconciler.isOfThisEpoch(state, volume)) {
       return Optional.of("is being checked after a restore");
     }
     return volume.spec().sharing() == Sharing.READONLY && !pick.mount().readOnly().orElse(false)

@@ -43,7 +43,7 @@ public final class VolumeOrders {
   }
 
   static Stream<Work> workOf(ClusterState state, Volume volume, NodeId node) {
-    if (!VolumeKeeper.isOfThisEpoch(state, volume)) {
+    if (!VolumeReconciler.isOfThisEpoch(state, volume)) {
       return volume.publicationOn(node).map(pub -> new Work(Action.AWAIT, pub)).stream();
     }
     boolean controls =

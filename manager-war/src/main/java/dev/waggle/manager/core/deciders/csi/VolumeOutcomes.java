@@ -7,7 +7,7 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Verdict;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Volume;
 import dev.waggle.model.object.volume.Publication;
@@ -46,7 +46,7 @@ public final class VolumeOutcomes {
         for (NodeId node :
             VolumeOrders.nodesOf(volume)
                 .filter(isResponsive)
-                .filter(id -> !NodeStanding.isLost(state, id))
+                .filter(id -> !NodeConditions.isLost(state, id))
                 .toList()) {
           VolumeOrders.workOf(state, volume, node)
               .map(work -> VolumeOrders.order(state, volume, work))
@@ -80,7 +80,7 @@ public final class VolumeOutcomes {
     Optional<Publication> pub = work.get().publication();
     Optional<String> failure = outcome.failure().map(VolumeOutcome::shorten);
     if (pub.isPresent()) {
-      VolumeKeeper.write(
+      VolumeReconciler.write(
           draft,
           failure.isPresent()
               ? volume.withPublication(pub.get().withFailure(failure))
@@ -89,7 +89,7 @@ public final class VolumeOutcomes {
     } else if (work.get().action() == Action.DELETE && failure.isEmpty()) {
       draft.remove(volume);
     } else {
-      VolumeKeeper.write(
+      VolumeReconciler.write(
           draft,
           volume
               .withInfo(volume.info().or(outcome::created))

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.csi;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Volume;
@@ -22,7 +22,7 @@ public final class VolumeTroubles {
                     .filter(
                         publication ->
                             publication.failure().isPresent()
-                                || NodeStanding.isLost(state, publication.node()))
+                                || NodeConditions.isLost(state, publication.node()))
                     .findFirst()
                     .map(publication -> "it " + heldBy(state, volume, publication)));
   }
@@ -47,7 +47,7 @@ public final class VolumeTroubles {
     boolean nodeExists = state.nodes().contains(publication.node());
     if (nodeExists
         && publication.phase() != Phase.DETACHING
-        && NodeStanding.isLost(state, publication.node())) {
+        && NodeConditions.isLost(state, publication.node())) {
       return "may be in use on "
           + name
           + ", which is down: start that node, or power it off and run docker node rm "

@@ -5,7 +5,7 @@ import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -35,7 +35,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
     return LongStream.rangeClosed(
             1, Math.min(MAX_SLOTS, Math.max(1, Stopped.replicas(service.spec()))))
         .boxed()
-        .flatMap(slot -> pins.tiedData(service, slot).stream())
+        .flatMap(slot -> pins.pinnedData(service, slot).stream())
         .distinct()
         .toList();
   }
@@ -70,7 +70,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
                     .map(
                         node ->
                             "it no longer mounts the pinned %s at %s. That data stays on %s, and a rollback mounts it again"
-                                .formatted(data.shown(), data.target(), node.displayName()))
+                                .formatted(data.kindAndName(), data.target(), node.displayName()))
                     .stream());
   }
 
@@ -92,7 +92,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
     return pinningData().stream()
         .filter(LocalData::writable)
         .findFirst()
-        .flatMap(data -> orderWarning(data.shown()));
+        .flatMap(data -> orderWarning(data.kindAndName()));
   }
 
   /** Returns a warning if this pinned, writable data overrides the start-first order. */
@@ -121,25 +121,25 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
         .map(
             data ->
                 "with start-first its new task writes to %s beside the old one, or to another node's: a database needs stop-first"
-                    .formatted(data.shown()));
+                    .formatted(data.kindAndName()));
   }
 
   private Optional<String> writersWarning() {
     boolean autoscaled = service.policies().autoscale().isPresent();
-    return pins.tiedData(service, 1).stream()
+    return pins.pinnedData(service, 1).stream()
         .filter(
             data ->
                 data.writable()
                     && (!service.spec().isSingle() || autoscaled)
                     && !service.policies().volumeRules().overlap())
-        .filter(pins.tiedData(service, 2)::contains)
+        .filter(pins.pinnedData(service, 2)::contains)
         .findFirst()
         .map(
             data ->
                 "its %s replicas run on one node, and all write to %s. %s"
                     .formatted(
                         autoscaled ? "autoscaled" : service.spec().replicas(),
-                        data.shown(),
+                        data.kindAndName(),
                         autoscaled
                             ? "If each node may have its own copy, set the label " + PER_NODE
                             : "If each needs its own, put {{.Task.Slot}} into the name"));
@@ -149,7 +149,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
     return DataClaims.mounted(service.spec(), 1).stream()
         .filter(
             data ->
-                !pins.tiedData(service, 1).contains(data)
+                !pins.pinnedData(service, 1).contains(data)
                     && !service.dataPolicy().ignoresPins()
                     && pins.isPinned(data))
         .findFirst()
@@ -157,7 +157,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
             data ->
                 "%s is pinned to %s, and tasks on other nodes do not get its data. %s, or accept that with the label %s"
                     .formatted(
-                        data.shown(),
+                        data.kindAndName(),
                         pins.holder(data).map(Node::displayName).orElse("one node"),
                         !data.isBind()
                                 && !service.dataPolicy().followsPins()
@@ -184,7 +184,10 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
         .findFirst();
   }
 
-  /** Whether the task may not start because its data is gone, old, or used by Compose or a twin. */
+  /**
+   * Whether the task may not start because its data is gone, old, or used by Compose or a
+   * duplicate.
+   */
   public static boolean isBlockedByNode(Task task) {
     return task.state().isBefore(TaskState.RUNNING)
         && task.status()
@@ -207,10 +210,10 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
       if (isBlockedByNode(task)) {
         return task.status().err().map(err -> "on " + taskNode.displayName() + ": " + err);
       }
-      if (NodeStanding.mustRejoin(taskNode)) {
+      if (NodeConditions.mustRejoin(taskNode)) {
         return Optional.empty(); // its machine may have joined again, and taken the pin over
       }
-      return pins.refusal(pins.tiedData(task), taskNode)
+      return pins.refusal(pins.pinnedData(task), taskNode)
           .map(
               why ->
                   "a task runs on %s with a copy of its own, but %s, and the next task goes there. To keep this copy, add the label %s and a constraint for its node"
@@ -223,12 +226,12 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
     if (search.isPresent() && task.dataHint().searched()) {
       return search;
     }
-    return pins.tiedData(task).stream()
+    return pins.pinnedData(task).stream()
         .flatMap(
             data ->
                 pins
                     .holder(data)
-                    .filter(node -> NodeStanding.losesTasks(state, node.id()))
+                    .filter(node -> NodeConditions.losesTasks(state, node.id()))
                     .map(node -> waitMessage(node, data))
                     .stream())
         .findFirst();
@@ -237,9 +240,9 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
   private String waitMessage(Node node, LocalData data) {
     return "it waits for %s on %s until that node is %s again. %s"
         .formatted(
-            data.shown(),
+            data.kindAndName(),
             node.displayName(),
-            NodeStanding.isLost(state, node.id()) ? "Ready" : "active",
+            NodeConditions.isLost(state, node.id()) ? "Ready" : "active",
             NodePins.howToMove(node, data, service.spec()));
   }
 }

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.NodePins;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.LocalData;
@@ -68,7 +68,7 @@ public record DataCopies(
         case UNKNOWN -> silent.put(node.id(), node.displayName() + " cannot read it");
         case MISSING, SPECIAL -> {}
       }
-      if ((reported.content() != Content.MISSING || !NodeStanding.losesTasks(state, node.id()))
+      if ((reported.content() != Content.MISSING || !NodeConditions.losesTasks(state, node.id()))
           && reported.content() != Content.UNKNOWN) {
         all.put(node.id(), reported);
         if (mustShare.test(node)) {
@@ -90,7 +90,7 @@ public record DataCopies(
             && state.nodes().stream()
                 .noneMatch(
                     node ->
-                        NodePins.has(node, data.key()) && NodeStanding.hasLeft(state, node.id()));
+                        NodePins.has(node, data.key()) && NodeConditions.hasLeft(state, node.id()));
     return new DataCopies(data, filled, empty, silent, shared, nowhere);
   }
 

@@ -8,7 +8,7 @@ import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
@@ -44,7 +44,7 @@ public final class DataHints implements Decider {
   }
 
   private static boolean mayHaveData(Service service) {
-    return !Place.isGlobal(service)
+    return !TaskSlot.isGlobal(service)
         && !service.dataPolicy().ignoresPins()
         && (service.policies().volumes().isPresent()
             || !DataClaims.mounted(service.spec(), 1).isEmpty());

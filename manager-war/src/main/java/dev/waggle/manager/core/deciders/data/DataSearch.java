@@ -12,7 +12,7 @@ import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Feature;
@@ -133,22 +133,23 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
     return state.nodes().stream()
         .filter(
             node ->
-                !NodeStanding.hasLeft(state, node.id())
+                !NodeConditions.hasLeft(state, node.id())
                     && (askAll || node.supports(Feature.LOCAL_DATA)))
         .toList();
   }
 
   /** Why the scheduler may not choose a node for the task's data yet. */
   public static Optional<String> whyWaits(ClusterState state, VolumePins pins, Task task) {
-    List<LocalData> unlocated = pins.withoutNode(pins.tiedData(task));
+    List<LocalData> unlocated = pins.withoutNode(pins.pinnedData(task));
     if (unlocated.isEmpty() || task.dataHint().isNew() || nodesOf(state).isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(task.dataHint().obstacle().orElse(UNDER_WAY + unlocated.get(0).shown()));
+    return Optional.of(
+        task.dataHint().obstacle().orElse(UNDER_WAY + unlocated.get(0).kindAndName()));
   }
 
   public static DataGroup groupOf(ClusterState state, VolumePins pins, Task task) {
-    return pins.claims().groupOf(new TaskData(state, task).service(), pins.tiedData(task));
+    return pins.claims().groupOf(new TaskData(state, task).service(), pins.pinnedData(task));
   }
 
   public static DataQuery queryFor(List<LocalData> data) {

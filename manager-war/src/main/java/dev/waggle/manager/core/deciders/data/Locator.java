@@ -4,7 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.DataGroup;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.VolumePins;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
@@ -79,7 +79,7 @@ public final class Locator {
             "%s share %s, and no node meets the placement constraints of all. Change them"
                 .formatted(
                     Words.names(group.services().stream().map(Service::name).toList()),
-                    sightings.get(0).data().shown()),
+                    sightings.get(0).data().kindAndName()),
             false));
   }
 
@@ -138,7 +138,7 @@ public final class Locator {
                 undecided(
                     names(state, candidates(first))
                         + " each have "
-                        + first.data().shown()
+                        + first.data().kindAndName()
                         + ". Name the node whose copy counts",
                     duplicated,
                     false));
@@ -154,7 +154,7 @@ public final class Locator {
                 undecided(
                     "%s may be on a node that cannot tell (%s)%s. It goes on when that node answers, or when you name the node for the data, which for new data may be any"
                         .formatted(
-                            first.data().shown(),
+                            first.data().kindAndName(),
                             Words.names(silentNodes(first)),
                             first.filled().isEmpty()
                                 ? ""
@@ -184,7 +184,7 @@ public final class Locator {
         sightings.stream().filter(seen -> !seen.filled().isEmpty()).toList();
     for (DataCopies seen : existing) {
       List<NodeId> candidates = candidates(seen);
-      String where = seen.data().shown() + " is on " + names(state, candidates);
+      String where = seen.data().kindAndName() + " is on " + names(state, candidates);
       String other = VolumePins.describe(nodes.get(0), pinnedData.orElse(existing.get(0).data()));
       nodes.removeIf(node -> !candidates.contains(node.id()));
       if (nodes.isEmpty()) {
@@ -208,7 +208,7 @@ public final class Locator {
     if (existing.isEmpty() && pinnedData.isEmpty()) {
       // The operator may have prepared an empty directory or volume with an owner or options.
       nodes.removeIf(
-          node -> !allowed.contains(node.id()) || NodeStanding.losesTasks(state, node.id()));
+          node -> !allowed.contains(node.id()) || NodeConditions.losesTasks(state, node.id()));
       if (nodes.stream().map(this::dataOn).distinct().count() <= 1) {
         return new Location.Nowhere();
       }
@@ -235,7 +235,8 @@ public final class Locator {
         return new Location.Undecided(
             ReportLimits.text(
                 "no suitable node has %s (%s: %s)"
-                    .formatted(dataOn(best).get(0).shown(), best.displayName(), refused.get(0))),
+                    .formatted(
+                        dataOn(best).get(0).kindAndName(), best.displayName(), refused.get(0))),
             true);
       }
     }

@@ -45,11 +45,11 @@ record SearchAhead(Task old, Service service, DataGroup group, List<LocalData> u
   }
 
   private static Optional<SearchAhead> of(VolumePins pins, Service service, Task old) {
-    List<LocalData> tied = pins.tiedData(service, old.slot());
-    if (pins.withoutNode(tied).isEmpty()) {
+    List<LocalData> pinned = pins.pinnedData(service, old.slot());
+    if (pins.withoutNode(pinned).isEmpty()) {
       return Optional.empty();
     }
-    DataGroup group = pins.claims().groupOf(Optional.of(service), tied);
+    DataGroup group = pins.claims().groupOf(Optional.of(service), pinned);
     return Optional.of(new SearchAhead(old, service, group, pins.withoutNode(group.data())));
   }
 

@@ -5,7 +5,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.data.LostData;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.VolumePins;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.LeftData;
@@ -27,7 +27,7 @@ import java.util.Optional;
 record Takeover(Draft draft, Instant now, VolumePins pins, NodeId successor, FormerNode former) {
   /** Whether the node's machine may have joined as another node. */
   static boolean isLost(Node node) {
-    return node.status().state() == NodeState.DOWN || NodeStanding.mustRejoin(node);
+    return node.status().state() == NodeState.DOWN || NodeConditions.mustRejoin(node);
   }
 
   static void apply(Draft draft, Instant now, DataQuery query, Inventory inventory) {
@@ -37,7 +37,7 @@ record Takeover(Draft draft, Instant now, VolumePins pins, NodeId successor, For
             (id, report) -> {
               for (FormerNode former : report.formerNodes()) {
                 Map<String, PinNote> notes = notesOf(draft.state(), former.id());
-                if (!notes.isEmpty() && !NodeStanding.isLost(draft.state(), id)) {
+                if (!notes.isEmpty() && !NodeConditions.isLost(draft.state(), id)) {
                   new Takeover(draft, now, VolumePins.of(draft.state()), id, former)
                       .takeAll(query, notes);
                 }

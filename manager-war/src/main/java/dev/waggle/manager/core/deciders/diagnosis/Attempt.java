@@ -6,7 +6,7 @@ import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -166,7 +166,7 @@ public record Attempt(Task task, Phase phase, List<Task> earlier, Optional<Failu
   }
 
   public static boolean isLost(ClusterState state, Task task) {
-    return task.nodeId().filter(node -> NodeStanding.isLost(state, node)).isPresent();
+    return task.nodeId().filter(node -> NodeConditions.isLost(state, node)).isPresent();
   }
 
   /** Whether the task replaces one that is being moved to another node. */

@@ -3,8 +3,8 @@ package dev.waggle.manager.core.deciders.diagnosis;
 import dev.waggle.manager.core.deciders.orchestrator.UpdatableSlots;
 import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.NodeConditions;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.ServiceMode;
@@ -23,7 +23,7 @@ public final class Replicas {
   private final Service service;
   private final List<Attempt> attempts = new ArrayList<>();
   private final Map<Attempt.Phase, List<Attempt>> byPhase = new EnumMap<>(Attempt.Phase.class);
-  private final Set<Place> runningIn = new HashSet<>();
+  private final Set<TaskSlot> runningIn = new HashSet<>();
   private final Optional<Failing> failing;
   private final long wanted;
 
@@ -32,10 +32,10 @@ public final class Replicas {
    */
   Replicas(ClusterState state, Service service, boolean isBlocked) {
     this.service = service;
-    Memo<Set<Place>> liveSlots =
+    Memo<Set<TaskSlot>> liveSlots =
         new Memo<>(() -> UpdatableSlots.of(state, service, state.clusterMillis()).keySet());
-    long places = 0;
-    for (var slot : Place.group(service, state.tasksOf(service.id())).entrySet()) {
+    long taskSlots = 0;
+    for (var slot : TaskSlot.group(service, state.tasksOf(service.id())).entrySet()) {
       boolean counted = false;
       for (Attempt attempt :
           Attempt.ofSlot(
@@ -51,9 +51,9 @@ public final class Replicas {
           runningIn.add(slot.getKey());
         }
       }
-      places += counted ? 1 : 0;
+      taskSlots += counted ? 1 : 0;
     }
-    this.wanted = wanted(service, places);
+    this.wanted = wanted(service, taskSlots);
     this.failing =
         Failing.of(
             attempts.stream()
@@ -64,17 +64,17 @@ public final class Replicas {
   }
 
   /** Whether a slot without a wanted task still counts, by the orchestrators' own rule. */
-  private boolean isNeeded(ClusterState state, Place place, Memo<Set<Place>> liveSlots) {
+  private boolean isNeeded(ClusterState state, TaskSlot taskSlot, Memo<Set<TaskSlot>> liveSlots) {
     return service.spec().isJob()
-        ? place.node().filter(node -> NodeStanding.losesTasks(state, node)).isEmpty()
-        : liveSlots.get().contains(place);
+        ? taskSlot.node().filter(node -> NodeConditions.losesTasks(state, node)).isEmpty()
+        : liveSlots.get().contains(taskSlot);
   }
 
-  private static long wanted(Service service, long places) {
+  private static long wanted(Service service, long taskSlots) {
     if (service.spec().modeOrDefault() instanceof ServiceMode.ReplicatedJob job) {
       return job.totalCompletionsOrDefault();
     }
-    return service.spec().isReplicated() ? service.spec().replicas() : places;
+    return service.spec().isReplicated() ? service.spec().replicas() : taskSlots;
   }
 
   /** Returns all tasks of the service by slot, newest first within each. */
@@ -92,7 +92,7 @@ public final class Replicas {
   }
 
   public boolean runsInSlotOf(Task task) {
-    return runningIn.contains(Place.of(service, task));
+    return runningIn.contains(TaskSlot.of(service, task));
   }
 
   /** Returns the desired number of running tasks or, for a job, of completions. */

@@ -11,8 +11,8 @@ import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateRetry;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.NodeConditions;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -47,7 +47,7 @@ public final class SpecSlots {
   SpecSlots(ClusterState state, Service service) {
     this.state = state;
     this.service = service;
-    boolean isGlobal = Place.isGlobal(service);
+    boolean isGlobal = TaskSlot.isGlobal(service);
     Set<NodeId> eligible =
         isGlobal ? Set.copyOf(JobProgress.eligibleNodes(state, service)) : Set.of();
     this.wanted = isGlobal ? eligible.size() : service.spec().modeOrDefault().wantedTasks();
@@ -69,7 +69,7 @@ public final class SpecSlots {
 
   /** Returns each slot's tasks with the current spec, oldest first. */
   private Collection<List<Task>> tasksBySlot(Set<NodeId> eligible) {
-    return Place.group(
+    return TaskSlot.group(
             service,
             state.tasksOf(service.id()).stream()
                 .filter(
@@ -80,7 +80,7 @@ public final class SpecSlots {
                     task -> service.spec().isJob() || !TaskStaleness.isDirty(state, service, task))
                 .filter(
                     task ->
-                        !Place.isGlobal(service)
+                        !TaskSlot.isGlobal(service)
                             || task.nodeId().filter(eligible::contains).isPresent())
                 .sorted(BY_AGE)
                 .toList())
@@ -162,7 +162,8 @@ public final class SpecSlots {
    */
   Optional<String> stepOnNode() {
     return state.tasksOf(service.id()).stream()
-        .filter(task -> task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent())
+        .filter(
+            task -> task.nodeId().filter(node -> !NodeConditions.isLost(state, node)).isPresent())
         .filter(task -> !step(task).isEmpty())
         .min(Comparator.comparing(Task::state).thenComparing(Task::id))
         .flatMap(

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.diagnosis;
 
-import dev.waggle.manager.core.deciders.update.SpecProof;
+import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.deciders.update.UpdateLimit;
 import dev.waggle.manager.core.deciders.update.WaitMessage;
 import dev.waggle.manager.core.state.ClusterState;
@@ -45,7 +45,7 @@ record Waits(Diagnosis diagnosis, ClusterState state, Service service) {
     if (!diagnosis.hasPendingSpec() && !diagnosis.isUpdating()) {
       return Optional.empty();
     }
-    Optional<String> text = SpecProof.waitReason(state, service);
+    Optional<String> text = EarlyCheckRule.waitReason(state, service);
     Optional<String> progress = diagnosis.isUpdating() ? text : Optional.empty();
     return text.map(why -> ofUpdate(why).withProgressText(progress));
   }

@@ -4,7 +4,7 @@ import dev.waggle.manager.core.deciders.schedule.StoredImageFilter;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.NodeNames;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.image.StoredImageName;
@@ -45,7 +45,7 @@ public final class ImageAdmission {
     for (Node node : state.nodes()) {
       Optional<String> why = StoredImageFilter.refusal(state, node, spec.taskTemplateOrEmpty());
       if (why.isPresent()
-          && !NodeStanding.losesTasks(state, node.id())
+          && !NodeConditions.losesTasks(state, node.id())
           && meetsConstraints(node, spec)) {
         excluded.computeIfAbsent(why.get(), first -> new ArrayList<>()).add(node);
       }

@@ -55,7 +55,7 @@ public final class IngressExtensions {
   /** Adds an extension network. The allocator assigns its subnet. */
   public static Command<Extension> enlarge(Enlargement request) {
     return (draft, context) -> {
-      Optional<Network> primary = draft.state().holdings().ingress();
+      Optional<Network> primary = draft.state().allocations().ingress();
       if (primary.isEmpty()) {
         return Verdict.refused(
             Rejection.failedPrecondition(
@@ -67,7 +67,7 @@ public final class IngressExtensions {
       List<Network> unallocated =
           draft
               .state()
-              .holdings()
+              .allocations()
               .ingressNetworks()
               .filter(network -> Overlay.isExtension(network) && network.driverState().isEmpty())
               .toList();
@@ -91,17 +91,17 @@ public final class IngressExtensions {
   /** Whether ingress may grow automatically now. Never if the user chose its subnet. */
   public static boolean mayGrow(ClusterState state) {
     return state
-            .holdings()
+            .allocations()
             .ingress()
             .filter(primary -> NetworkSpecs.subnet(primary.spec().ipamOptions()).isEmpty())
             .isPresent()
-        && state.holdings().ingressNetworks().allMatch(one -> one.driverState().isPresent())
+        && state.allocations().ingressNetworks().allMatch(one -> one.driverState().isPresent())
         && refusal(state).isEmpty();
   }
 
   /** Adds an extension for the allocator. If that fails, waiting tasks show {@link #ADVICE}. */
   public static void grow(Draft draft, DecisionContext context) {
-    Network primary = draft.state().holdings().ingress().orElseThrow();
+    Network primary = draft.state().allocations().ingress().orElseThrow();
     if (Features.tryEnable(draft, context, FEATURE)) {
       NewNetworks.add(draft, spec(draft.state(), primary, Optional.empty()), context);
     }
@@ -120,7 +120,7 @@ public final class IngressExtensions {
                   + " needs a version that supports it on every node: upgrade or remove "
                   + ReportLimits.text(String.join(", ", outdatedNodes))));
     }
-    return state.holdings().ingressNetworks().count() > MAX_EXTENSIONS
+    return state.allocations().ingressNetworks().count() > MAX_EXTENSIONS
         ? Optional.of(
             Rejection.failedPrecondition(
                 "ingress has at most "

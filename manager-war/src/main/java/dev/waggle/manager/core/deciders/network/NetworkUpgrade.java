@@ -31,9 +31,9 @@ public final class NetworkUpgrade {
             .anyMatch(node -> node.mayLead() && !supportsNetworks.test(node.id()))) {
       return;
     }
-    if (state.holdings().ingress().isEmpty()) {
+    if (state.allocations().ingress().isEmpty()) {
       draft.put(PredefinedNetworks.ingress(context));
-    } else if (draft.base().holdings().ingress().isPresent()) {
+    } else if (draft.base().allocations().ingress().isPresent()) {
       Cluster cluster = state.cluster().orElseThrow();
       draft.put(cluster.withBookkeeping(cluster.bookkeeping().withFormat(Features.BASE_FORMAT)));
       draft.requestFullCheck();

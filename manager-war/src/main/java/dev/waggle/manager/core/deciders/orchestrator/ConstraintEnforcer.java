@@ -6,10 +6,10 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.DirtyPlaces;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.DirtySlots;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.NodeId;
@@ -67,7 +67,7 @@ public final class ConstraintEnforcer implements Decider {
     }
     draft.dirtyServices().stream()
         .filter(hasRequirements)
-        .forEach(id -> enforceConstraints(draft, context, DirtyPlaces.tasks(draft, id)));
+        .forEach(id -> enforceConstraints(draft, context, DirtySlots.tasks(draft, id)));
   }
 
   /** Whether a spec of the service has constraints, reservations or run options to enforce. */
@@ -102,7 +102,7 @@ public final class ConstraintEnforcer implements Decider {
             .map(
                 why ->
                     isGlobal(state, task)
-                        ? TaskStamps.desired(task, TaskState.SHUTDOWN, context)
+                        ? TaskTransitions.desired(task, TaskState.SHUTDOWN, context)
                         : evicted(task, why, context))
             .ifPresent(draft::put);
       }
@@ -110,7 +110,7 @@ public final class ConstraintEnforcer implements Decider {
   }
 
   private static boolean isGlobal(ClusterState state, Task task) {
-    return task.serviceId().flatMap(state.services()::get).filter(Place::isGlobal).isPresent();
+    return task.serviceId().flatMap(state.services()::get).filter(TaskSlot::isGlobal).isPresent();
   }
 
   private static Optional<Node> activeNode(ClusterState state, NodeId id) {
@@ -211,7 +211,7 @@ public final class ConstraintEnforcer implements Decider {
   }
 
   private static Task evicted(Task task, String why, DecisionContext context) {
-    return TaskStamps.observed(
+    return TaskTransitions.observed(
         task,
         task.status()
             .withState(TaskState.REJECTED)

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.orchestrator;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.constraint.Constraint;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
@@ -56,7 +56,7 @@ final class EligibleNodes {
     if (node.isEmpty()) {
       return Eligibility.REMOVED;
     }
-    if (NodeStanding.losesTasks(state, id)) {
+    if (NodeConditions.losesTasks(state, id)) {
       return Eligibility.INELIGIBLE;
     }
     boolean fits =

@@ -6,10 +6,10 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.DirtyPlaces;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.DirtySlots;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
@@ -42,7 +42,7 @@ public final class GlobalOrchestrator implements Decider {
     if (!nodes.isEmpty()) {
       List<Service> others =
           draft.state().services().stream()
-              .filter(service -> Place.isGlobal(service) && !changed.contains(service.id()))
+              .filter(service -> TaskSlot.isGlobal(service) && !changed.contains(service.id()))
               .toList();
       if (!others.isEmpty()) {
         nodes.forEach(node -> reconcile(draft, context, others, node));
@@ -51,27 +51,28 @@ public final class GlobalOrchestrator implements Decider {
   }
 
   private static Optional<Service> globalService(ClusterState state, ServiceId id) {
-    return state.services().get(id).filter(Place::isGlobal);
+    return state.services().get(id).filter(TaskSlot::isGlobal);
   }
 
   /** Gives one global service a task on the nodes where it belongs. */
   public void reconcile(Draft draft, DecisionContext context, Service service) {
     ClusterState state = draft.state();
     EligibleNodes eligible = EligibleNodes.of(state, service);
-    Map<Place, List<Task>> places = DirtyPlaces.of(draft, service);
+    Map<TaskSlot, List<Task>> taskSlots = DirtySlots.of(draft, service);
     if (draft.allSlotsDirty(service.id())) {
-      state.nodes().keys().forEach(node -> places.putIfAbsent(Place.onNode(node), List.of()));
+      state.nodes().keys().forEach(node -> taskSlots.putIfAbsent(TaskSlot.onNode(node), List.of()));
     } else {
       draft
           .changedNodes()
           .forEach(
               node ->
-                  places.computeIfAbsent(
-                      Place.onNode(node), place -> place.tasks(state, service.id())));
+                  taskSlots.computeIfAbsent(
+                      TaskSlot.onNode(node), taskSlot -> taskSlot.tasks(state, service.id())));
     }
-    places.forEach(
-        (place, tasks) ->
-            reconcileNode(draft, context, service, eligible, place, NodePlace.of(service, tasks)));
+    taskSlots.forEach(
+        (taskSlot, tasks) ->
+            reconcileNode(
+                draft, context, service, eligible, taskSlot, NodeSlot.of(service, tasks)));
   }
 
   private void reconcile(
@@ -89,8 +90,8 @@ public final class GlobalOrchestrator implements Decider {
           context,
           service,
           EligibleNodes.of(state, service),
-          Place.onNode(node),
-          NodePlace.of(service, tasks));
+          TaskSlot.onNode(node),
+          NodeSlot.of(service, tasks));
     }
   }
 
@@ -99,8 +100,8 @@ public final class GlobalOrchestrator implements Decider {
       DecisionContext context,
       Service service,
       EligibleNodes eligible,
-      Place place,
-      NodePlace nodeTasks) {
+      TaskSlot taskSlot,
+      NodeSlot nodeTasks) {
     if (service.cron().isPresent()) {
       nodeTasks
           .ofEarlierRuns()
@@ -108,12 +109,12 @@ public final class GlobalOrchestrator implements Decider {
     } else {
       nodeTasks.ofEarlierRuns().stream()
           .filter(task -> !Migrations.mayFinish(draft.state(), service, task))
-          .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.REMOVE, context)));
+          .forEach(task -> draft.put(TaskTransitions.desired(task, TaskState.REMOVE, context)));
     }
     if (nodeTasks.attempts().stream().anyMatch(DesiredState::isJobDone)) {
       setDesired(draft, context, unfinished(nodeTasks), TaskState.SHUTDOWN);
     }
-    Eligibility eligibility = place.node().map(eligible::at).orElse(Eligibility.REMOVED);
+    Eligibility eligibility = taskSlot.node().map(eligible::at).orElse(Eligibility.REMOVED);
     if (eligibility == Eligibility.PAUSED_INELIGIBLE) {
       eligibility = draft.hasChanged(service) ? Eligibility.INELIGIBLE : Eligibility.PAUSED;
     }
@@ -122,29 +123,34 @@ public final class GlobalOrchestrator implements Decider {
       case INELIGIBLE -> setDesired(draft, context, unfinished(nodeTasks), TaskState.SHUTDOWN);
       case PAUSED, PAUSED_INELIGIBLE ->
           setDesired(draft, context, failed(nodeTasks), TaskState.SHUTDOWN);
-      case ELIGIBLE -> ensureTask(draft, context, service, place, nodeTasks.reload(draft.state()));
+      case ELIGIBLE ->
+          ensureTask(draft, context, service, taskSlot, nodeTasks.reload(draft.state()));
     }
   }
 
   private static void setDesired(
       Draft draft, DecisionContext context, Collection<Task> tasks, TaskState desired) {
-    tasks.forEach(task -> draft.put(TaskStamps.desired(task, desired, context)));
+    tasks.forEach(task -> draft.put(TaskTransitions.desired(task, desired, context)));
   }
 
-  private static List<Task> unfinished(NodePlace nodeTasks) {
+  private static List<Task> unfinished(NodeSlot nodeTasks) {
     return nodeTasks.wanted().stream().filter(task -> !DesiredState.isJobDone(task)).toList();
   }
 
-  private static List<Task> failed(NodePlace nodeTasks) {
+  private static List<Task> failed(NodeSlot nodeTasks) {
     return unfinished(nodeTasks).stream().filter(task -> task.state().isTerminal()).toList();
   }
 
   private void ensureTask(
-      Draft draft, DecisionContext context, Service service, Place place, NodePlace nodeTasks) {
+      Draft draft,
+      DecisionContext context,
+      Service service,
+      TaskSlot taskSlot,
+      NodeSlot nodeTasks) {
     ClusterState state = draft.state();
     long now = context.clusterMillis();
     if (nodeTasks.occupants(state, service, rule, now).isEmpty()) {
-      replacement.fill(draft, context, service, place, nodeTasks.all());
+      replacement.fill(draft, context, service, taskSlot, nodeTasks.all());
       return;
     }
     for (Task task : nodeTasks.wanted()) {

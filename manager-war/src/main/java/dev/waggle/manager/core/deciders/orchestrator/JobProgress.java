@@ -3,7 +3,7 @@ package dev.waggle.manager.core.deciders.orchestrator;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
@@ -31,38 +31,39 @@ public record JobProgress(boolean isOver, long completed, Optional<Task> failed)
         state.tasksOf(job.id()).stream()
             .filter(task -> DesiredState.isOfThisRun(job, task))
             .toList();
-    Map<Place, List<Task>> places = Place.group(job, tasks);
+    Map<TaskSlot, List<Task>> taskSlots = TaskSlot.group(job, tasks);
     List<Task> unfinished =
-        places.values().stream()
+        taskSlots.values().stream()
             .filter(attempts -> attempts.stream().noneMatch(DesiredState::isJobDone))
             .map(attempts -> SlotView.oldestFirst(attempts).get(attempts.size() - 1))
             .toList();
-    Stream<Place> toFill =
+    Stream<TaskSlot> toFill =
         job.spec().modeOrDefault() instanceof ServiceMode.ReplicatedJob mode
             ? JobSlots.of(state, tasks, RULE, nowMillis).slotsToStart(mode).stream()
-                .map(Place::inSlot)
+                .map(TaskSlot::inSlot)
             : eligibleNodes(state, job).stream()
-                .map(Place::onNode)
+                .map(TaskSlot::onNode)
                 .filter(
-                    place ->
-                        NodePlace.of(job, places.getOrDefault(place, List.of()))
+                    taskSlot ->
+                        NodeSlot.of(job, taskSlots.getOrDefault(taskSlot, List.of()))
                             .occupants(state, job, RULE, nowMillis)
                             .isEmpty());
     boolean isOver =
         unfinished.stream().noneMatch(DesiredState::isWanted)
-            && toFill.noneMatch(place -> mayGetTask(job, place));
+            && toFill.noneMatch(taskSlot -> mayGetTask(job, taskSlot));
     // A node that was drained or lost leaves a global run, and does not fail it.
     return new JobProgress(
         isOver,
-        places.size() - unfinished.size(),
+        taskSlots.size() - unfinished.size(),
         unfinished.stream()
-            .filter(task -> isOver && (!Place.isGlobal(job) || RestartRule.hasEndedByItself(task)))
+            .filter(
+                task -> isOver && (!TaskSlot.isGlobal(job) || RestartRule.hasEndedByItself(task)))
             .findFirst());
   }
 
   /** Whether fewer tasks completed than the job requires. A global job requires at least one. */
   public boolean lacksCompletions(Service job) {
-    return completed < (Place.isGlobal(job) ? 1 : job.spec().modeOrDefault().wantedTasks());
+    return completed < (TaskSlot.isGlobal(job) ? 1 : job.spec().modeOrDefault().wantedTasks());
   }
 
   /** The wanted tasks of the current run that have not completed. */
@@ -106,7 +107,7 @@ public record JobProgress(boolean isOver, long completed, Optional<Task> failed)
   }
 
   /** A cron job gets tasks only during a run, and only on the nodes of that run. */
-  static boolean mayGetTask(Service service, Place place) {
+  static boolean mayGetTask(Service service, TaskSlot taskSlot) {
     return !service.isRunClosed()
         && service.runFailure().isEmpty()
         && service
@@ -117,7 +118,7 @@ public record JobProgress(boolean isOver, long completed, Optional<Task> failed)
                         .filter(
                             run ->
                                 !run.restored()
-                                    && place.node().map(run.nodes()::contains).orElse(true))
+                                    && taskSlot.node().map(run.nodes()::contains).orElse(true))
                         .isPresent())
             .orElse(true);
   }

@@ -6,7 +6,7 @@ import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
@@ -52,7 +52,7 @@ public final class MoveFence implements Decider {
                 .findFirst()
                 .map(MovingData::waitText);
         if (wait.isPresent()) {
-          TaskStamps.setStatus(
+          TaskTransitions.setStatus(
               draft,
               context,
               task,
@@ -91,7 +91,7 @@ public final class MoveFence implements Decider {
       // Only a new task waits for its dependencies, which may have been stopped, too.
       replacement.replaceUnstarted(draft, context, service, task);
     } else {
-      TaskStamps.setStatus(
+      TaskTransitions.setStatus(
           draft, context, task, task.status().withMessage(Allocator.ALLOCATED).withoutErr());
     }
   }

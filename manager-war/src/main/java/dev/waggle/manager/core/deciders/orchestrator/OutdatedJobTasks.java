@@ -5,10 +5,10 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.DirtyPlaces;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.DirtySlots;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
@@ -38,17 +38,17 @@ public final class OutdatedJobTasks implements Decider {
     ClusterState state = draft.state();
     Service live = TaskFactory.effective(job);
     List<Task> outdated =
-        DirtyPlaces.tasks(draft, job.id()).stream()
+        DirtySlots.tasks(draft, job.id()).stream()
             .filter(task -> DesiredState.isOfThisRun(job, task) && DesiredState.isWanted(task))
             .filter(
                 task ->
                     isOutdated(state, live, task)
-                        && JobProgress.mayGetTask(job, Place.of(job, task)))
+                        && JobProgress.mayGetTask(job, TaskSlot.of(job, task)))
             .toList();
-    if (!Place.isGlobal(job)) {
+    if (!TaskSlot.isGlobal(job)) {
       outdated.forEach(task -> replacement.replaceUnstarted(draft, context, job, task));
     } else if (!outdated.isEmpty()) {
-      outdated.forEach(task -> draft.put(TaskStamps.desired(task, TaskState.REMOVE, context)));
+      outdated.forEach(task -> draft.put(TaskTransitions.desired(task, TaskState.REMOVE, context)));
       // The new spec may name other nodes. The orchestrator gives them their tasks.
       List<NodeId> nodes = JobProgress.eligibleNodes(state, job);
       job.cron()

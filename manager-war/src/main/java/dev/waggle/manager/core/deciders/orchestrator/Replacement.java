@@ -8,12 +8,12 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.data.Eviction;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.object.service.MonitorPeriod;
 import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
@@ -72,7 +72,7 @@ final class Replacement {
 
   /** Replaces a task that has not failed. The restart policy does not apply or count it. */
   void handOver(Draft draft, DecisionContext context, Service service, Task old) {
-    List<Task> slot = Place.of(service, old).tasks(draft.state(), service.id());
+    List<Task> slot = TaskSlot.of(service, old).tasks(draft.state(), service.id());
     // The task that a rebalance or drain would have replaced keeps the slot.
     boolean isSpare =
         old.openMove().isPresent() && slot.stream().filter(DesiredState::isWanted).count() > 1;
@@ -91,10 +91,10 @@ final class Replacement {
       return; // a retry that was stopped for the other task of its slot
     }
     long now = context.clusterMillis();
-    Task stopped = TaskStamps.desired(old, TaskState.SHUTDOWN, context);
+    Task stopped = TaskTransitions.desired(old, TaskState.SHUTDOWN, context);
     draft.put(stopped);
-    Place place = Place.of(service, old);
-    if (!JobProgress.mayGetTask(service, place) || !restarts) {
+    TaskSlot taskSlot = TaskSlot.of(service, old);
+    if (!JobProgress.mayGetTask(service, taskSlot) || !restarts) {
       return;
     }
     ServingRelease serving = new ServingRelease(draft.state(), service);
@@ -113,7 +113,7 @@ final class Replacement {
 
     Task created =
         factory.orderAfter(
-            slotAfterStop, factory.create(draft, context, release, place, TaskState.READY));
+            slotAfterStop, factory.create(draft, context, release, taskSlot, TaskState.READY));
     // A new spec may fix the crash, so it resets the failure count.
     Optional<Failures> failures =
         CrashLoop.failuresAfter(
@@ -128,7 +128,7 @@ final class Replacement {
     Task.Bookkeeping inheritedState =
         created
             .bookkeeping()
-            .withTrial(inheritedTrial(old))
+            .withMonitorPeriod(inheritedMonitorPeriod(old))
             .withFailures(failures)
             .withHandover(isFree ? Optional.of(true) : Optional.empty());
     draft.put(condition.applyTo(created.withBookkeeping(inheritedState)));
@@ -136,15 +136,15 @@ final class Replacement {
 
   /** Replaces a task that could not start. The restart policy does not apply or count it. */
   void replaceUnstarted(Draft draft, DecisionContext context, Service service, Task old) {
-    draft.put(TaskStamps.desired(old, TaskState.REMOVE, context));
-    List<Task> slot = Place.of(service, old).tasks(draft.state(), service.id());
+    draft.put(TaskTransitions.desired(old, TaskState.REMOVE, context));
+    List<Task> slot = TaskSlot.of(service, old).tasks(draft.state(), service.id());
     if (!hasNewerTask(old, slot)) {
       Service release = new ServingRelease(draft.state(), service).after(old);
-      Task next = newTask(draft, context, release, Place.of(service, old), slot);
+      Task next = newTask(draft, context, release, TaskSlot.of(service, old), slot);
       draft.put(
           next.withBookkeeping(
               next.bookkeeping()
-                  .withTrial(inheritedTrial(old))
+                  .withMonitorPeriod(inheritedMonitorPeriod(old))
                   .withFailures(old.bookkeeping().failures())
                   .withHandover(old.bookkeeping().handover())));
     }
@@ -152,10 +152,14 @@ final class Replacement {
 
   /** Creates a task for a slot or node that has no active task. */
   void fill(
-      Draft draft, DecisionContext context, Service service, Place place, List<Task> earlier) {
-    if (JobProgress.mayGetTask(service, place)) {
-      Service release = new ServingRelease(draft.state(), service).forEmpty(place, earlier);
-      draft.put(newTask(draft, context, release, place, earlier));
+      Draft draft,
+      DecisionContext context,
+      Service service,
+      TaskSlot taskSlot,
+      List<Task> earlier) {
+    if (JobProgress.mayGetTask(service, taskSlot)) {
+      Service release = new ServingRelease(draft.state(), service).forEmpty(taskSlot, earlier);
+      draft.put(newTask(draft, context, release, taskSlot, earlier));
     }
   }
 
@@ -166,25 +170,29 @@ final class Replacement {
    * @param earlier the existing tasks of that slot or node
    */
   Task newTask(
-      Draft draft, DecisionContext context, Service service, Place place, List<Task> earlier) {
+      Draft draft,
+      DecisionContext context,
+      Service service,
+      TaskSlot taskSlot,
+      List<Task> earlier) {
     if (service.isOneOff()) {
       // It has no start time: its client starts it, after attaching to the container.
       return factory.orderAfter(
-          earlier, factory.create(draft, context, service, place, TaskState.READY));
+          earlier, factory.create(draft, context, service, taskSlot, TaskState.READY));
     }
     StartCondition condition = rule.newTaskIn(draft.state(), earlier, context.clusterMillis());
     boolean waits = !condition.isMet(context.clusterMillis());
     TaskState desired = waits ? TaskState.READY : DesiredState.of(service);
     Task created =
-        factory.orderAfter(earlier, factory.create(draft, context, service, place, desired));
+        factory.orderAfter(earlier, factory.create(draft, context, service, taskSlot, desired));
     return waits ? condition.applyTo(created) : created;
   }
 
   /** Passes an update's pending monitoring on to the new task, unless the old ended by itself. */
-  private static Optional<Trial> inheritedTrial(Task old) {
+  private static Optional<MonitorPeriod> inheritedMonitorPeriod(Task old) {
     return old.state().isTerminal() && !RestartRule.wasEvicted(old)
         ? Optional.empty()
-        : old.bookkeeping().trial().filter(Trial::isPending);
+        : old.bookkeeping().monitorPeriod().filter(MonitorPeriod::isPending);
   }
 
   private static boolean hasNewerTask(Task task, List<Task> slot) {

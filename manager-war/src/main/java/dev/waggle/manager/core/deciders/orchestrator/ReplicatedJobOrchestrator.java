@@ -5,10 +5,10 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.DirtyPlaces;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.DirtySlots;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -54,7 +54,7 @@ public final class ReplicatedJobOrchestrator implements Decider {
     if (!(service.spec().modeOrDefault() instanceof ServiceMode.ReplicatedJob)) {
       return;
     }
-    Collection<Task> tasks = DirtyPlaces.tasks(draft, service.id());
+    Collection<Task> tasks = DirtySlots.tasks(draft, service.id());
     tasks.stream()
         .filter(task -> !DesiredState.isOfThisRun(service, task))
         .filter(task -> !Migrations.mayFinish(draft.state(), service, task))
@@ -70,15 +70,15 @@ public final class ReplicatedJobOrchestrator implements Decider {
                 DesiredState.isWanted(task)
                     && !DesiredState.isJobDone(task)
                     && completedSlots.contains(task.slot()))
-        .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context)));
+        .forEach(task -> draft.put(TaskTransitions.desired(task, TaskState.SHUTDOWN, context)));
   }
 
   /** Removes an unfinished task of an earlier run. An ended one stays, but is not restarted. */
   static void cancelEarlierRunTask(Draft draft, DecisionContext context, Task task) {
     if (!task.state().isTerminal()) {
-      draft.put(TaskStamps.desired(task, TaskState.REMOVE, context));
+      draft.put(TaskTransitions.desired(task, TaskState.REMOVE, context));
     } else if (DesiredState.isWanted(task) && !DesiredState.isJobDone(task)) {
-      draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context));
+      draft.put(TaskTransitions.desired(task, TaskState.SHUTDOWN, context));
     }
   }
 
@@ -94,8 +94,8 @@ public final class ReplicatedJobOrchestrator implements Decider {
 
     for (long slot :
         JobSlots.of(state, ofThisRun, rule, context.clusterMillis()).slotsToStart(job)) {
-      Place place = Place.inSlot(slot);
-      replacement.fill(draft, context, service, place, place.tasks(state, service.id()));
+      TaskSlot taskSlot = TaskSlot.inSlot(slot);
+      replacement.fill(draft, context, service, taskSlot, taskSlot.tasks(state, service.id()));
     }
   }
 }

@@ -7,9 +7,9 @@ import dev.waggle.manager.core.state.ServiceTasks;
 import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
-import dev.waggle.manager.core.state.slot.DirtyPlaces;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
+import dev.waggle.manager.core.state.slot.DirtySlots;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -41,7 +41,7 @@ public final class ReplicatedOrchestrator implements Decider {
     for (ServiceId id : draft.dirtyServices()) {
       Optional<Service> service = draft.state().services().get(id);
       if (service.isEmpty()) {
-        remove(draft, context, DirtyPlaces.tasks(draft, id));
+        remove(draft, context, DirtySlots.tasks(draft, id));
       } else if (service.get().spec().isReplicated() && !hasAllReplicas(draft, service.get())) {
         reconcile(draft, context, service.get());
       }
@@ -59,7 +59,7 @@ public final class ReplicatedOrchestrator implements Decider {
   /** Gives one replicated service the slots that its spec asks for. */
   public void reconcile(Draft draft, DecisionContext context, Service service) {
     if (Stopped.is(service.spec())) {
-      TaskStamps.shutDownAll(draft, service.id(), context);
+      TaskTransitions.shutDownAll(draft, service.id(), context);
       return;
     }
     ServiceSlots slots = ServiceSlots.of(draft.state(), service, rule, context.clusterMillis());
@@ -70,14 +70,14 @@ public final class ReplicatedOrchestrator implements Decider {
     Service release =
         refilled.isEmpty()
             ? service
-            : new ServingRelease(draft.state(), service).forEmpty(Place.inSlot(1), List.of());
+            : new ServingRelease(draft.state(), service).forEmpty(TaskSlot.inSlot(1), List.of());
     refilled.stream()
         .limit(draft.isBacklogged() ? MAX_WHEN_BUSY : refilled.size())
         .forEach(
             slot ->
                 draft.put(
                     replacement.newTask(
-                        draft, context, release, Place.inSlot(slot), slots.tasksIn(slot))));
+                        draft, context, release, TaskSlot.inSlot(slot), slots.tasksIn(slot))));
     // A slot that starts anew owns no data, but its history would say so: see DataOwners.
     refilled.stream()
         .flatMap(slot -> slots.tasksIn(slot).stream())
@@ -114,6 +114,6 @@ public final class ReplicatedOrchestrator implements Decider {
   }
 
   private static void remove(Draft draft, DecisionContext context, Collection<Task> tasks) {
-    tasks.forEach(task -> draft.put(TaskStamps.desired(task, TaskState.REMOVE, context)));
+    tasks.forEach(task -> draft.put(TaskTransitions.desired(task, TaskState.REMOVE, context)));
   }
 }

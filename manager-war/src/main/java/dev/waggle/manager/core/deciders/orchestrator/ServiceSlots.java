@@ -86,7 +86,7 @@ record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> ended
   private static boolean staysEnded(
       ClusterState state, Service service, SlotView slot, RestartRule rule, long nowMillis) {
     return slot.newest().desiredState() != TaskState.REMOVE
-        && !NodePlace.needsRollbackTask(service, slot.newest())
+        && !NodeSlot.needsRollbackTask(service, slot.newest())
         && !rule.mayRestart(state, slot.newest(), slot.attempts(), nowMillis);
   }
 }

@@ -5,11 +5,11 @@ import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.manager.core.state.lookup.UsedPayloads;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -39,8 +39,8 @@ public record ServingRelease(ClusterState state, Service service) {
   }
 
   /** Returns the service to create a task from in a slot or on a node that has none. */
-  Service forEmpty(Place place, List<Task> earlier) {
-    return place
+  Service forEmpty(TaskSlot taskSlot, List<Task> earlier) {
+    return taskSlot
         .node()
         .flatMap(any -> lastToServe(earlier))
         .map(this::after)
@@ -48,13 +48,14 @@ public record ServingRelease(ClusterState state, Service service) {
             () ->
                 lastGood()
                     .filter(
-                        good -> TaskStaleness.hasDirtyTask(state, newest()) && canRun(good, place)))
+                        good ->
+                            TaskStaleness.hasDirtyTask(state, newest()) && canRun(good, taskSlot)))
         .orElseGet(this::newest);
   }
 
   /** Returns the service to create a new replica from. It is the same for every slot. */
   public Service forNewReplica() {
-    return forEmpty(Place.inSlot(1), List.of());
+    return forEmpty(TaskSlot.inSlot(1), List.of());
   }
 
   /**
@@ -67,11 +68,12 @@ public record ServingRelease(ClusterState state, Service service) {
     if (keptRelease(old).isEmpty()) {
       return slot;
     }
-    Place place = Place.of(service, old);
-    place.tasks(draft.state(), service.id()).stream()
-        .filter(task -> !isOutdated(task) && task.state() != TaskState.RUNNING && !isOnTrial(task))
-        .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context)));
-    return place.tasks(draft.state(), service.id()).stream()
+    TaskSlot taskSlot = TaskSlot.of(service, old);
+    taskSlot.tasks(draft.state(), service.id()).stream()
+        .filter(
+            task -> !isOutdated(task) && task.state() != TaskState.RUNNING && !isMonitored(task))
+        .forEach(task -> draft.put(TaskTransitions.desired(task, TaskState.SHUTDOWN, context)));
+    return taskSlot.tasks(draft.state(), service.id()).stream()
         .filter(task -> !waitsForNode(task))
         .toList();
   }
@@ -104,7 +106,7 @@ public record ServingRelease(ClusterState state, Service service) {
                         .map(own -> TaskFactory.withRetained(service, own))
                         .filter(this::isComplete)
                     : Optional.of(good))
-        .filter(release -> canRun(release, Place.of(service, old)));
+        .filter(release -> canRun(release, TaskSlot.of(service, old)));
   }
 
   /** Whether the task keeps failing, while the new spec runs or is being tried in its slot. */
@@ -115,19 +117,19 @@ public record ServingRelease(ClusterState state, Service service) {
             .filter(task -> DesiredState.isWanted(task) && !isOutdated(task) && !waitsForNode(task))
             .anyMatch(
                 task ->
-                    Place.of(service, task).equals(Place.of(service, old))
+                    TaskSlot.of(service, task).equals(TaskSlot.of(service, old))
                         || (task.status().isConfirmedRunning()
                             && CrashLoop.of(state, task).isEmpty()));
   }
 
   /** False if only the new spec has a node to run on. */
-  private boolean canRun(Service release, Place place) {
-    return hasNode(release, place) || !hasNode(newest(), place);
+  private boolean canRun(Service release, TaskSlot taskSlot) {
+    return hasNode(release, taskSlot) || !hasNode(newest(), taskSlot);
   }
 
-  private boolean hasNode(Service release, Place place) {
+  private boolean hasNode(Service release, TaskSlot taskSlot) {
     EligibleNodes eligible = EligibleNodes.of(state, release);
-    return place
+    return taskSlot
         .node()
         .map(Stream::of)
         .orElseGet(() -> state.nodes().stream().map(Node::id))
@@ -166,7 +168,7 @@ public record ServingRelease(ClusterState state, Service service) {
         && service.lastGood().isPresent()
         && state.unassignedTasksOf(service.id()).stream()
             .filter(this::waitsForNode)
-            .flatMap(task -> Place.of(service, task).tasks(state, service.id()).stream())
+            .flatMap(task -> TaskSlot.of(service, task).tasks(state, service.id()).stream())
             .anyMatch(task -> !task.state().isBefore(TaskState.ASSIGNED));
   }
 
@@ -174,15 +176,19 @@ public record ServingRelease(ClusterState state, Service service) {
     return task.state() == TaskState.PENDING
         && task.desiredState() == TaskState.RUNNING
         && task.status().err().isPresent()
-        && isOnTrial(task);
+        && isMonitored(task);
   }
 
   /** Whether the update awaits the result of this task, which may be the fix for the old one. */
-  private boolean isOnTrial(Task task) {
+  private boolean isMonitored(Task task) {
     return task.bookkeeping()
-        .trial()
+        .monitorPeriod()
         .flatMap(
-            trial -> service.bookkeeping().updateRun().filter(run -> run.number() == trial.run()))
+            monitorPeriod ->
+                service
+                    .bookkeeping()
+                    .updateRun()
+                    .filter(run -> run.number() == monitorPeriod.run()))
         .isPresent();
   }
 
@@ -207,8 +213,10 @@ public record ServingRelease(ClusterState state, Service service) {
     return state
         .streamTasksOf(service.id())
         .filter(task -> !Scheduler.lacksImage(task))
-        .flatMap(task -> task.bookkeeping().trial().stream())
+        .flatMap(task -> task.bookkeeping().monitorPeriod().stream())
         .anyMatch(
-            trial -> trial.run() == run.number() && (continues || trial.ranAtMillis().isPresent()));
+            monitorPeriod ->
+                monitorPeriod.run() == run.number()
+                    && (continues || monitorPeriod.ranAtMillis().isPresent()));
   }
 }

@@ -5,8 +5,8 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.DirtyPlaces;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.DirtySlots;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
@@ -71,11 +71,11 @@ final class SlotRestarter {
     if (Labels.maxUnavailable(service.spec()).isPresent()) {
       return draft.state().streamTasksOf(service.id());
     }
-    return isDirty ? DirtyPlaces.tasks(draft, service.id()).stream() : Stream.empty();
+    return isDirty ? DirtySlots.tasks(draft, service.id()).stream() : Stream.empty();
   }
 
   private static Stream<Task> tasksLeaving(ClusterState state, NodeId node) {
-    return NodeStanding.losesTasks(state, node) || NodeStanding.isShuttingDown(state, node)
+    return NodeConditions.losesTasks(state, node) || NodeConditions.isShuttingDown(state, node)
         ? state.tasksOn(node).stream()
         : Stream.of();
   }

@@ -9,7 +9,7 @@ import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.FrozenText;
@@ -93,7 +93,7 @@ public final class StrandedTasks implements Decider {
     boolean waits =
         task.state() == TaskState.PREPARING
             || (task.state() == TaskState.STARTING
-                && !node.blind()
+                && !node.engineUnreachable()
                 && task.jobIteration().isEmpty());
     Optional<String> awaited =
         task.status().err().flatMap(FrozenText.NETWORK_WAIT::parse).map(wait -> wait.group(1));
@@ -118,10 +118,10 @@ public final class StrandedTasks implements Decider {
 
   /** Excludes a task that is moving in from another node, because a move has its own timeout. */
   private static boolean mayReplace(Service service, Task task) {
-    return !Place.isGlobal(service)
+    return !TaskSlot.isGlobal(service)
         && task.desiredState() == DesiredState.of(service)
         && DesiredState.isOfThisRun(service, task)
-        && JobProgress.mayGetTask(service, Place.of(service, task))
+        && JobProgress.mayGetTask(service, TaskSlot.of(service, task))
         && task.openMove().isEmpty();
   }
 }

@@ -5,7 +5,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.manager.core.state.ObjectRef;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.RetainedSpec;
@@ -33,7 +33,7 @@ public final class TaskFactory {
    * runs in the same round. Adds the task's spec to the draft, but not the task.
    */
   Task create(
-      Draft draft, DecisionContext context, Service stored, Place place, TaskState desired) {
+      Draft draft, DecisionContext context, Service stored, TaskSlot taskSlot, TaskState desired) {
     Service service = effective(stored);
     retain(draft, service);
     return new Task(
@@ -45,8 +45,8 @@ public final class TaskFactory {
         Map.of(),
         Optional.empty(),
         Optional.of(service.id()),
-        place.slot(),
-        place.node(),
+        taskSlot.slot(),
+        taskSlot.node(),
         TaskStatus.of(context.wallClock(), TaskState.PENDING, Allocator.ALLOCATED),
         desired,
         Optional.empty(),
@@ -68,7 +68,7 @@ public final class TaskFactory {
     Task next =
         factory.orderAfter(
             slot,
-            factory.create(draft, context, service, Place.of(service, old), TaskState.RUNNING));
+            factory.create(draft, context, service, TaskSlot.of(service, old), TaskState.RUNNING));
     return next.withBookkeeping(
         next.bookkeeping().withMove(Optional.of(new TaskMove(old.id(), drain, true))));
   }
@@ -91,14 +91,14 @@ public final class TaskFactory {
     if (service.hold().filter(hold -> hold.previous() != Hold.Previous.NONE).isEmpty()) {
       return service;
     }
-    Service.Bookkeeping book = service.bookkeeping();
+    Service.Bookkeeping bookkeeping = service.bookkeeping();
     ServiceSpec previous = service.previousSpec().orElse(service.spec());
     return withRelease(
         service,
         new Release(
             previous,
-            book.previousSpecVersion(),
-            book.previousRegistryAuth(),
+            bookkeeping.previousSpecVersion(),
+            bookkeeping.previousRegistryAuth(),
             Labels.policies(previous)));
   }
 

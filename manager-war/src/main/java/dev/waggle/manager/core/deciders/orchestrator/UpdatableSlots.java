@@ -4,7 +4,7 @@ import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The places that a rolling update visits, each with its current tasks: the slots of a replicated
+ * The slots that a rolling update visits, each with its current tasks: the slots of a replicated
  * service, or the nodes of a global one. Stopped services have none, nor have jobs, which run
  * again. Paused and ineligible nodes are left to the orchestrator.
  */
@@ -27,11 +27,11 @@ public final class UpdatableSlots {
   private UpdatableSlots() {}
 
   /**
-   * The places and their tasks, in the order of the places; never one without a task.
+   * The slots and their tasks, in the order of the slots; never one without a task.
    *
    * @param nowMillis cluster time
    */
-  public static SortedMap<Place, List<Task>> of(
+  public static SortedMap<TaskSlot, List<Task>> of(
       ClusterState state, Service service, long nowMillis) {
     if (service.spec().isReplicated() && !Stopped.is(service.spec())) {
       return ofSlots(state, service, nowMillis);
@@ -39,28 +39,28 @@ public final class UpdatableSlots {
     return service.spec().isGlobal() ? ofNodes(state, service, nowMillis) : new TreeMap<>();
   }
 
-  private static SortedMap<Place, List<Task>> ofSlots(
+  private static SortedMap<TaskSlot, List<Task>> ofSlots(
       ClusterState state, Service service, long nowMillis) {
-    SortedMap<Place, List<Task>> places = new TreeMap<>();
+    SortedMap<TaskSlot, List<Task>> taskSlots = new TreeMap<>();
     ServiceSlots.of(state, service, RULE, nowMillis)
         .present()
-        .forEach((slot, tasks) -> places.put(Place.inSlot(slot), tasks));
-    return places;
+        .forEach((slot, tasks) -> taskSlots.put(TaskSlot.inSlot(slot), tasks));
+    return taskSlots;
   }
 
-  private static SortedMap<Place, List<Task>> ofNodes(
+  private static SortedMap<TaskSlot, List<Task>> ofNodes(
       ClusterState state, Service service, long nowMillis) {
     EligibleNodes eligible = EligibleNodes.of(state, service);
-    Map<Place, List<Task>> all = Place.group(service, state.tasksOf(service.id()));
-    SortedMap<Place, List<Task>> places = new TreeMap<>();
+    Map<TaskSlot, List<Task>> all = TaskSlot.group(service, state.tasksOf(service.id()));
+    SortedMap<TaskSlot, List<Task>> taskSlots = new TreeMap<>();
     for (NodeId node : state.nodes().stream().map(Node::id).toList()) {
-      NodePlace nodeTasks = NodePlace.of(service, all.getOrDefault(Place.onNode(node), List.of()));
+      NodeSlot nodeTasks = NodeSlot.of(service, all.getOrDefault(TaskSlot.onNode(node), List.of()));
       List<Task> present = nodeTasks.occupants(state, service, RULE, nowMillis);
       if (!present.isEmpty() && eligible.at(node) == EligibleNodes.Eligibility.ELIGIBLE) {
-        places.put(Place.onNode(node), present);
+        taskSlots.put(TaskSlot.onNode(node), present);
       }
     }
-    return places;
+    return taskSlots;
   }
 
   /**
@@ -70,9 +70,13 @@ public final class UpdatableSlots {
    * @param attempts the existing tasks of that slot or node; they are reloaded from the draft
    */
   public static Task newTask(
-      Draft draft, DecisionContext context, Service service, Place place, List<Task> attempts) {
+      Draft draft,
+      DecisionContext context,
+      Service service,
+      TaskSlot taskSlot,
+      List<Task> attempts) {
     List<Task> earlier =
         attempts.stream().flatMap(task -> draft.state().tasks().get(task.id()).stream()).toList();
-    return REPLACEMENT.newTask(draft, context, service, place, earlier);
+    return REPLACEMENT.newTask(draft, context, service, taskSlot, earlier);
   }
 }

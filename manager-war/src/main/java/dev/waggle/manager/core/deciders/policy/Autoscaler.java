@@ -8,8 +8,8 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
-import dev.waggle.manager.core.state.usage.UsageBook;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
+import dev.waggle.manager.core.state.usage.UsageCollector;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -38,11 +38,11 @@ public final class Autoscaler implements Decider {
   private static final int MIN_STEP_LIMIT = 4;
   private static final int KEPT_STEPS = 10;
 
-  private final UsageBook usage;
+  private final UsageCollector usage;
   private Map<ServiceId, NeedWindow> windows = Map.of();
   private long nextMillis = Long.MAX_VALUE;
 
-  public Autoscaler(UsageBook usage) {
+  public Autoscaler(UsageCollector usage) {
     this.usage = usage;
   }
 
@@ -144,7 +144,8 @@ public final class Autoscaler implements Decider {
             write(draft, context, service, step);
             slots.stream()
                 .flatMap(List::stream)
-                .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.REMOVE, context)));
+                .forEach(
+                    task -> draft.put(TaskTransitions.desired(task, TaskState.REMOVE, context)));
           });
     }
   }

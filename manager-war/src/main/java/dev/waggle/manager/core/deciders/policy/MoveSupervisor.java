@@ -10,7 +10,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
@@ -105,7 +105,7 @@ public final class MoveSupervisor implements Decider {
     } else if (outdated
         || move.isTargetGone()
         || !isDrained(draft.state(), move.source())
-        || new Mobility(draft.state(), move.service()).isPinned()) {
+        || new MoveEligibility(draft.state(), move.service()).isPinned()) {
       move.cancel(draft, context, "the service or its node was changed", false);
     } else if (move.failure().isPresent()
         || isPast(
@@ -133,7 +133,7 @@ public final class MoveSupervisor implements Decider {
   }
 
   private static boolean isDrained(ClusterState state, NodeId node) {
-    return NodeStanding.losesTasks(state, node) && !NodeStanding.isLost(state, node);
+    return NodeConditions.losesTasks(state, node) && !NodeConditions.isLost(state, node);
   }
 
   private void startDrainMoves(Draft draft, DecisionContext context, NodeId node) {
@@ -165,6 +165,6 @@ public final class MoveSupervisor implements Decider {
   private static boolean startsFirst(ClusterState state, Service service) {
     return service.spec().isReplicated()
         && UpdateRules.of(TaskFactory.effective(service)).isStartFirst()
-        && !new Mobility(state, service).isPinned();
+        && !new MoveEligibility(state, service).isPinned();
   }
 }

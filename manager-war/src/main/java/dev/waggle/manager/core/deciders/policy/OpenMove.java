@@ -5,9 +5,9 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.data.Eviction;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
@@ -58,7 +58,7 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
   }
 
   boolean hasOldEnded() {
-    return old.state().isTerminal() || NodeStanding.isLost(state, source());
+    return old.state().isTerminal() || NodeConditions.isLost(state, source());
   }
 
   boolean isTargetGone() {
@@ -78,14 +78,14 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
 
   /** Completes the move: shuts the old task down and keeps the new one. */
   void finish(Draft draft, DecisionContext context) {
-    draft.put(TaskStamps.desired(old, TaskState.SHUTDOWN, context));
+    draft.put(TaskTransitions.desired(old, TaskState.SHUTDOWN, context));
     draft.put(withMoveClosed(next));
     addToHistory(draft, context, "moved " + route(), false);
   }
 
   /** Cancels the move. The new task is removed, so it does not count as a restart attempt. */
   void cancel(Draft draft, DecisionContext context, String why, boolean targetFailed) {
-    draft.put(TaskStamps.desired(withMoveClosed(next), TaskState.REMOVE, context));
+    draft.put(TaskTransitions.desired(withMoveClosed(next), TaskState.REMOVE, context));
     draft.markDirty(old);
     addToHistory(
         draft,
@@ -119,7 +119,7 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
         new EndedMove(text, failed ? next.nodeId() : Optional.empty(), context.wallClock(), now));
     moves
         .subList(0, Math.max(0, moves.size() - MAX_HISTORY))
-        .removeIf(move -> !Mobility.blocksItsTarget(move, now));
+        .removeIf(move -> !MoveEligibility.blocksItsTarget(move, now));
     draft.put(service.withPolicyState(policy -> policy.withMoves(moves)));
   }
 }

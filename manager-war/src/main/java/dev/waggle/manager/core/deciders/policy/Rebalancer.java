@@ -54,7 +54,8 @@ public final class Rebalancer implements Decider {
   public void decide(Draft draft, DecisionContext context) {
     ClusterState state = draft.state();
     long now = context.clusterMillis();
-    boolean enabled = Mobility.isOnForSwarm(state) || enabledServices(state).findAny().isPresent();
+    boolean enabled =
+        MoveEligibility.isOnForSwarm(state) || enabledServices(state).findAny().isPresent();
     if (!enabled || draft.isFullCheck()) {
       availableSince.clear();
       unchecked.clear();
@@ -75,11 +76,12 @@ public final class Rebalancer implements Decider {
   }
 
   private static Stream<Service> enabledServices(ClusterState state) {
-    return (Mobility.isOnForSwarm(state) ? state.services() : state.servicesWithPolicies())
+    return (MoveEligibility.isOnForSwarm(state) ? state.services() : state.servicesWithPolicies())
         .stream()
             .filter(
                 service ->
-                    service.spec().isReplicated() && new Mobility(state, service).isEnabled());
+                    service.spec().isReplicated()
+                        && new MoveEligibility(state, service).isEnabled());
   }
 
   /** Tracks since when each node is available. Returns whether a node became available. */
@@ -111,20 +113,20 @@ public final class Rebalancer implements Decider {
     for (ServiceId id :
         unchecked.stream().limit(MAX_PAIRS / (state.nodes().size() + 1) + 1).toList()) {
       unchecked.remove(id);
-      Mobility mobility =
+      MoveEligibility eligibility =
           state
               .services()
               .get(id)
-              .map(service -> new Mobility(state, service))
+              .map(service -> new MoveEligibility(state, service))
               .filter(m -> m.isEnabled() && m.whyForbidden().or(m::whyBusy).isEmpty())
               .orElse(null);
-      if (mobility != null
+      if (eligibility != null
           && balance
-              .of(TaskFactory.retainedSpec(mobility.service()), any -> true, any -> true)
+              .of(TaskFactory.retainedSpec(eligibility.service()), any -> true, any -> true)
               .isPresent()) {
         unchecked.add(id); // a move may become possible just by waiting
         balance =
-            tryMove(draft, context, mobility, balance)
+            tryMove(draft, context, eligibility, balance)
                 ? new Balance(draft.state(), takesTasks)
                 : balance;
       }
@@ -138,14 +140,14 @@ public final class Rebalancer implements Decider {
   }
 
   private boolean tryMove(
-      Draft draft, DecisionContext context, Mobility mobility, Balance balance) {
+      Draft draft, DecisionContext context, MoveEligibility eligibility, Balance balance) {
     long now = context.clusterMillis();
     List<Task> moving = draft.state().movingTasks();
-    if (moving.size() >= MAX_MOVES || mobility.isCoolingDown(now)) {
+    if (moving.size() >= MAX_MOVES || eligibility.isCoolingDown(now)) {
       return false;
     }
-    Service service = mobility.service();
-    Set<NodeId> avoided = mobility.avoidedNodes(now);
+    Service service = eligibility.service();
+    Set<NodeId> avoided = eligibility.avoidedNodes(now);
     Set<NodeId> occupied =
         moving.stream().flatMap(task -> task.nodeId().stream()).collect(Collectors.toSet());
     Balance.Move bestMove =

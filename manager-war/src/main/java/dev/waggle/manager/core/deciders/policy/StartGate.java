@@ -11,7 +11,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
@@ -80,13 +80,13 @@ public final class StartGate implements Decider {
       if (wait.isPresent() && context.clusterMillis() < deadline) {
         nextMillis = Math.min(nextMillis, deadline);
         waiting.add(service.id());
-        TaskStamps.setStatus(
+        TaskTransitions.setStatus(
             draft,
             context,
             task,
             task.status().withMessage(FrozenText.HELD.text()).withErr(wait.get().why()));
       } else if (Scheduler.isHeld(task)) {
-        TaskStamps.setStatus(
+        TaskTransitions.setStatus(
             draft, context, task, task.status().withMessage(Allocator.ALLOCATED).withoutErr());
       }
     }
@@ -138,7 +138,7 @@ public final class StartGate implements Decider {
   /** Returns when the task stops waiting. Tasks of an update or a move never wait. */
   private static long deadline(Task task) {
     Task.Bookkeeping bookkeeping = task.bookkeeping();
-    return bookkeeping.trial().isPresent() || bookkeeping.move().isPresent()
+    return bookkeeping.monitorPeriod().isPresent() || bookkeeping.move().isPresent()
         ? 0
         : bookkeeping.createdAtMillis() + NEW_TASK_WAIT_MILLIS;
   }

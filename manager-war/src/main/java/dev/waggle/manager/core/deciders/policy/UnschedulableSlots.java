@@ -2,7 +2,7 @@ package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Autoscale;
@@ -22,7 +22,7 @@ public final class UnschedulableSlots {
     if (policy == null) {
       return List.of();
     }
-    return Place.group(
+    return TaskSlot.group(
             service,
             state.tasksOf(service.id()).stream()
                 .filter(task -> task.desiredState() != TaskState.REMOVE)

@@ -12,9 +12,9 @@ import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Features;
-import dev.waggle.manager.core.state.decision.TaskStamps;
-import dev.waggle.manager.core.state.slot.DirtyPlaces;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
+import dev.waggle.manager.core.state.slot.DirtySlots;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
@@ -42,7 +42,7 @@ public final class VolumePinner implements Decider {
                     state.services().get(id).stream()
                         .allMatch(found -> found.dataPolicy().followsPins()))
             .flatMap(
-                id -> (nodesChanged ? state.tasksOf(id) : DirtyPlaces.tasks(draft, id)).stream())
+                id -> (nodesChanged ? state.tasksOf(id) : DirtySlots.tasks(draft, id)).stream())
             .filter(task -> mayHaveStarted(draft, task) || ranBeforeLabel(draft, task))
             .sorted(Comparator.comparingLong(task -> -task.bookkeeping().createdAtMillis()))
             .map(task -> new TaskData(state, task))
@@ -95,9 +95,9 @@ public final class VolumePinner implements Decider {
     for (Task task : state.delayedTasks()) {
       if (task.desiredState() == TaskState.READY
           && VolumePins.boundTo(state, task)
-              .flatMap(node -> pins.refusal(pins.tiedData(task), node))
+              .flatMap(node -> pins.refusal(pins.pinnedData(task), node))
               .isPresent()) {
-        draft.put(TaskStamps.desired(task, TaskState.REMOVE, context));
+        draft.put(TaskTransitions.desired(task, TaskState.REMOVE, context));
       }
     }
   }
@@ -120,7 +120,7 @@ public final class VolumePinner implements Decider {
             node ->
                 RestartRule.hasStarted(task)
                     || task.desiredState() == TaskState.REMOVE
-                    || NodeStanding.isLost(draft.state(), node.id()))
+                    || NodeConditions.isLost(draft.state(), node.id()))
         .isPresent();
   }
 

@@ -5,8 +5,8 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.slot.DirtyPlaces;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.DirtySlots;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Task;
 import java.util.Collection;
@@ -44,9 +44,9 @@ public final class HistoryTrimmer implements Decider {
         .map(
             service ->
                 fullScan
-                    ? Place.group(state, service.id())
-                    : DirtyPlaces.withHistory(draft, service))
-        .flatMap(places -> places.values().stream())
+                    ? TaskSlot.group(state, service.id())
+                    : DirtySlots.withHistory(draft, service))
+        .flatMap(taskSlots -> taskSlots.values().stream())
         .filter(slot -> slot.size() > 1)
         .flatMap(slot -> deletable(state, slot, context.clusterMillis()))
         .limit(BATCH)

@@ -10,8 +10,8 @@ import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.DirtyPlaces;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.DirtySlots;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.RetainedSpec;
@@ -42,18 +42,18 @@ public final class TaskReaper implements Decider {
   public void decide(Draft draft, DecisionContext context) {
     // Recheck evicted tasks on lost nodes: the wait for them ends with removal or orphaning.
     draft.changedNodes().stream()
-        .filter(node -> NodeStanding.isLost(draft.state(), node))
+        .filter(node -> NodeConditions.isLost(draft.state(), node))
         .flatMap(node -> draft.state().tasksOn(node).stream())
         .filter(RestartRule::isStopUnconfirmed)
         .forEach(draft::markDirty);
     long now = context.clusterMillis();
     for (ServiceId service : draft.dirtyServices()) {
-      DirtyPlaces.tasks(draft, service).stream()
+      DirtySlots.tasks(draft, service).stream()
           .filter(task -> isRemovable(draft.state(), task, now))
           .forEach(draft::remove);
 
       draft.state().services().get(service).stream()
-          .flatMap(found -> DirtyPlaces.withHistory(draft, found).values().stream())
+          .flatMap(found -> DirtySlots.withHistory(draft, found).values().stream())
           .filter(slot -> slot.size() > 1)
           .forEach(
               slot ->
@@ -123,8 +123,8 @@ public final class TaskReaper implements Decider {
   private static boolean isCountedBy(Optional<UpdateRun> run, Task task) {
     return run.isPresent()
         && task.bookkeeping()
-            .trial()
-            .filter(trial -> trial.run() == run.get().number())
+            .monitorPeriod()
+            .filter(monitorPeriod -> monitorPeriod.run() == run.get().number())
             .isPresent();
   }
 

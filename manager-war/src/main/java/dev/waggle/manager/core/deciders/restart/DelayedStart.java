@@ -4,9 +4,9 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
@@ -35,7 +35,7 @@ public final class DelayedStart implements Decider {
           .ifPresent(
               service ->
                   startIfSlotFree(
-                      draft, context, task, Place.of(service, task).tasks(state, service.id())));
+                      draft, context, task, TaskSlot.of(service, task).tasks(state, service.id())));
     }
   }
 
@@ -65,7 +65,7 @@ public final class DelayedStart implements Decider {
       return;
     }
     running.forEach(old -> draft.put(markOverdue(old, task, context)));
-    Task released = TaskStamps.desired(task, DesiredState.of(task), context);
+    Task released = TaskTransitions.desired(task, DesiredState.of(task), context);
     draft.put(StartCondition.removedFrom(released));
   }
 
@@ -76,7 +76,7 @@ public final class DelayedStart implements Decider {
     // Keep an evicted task's status time: a newer one means "stopped", and frees its addresses.
     return RestartRule.wasEvicted(old)
         ? old.withStatus(status)
-        : TaskStamps.observed(old, status, context);
+        : TaskTransitions.observed(old, status, context);
   }
 
   private static long awaitUntil(Task task) {

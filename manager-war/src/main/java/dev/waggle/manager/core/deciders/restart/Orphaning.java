@@ -4,7 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
@@ -51,7 +51,7 @@ public final class Orphaning implements Decider {
   }
 
   private static Task orphaned(Task task, DecisionContext context) {
-    return TaskStamps.observed(
+    return TaskTransitions.observed(
         task,
         task.status().withState(TaskState.ORPHANED).withTimestamp(context.wallClock()),
         context);

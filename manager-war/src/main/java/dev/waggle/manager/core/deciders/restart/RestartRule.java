@@ -3,7 +3,7 @@ package dev.waggle.manager.core.deciders.restart;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.Eviction;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
@@ -191,7 +191,7 @@ public final class RestartRule {
   public static boolean mayStillRun(ClusterState state, Task task) {
     return !task.state().isBefore(TaskState.ASSIGNED)
         && (!task.state().isTerminal() || isStopUnconfirmed(task))
-        && task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent();
+        && task.nodeId().filter(node -> !NodeConditions.isLost(state, node)).isPresent();
   }
 
   /** Records that the node has confirmed the end of the evicted task. */

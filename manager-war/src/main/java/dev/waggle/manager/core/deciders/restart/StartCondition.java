@@ -39,7 +39,8 @@ public record StartCondition(long startAtMillis, Optional<TaskId> awaits, long a
    */
   static Task removedFrom(Task task) {
     Task.Bookkeeping b = task.bookkeeping();
-    boolean hasPriority = task.state().isBefore(TaskState.ASSIGNED) && b.trial().isPresent();
+    boolean hasPriority =
+        task.state().isBefore(TaskState.ASSIGNED) && b.monitorPeriod().isPresent();
     return task.withBookkeeping(
         b.withStartAtMillis(OptionalLong.empty())
             .withAwaits(hasPriority ? b.awaits() : Optional.empty(), OptionalLong.empty()));

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.restart;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
@@ -46,7 +46,7 @@ public final class UnreportedEnds {
     boolean nodeHasLeft =
         !task.state().isBefore(TaskState.STARTING)
             && !task.state().isTerminal()
-            && task.nodeId().filter(node -> NodeStanding.hasLeft(state, node)).isPresent();
+            && task.nodeId().filter(node -> NodeConditions.hasLeft(state, node)).isPresent();
     return isOfRemovedNode || nodeHasLeft || RestartRule.isStopUnconfirmed(task);
   }
 

@@ -60,8 +60,8 @@ public final class Balance {
       Predicate<Task> mayMove,
       Predicate<NodeId> mayTake,
       Predicate<NodeId> isDeferred) {
-    Demand demand = Demand.of(state, spec);
-    List<NodeEntry> entries = entries(demand);
+    Requirements requirements = Requirements.of(state, spec);
+    List<NodeEntry> entries = entries(requirements);
     Map<List<String>, Integer> counts = new HashMap<>();
     entries.forEach(
         entry ->
@@ -83,7 +83,7 @@ public final class Balance {
             entry ->
                 mayTake.test(entry.view.node().id())
                     && !Impairment.lacksRoom(entry.view.node())
-                    && Pipeline.refusal(entry.view, demand).isEmpty());
+                    && Pipeline.refusal(entry.view, requirements).isEmpty());
     for (NodeEntry source : sources) {
       for (NodeEntry target : targets) {
         int order = compare(counts, target, source, 1);
@@ -99,13 +99,13 @@ public final class Balance {
     return Optional.empty();
   }
 
-  private List<NodeEntry> entries(Demand demand) {
+  private List<NodeEntry> entries(Requirements requirements) {
     Map<Optional<NodeId>, List<Task>> tasks =
-        state.tasksOf(demand.service()).stream()
+        state.tasksOf(requirements.service()).stream()
             .filter(this::countsOnNode)
             .collect(Collectors.groupingBy(Task::nodeId));
     List<Function<Node, String>> levels =
-        SpreadRanker.levels(demand.placement().preferencesOrEmpty());
+        SpreadRanker.levels(requirements.placement().preferencesOrEmpty());
     List<NodeEntry> entries = new ArrayList<>();
     for (NodeView view : views) {
       List<String> values =

@@ -22,20 +22,20 @@ final class Candidates {
    */
   static List<Candidate> of(
       ClusterState state,
-      Demand demand,
+      Requirements requirements,
       Collection<NodeView> views,
       Map<NodeId, Integer> affinities,
       FailureMemory memory,
       long nowMillis) {
-    ServiceTasks tasks = state.slotsOf(demand.service());
-    memory.loadOnce(state, demand.service(), nowMillis);
-    Map<NodeId, Integer> failures = memory.of(demand, nowMillis);
-    Map<NodeId, Integer> outgoing = new ReplacedTasks(state, demand.service()).outgoing();
+    ServiceTasks tasks = state.slotsOf(requirements.service());
+    memory.loadOnce(state, requirements.service(), nowMillis);
+    Map<NodeId, Integer> failures = memory.of(requirements, nowMillis);
+    Map<NodeId, Integer> outgoing = new ReplacedTasks(state, requirements.service()).outgoing();
     Set<NodeId> withoutImage =
         state
             .services()
-            .get(demand.service())
-            .filter(service -> service.bookkeeping().specVersion() == demand.specVersion())
+            .get(requirements.service())
+            .filter(service -> service.bookkeeping().specVersion() == requirements.specVersion())
             .map(service -> Scheduler.nodesWithoutImage(state, service))
             .orElse(Set.of());
     List<Candidate> candidates = new ArrayList<>(views.size());

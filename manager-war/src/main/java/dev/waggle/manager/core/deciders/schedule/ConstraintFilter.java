@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 /** The node satisfies the placement constraints. */
 final class ConstraintFilter implements PlacementFilter {
   @Override
-  public boolean accepts(NodeView view, Demand demand) {
-    return ConstraintMatcher.matches(view.node(), demand.constraints());
+  public boolean accepts(NodeView view, Requirements requirements) {
+    return ConstraintMatcher.matches(view.node(), requirements.constraints());
   }
 
   @Override
@@ -18,8 +18,8 @@ final class ConstraintFilter implements PlacementFilter {
   }
 
   @Override
-  public String detail(NodeView view, Demand demand) {
-    return demand.constraints().stream()
+  public String detail(NodeView view, Requirements requirements) {
+    return requirements.constraints().stream()
         .filter(constraint -> !ConstraintMatcher.matches(view.node(), List.of(constraint)))
         .map(constraint -> constraint + ", " + actual(view, constraint))
         .collect(Collectors.joining("; "));

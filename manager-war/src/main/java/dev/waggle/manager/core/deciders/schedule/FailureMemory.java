@@ -87,9 +87,10 @@ final class FailureMemory {
   }
 
   /** How many tasks of the spec have failed lately, by node. */
-  Map<NodeId, Integer> of(Demand demand, long nowMillis) {
+  Map<NodeId, Integer> of(Requirements requirements, long nowMillis) {
     Map<NodeId, Failures> nodes =
-        failures.getOrDefault(new Spec(demand.service(), demand.specVersion()), Map.of());
+        failures.getOrDefault(
+            new Spec(requirements.service(), requirements.specVersion()), Map.of());
     if (nodes.isEmpty()) {
       return Map.of();
     }

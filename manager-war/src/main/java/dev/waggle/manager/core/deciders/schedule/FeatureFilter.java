@@ -5,14 +5,15 @@ import dev.waggle.model.meta.Words;
 import java.util.function.Predicate;
 
 /** Excludes nodes whose agent is too old for a feature that the task needs. */
-record FeatureFilter(String name, Feature feature, Predicate<Demand> isNeeded, String explanation)
+record FeatureFilter(
+    String name, Feature feature, Predicate<Requirements> isNeeded, String explanation)
     implements PlacementFilter {
   /** Older agents do not fetch a secret's value from its driver. */
   static final FeatureFilter SECRET_DRIVERS =
       new FeatureFilter(
           "secret drivers",
           Feature.SECRET_DRIVERS,
-          Demand::secretDrivers,
+          Requirements::secretDrivers,
           "secret drivers need a newer Waggle");
 
   /** Older agents mount the archive as a file. */
@@ -20,7 +21,7 @@ record FeatureFilter(String name, Feature feature, Predicate<Demand> isNeeded, S
       new FeatureFilter(
           "directories",
           Feature.LOCAL_DATA,
-          Demand::directories,
+          Requirements::directories,
           "a sent directory needs a newer Waggle");
 
   /** Older agents delete anonymous volumes with the task. */
@@ -28,7 +29,7 @@ record FeatureFilter(String name, Feature feature, Predicate<Demand> isNeeded, S
       new FeatureFilter(
           "anonymous volumes",
           Feature.LOCAL_DATA,
-          Demand::keepsAnonymous,
+          Requirements::keepsAnonymous,
           "keeping anonymous volumes needs a newer Waggle");
 
   /** With an older agent the command would never see the end of its input. */
@@ -36,16 +37,16 @@ record FeatureFilter(String name, Feature feature, Predicate<Demand> isNeeded, S
       new FeatureFilter(
           "standard input",
           Feature.ONE_OFF,
-          Demand::closesStdin,
+          Requirements::closesStdin,
           "a run without --interactive=false needs a newer Waggle");
 
   @Override
-  public boolean accepts(NodeView view, Demand demand) {
-    return !isNeeded.test(demand) || view.node().supports(feature);
+  public boolean accepts(NodeView view, Requirements requirements) {
+    return !isNeeded.test(requirements) || view.node().supports(feature);
   }
 
   @Override
-  public String detail(NodeView view, Demand demand) {
+  public String detail(NodeView view, Requirements requirements) {
     return "needs a newer Waggle on the node";
   }
 

@@ -5,8 +5,8 @@ import java.util.stream.Collectors;
 /** No task holds the ports that the task would take on the node. */
 final class HostPortFilter implements PlacementFilter {
   @Override
-  public boolean accepts(NodeView node, Demand demand) {
-    return demand.hostPorts().stream().noneMatch(node::usesPort);
+  public boolean accepts(NodeView node, Requirements requirements) {
+    return requirements.hostPorts().stream().noneMatch(node::usesPort);
   }
 
   @Override
@@ -20,8 +20,8 @@ final class HostPortFilter implements PlacementFilter {
   }
 
   @Override
-  public String detail(NodeView node, Demand demand) {
-    return demand.hostPorts().stream()
+  public String detail(NodeView node, Requirements requirements) {
+    return requirements.hostPorts().stream()
         .filter(node::usesPort)
         .map(port -> port.number() + "/" + port.protocol().apiName() + " is taken")
         .sorted()

@@ -3,9 +3,9 @@ package dev.waggle.manager.core.deciders.schedule;
 /** The node has fewer active tasks of the service than the service allows on one node. */
 final class MaxReplicasFilter implements PlacementFilter {
   @Override
-  public boolean accepts(NodeView node, Demand demand) {
-    long limit = demand.placement().maxReplicasOrZero();
-    return limit == 0 || node.activeTasksOf(demand.service()) < limit;
+  public boolean accepts(NodeView node, Requirements requirements) {
+    long limit = requirements.placement().maxReplicasOrZero();
+    return limit == 0 || node.activeTasksOf(requirements.service()) < limit;
   }
 
   @Override
@@ -19,10 +19,10 @@ final class MaxReplicasFilter implements PlacementFilter {
   }
 
   @Override
-  public String detail(NodeView node, Demand demand) {
-    return node.activeTasksOf(demand.service())
+  public String detail(NodeView node, Requirements requirements) {
+    return node.activeTasksOf(requirements.service())
         + " tasks of the service are on this node, the limit is "
-        + demand.placement().maxReplicasOrZero()
+        + requirements.placement().maxReplicasOrZero()
         + "";
   }
 

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 /** Requires the task's networks to work on the node. Otherwise the task would be unreachable. */
 final class NetworkFilter implements PlacementFilter {
   @Override
-  public boolean accepts(NodeView view, Demand demand) {
-    return demand.overlays().isEmpty() || detail(view, demand).isEmpty();
+  public boolean accepts(NodeView view, Requirements requirements) {
+    return requirements.overlays().isEmpty() || detail(view, requirements).isEmpty();
   }
 
   @Override
@@ -22,8 +22,8 @@ final class NetworkFilter implements PlacementFilter {
   }
 
   @Override
-  public String detail(NodeView view, Demand demand) {
-    return demand.overlays().stream()
+  public String detail(NodeView view, Requirements requirements) {
+    return requirements.overlays().stream()
         .flatMap(overlay -> fault(view, overlay).stream())
         .collect(Collectors.joining(", "));
   }
@@ -31,7 +31,7 @@ final class NetworkFilter implements PlacementFilter {
   private static Optional<String> fault(NodeView view, Overlay overlay) {
     Node node = view.node();
     boolean isIngress = overlay.network().spec().isIngress();
-    List<Overlay> all = isIngress ? view.holdings().ingressOverlays() : List.of(overlay);
+    List<Overlay> all = isIngress ? view.allocations().ingressOverlays() : List.of(overlay);
     String subject = "network " + overlay.network().name();
     if (all.stream().map(Overlay::id).anyMatch(Impairment.of(node).broken()::contains)) {
       return Optional.of(subject + " does not work on this node, whose status says why");
@@ -44,13 +44,13 @@ final class NetworkFilter implements PlacementFilter {
     }
     return node.bookkeeping()
         .network()
-        .filter(nodeNet -> isIngress && view.holdings().ingressShare(nodeNet).isEmpty())
+        .filter(nodeNet -> isIngress && view.allocations().ingressShare(nodeNet).isEmpty())
         .map(nodeNet -> subject + " has no address for this node: " + IngressExtensions.ADVICE);
   }
 
   @Override
-  public Optional<String> hint(NodeView view, Demand demand) {
-    return Optional.of(detail(view, demand));
+  public Optional<String> hint(NodeView view, Requirements requirements) {
+    return Optional.of(detail(view, requirements));
   }
 
   @Override

@@ -49,17 +49,19 @@ public final class NodeChecks {
 
   /** Returns a function that explains why a node would refuse another task of the spec. */
   public Function<Node, Optional<Refused>> of(RetainedSpec spec) {
-    Demand demand = Demand.of(state, spec);
+    Requirements requirements = Requirements.of(state, spec);
     return node -> {
       NodeView view = view(node);
-      return Pipeline.refusal(view, demand)
+      return Pipeline.refusal(view, requirements)
           .map(
               filter ->
                   new Refused(
                       node,
                       cause(filter),
                       () ->
-                          filter.hint(view, demand).orElseGet(() -> filter.detail(view, demand))));
+                          filter
+                              .hint(view, requirements)
+                              .orElseGet(() -> filter.detail(view, requirements))));
     };
   }
 

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.deciders.schedule;
 
 import dev.waggle.manager.core.deciders.csi.VolumeChoice;
+import dev.waggle.manager.core.state.AllocationIndex;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Holdings;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
@@ -58,12 +58,12 @@ final class NodeView {
     return node.bookkeeping().network().map(NodeNetwork::reported);
   }
 
-  VolumeChoice volumes(Demand demand) {
-    return new VolumeChoice(draftState.get(), node, demand.clusterVolumes());
+  VolumeChoice volumes(Requirements requirements) {
+    return new VolumeChoice(draftState.get(), node, requirements.clusterVolumes());
   }
 
-  Holdings holdings() {
-    return state.holdings();
+  AllocationIndex allocations() {
+    return state.allocations();
   }
 
   boolean hasSession() {
@@ -87,14 +87,14 @@ final class NodeView {
   }
 
   /** Accounts for a new task on the node. Returns the generic resources assigned to it. */
-  List<GenericResource> place(Demand demand) {
+  List<GenericResource> place(Requirements requirements) {
     activeTasks++;
-    placed.merge(demand.service(), 1, Integer::sum);
-    if (!demand.reserves() && demand.hostPorts().isEmpty()) {
+    placed.merge(requirements.service(), 1, Integer::sum);
+    if (!requirements.reserves() && requirements.hostPorts().isEmpty()) {
       return List.of();
     }
-    List<GenericResource> assigned = free().choose(demand.reservations());
-    load().reserve(demand.reservations(), assigned, demand.hostPorts());
+    List<GenericResource> assigned = free().choose(requirements.reservations());
+    load().reserve(requirements.reservations(), assigned, requirements.hostPorts());
     return assigned;
   }
 

@@ -9,7 +9,7 @@ import dev.waggle.manager.core.state.data.DataOwners;
 import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Words;
@@ -40,7 +40,7 @@ final class PinnedPlacement {
   private final ClusterState state;
   private final VolumePins pins;
   private final Function<Node, NodeView> views;
-  private final Map<ServiceId, List<Demand>> demands = new HashMap<>();
+  private final Map<ServiceId, List<Requirements>> requirementsByService = new HashMap<>();
   private final Map<String, StackAffinity> stacks = new HashMap<>();
   private Optional<VolumePins> inUse = Optional.empty();
   private Optional<DataOwners> owners = Optional.empty();
@@ -52,7 +52,7 @@ final class PinnedPlacement {
   }
 
   boolean hasPinnedData(Task task) {
-    return !pins.tiedData(task).isEmpty();
+    return !pins.pinnedData(task).isEmpty();
   }
 
   /**
@@ -69,7 +69,7 @@ final class PinnedPlacement {
     if (waitReason.isPresent()) {
       return waitReason;
     }
-    List<LocalData> taskData = pins.tiedData(task);
+    List<LocalData> taskData = pins.pinnedData(task);
     List<String> obstacles = new ArrayList<>();
     Predicate<NodeView> tryAssign =
         view -> {
@@ -96,7 +96,9 @@ final class PinnedPlacement {
     Comparator<LocalData> lostFirst =
         Comparator.comparing(
             data ->
-                pins.holder(data).filter(node -> NodeStanding.isLost(state, node.id())).isEmpty());
+                pins.holder(data)
+                    .filter(node -> NodeConditions.isLost(state, node.id()))
+                    .isEmpty());
     for (LocalData data : dataGroup.data().stream().sorted(lostFirst).toList()) {
       NodeView holder = locations.holder(data).map(views).orElse(null);
       if (holder != null) {
@@ -104,7 +106,7 @@ final class PinnedPlacement {
             ? Optional.empty()
             : Optional.of(
                 VolumePins.describe(holder.node(), data)
-                    + (obstacles.isEmpty() || NodeStanding.isLost(state, holder.node().id())
+                    + (obstacles.isEmpty() || NodeConditions.isLost(state, holder.node().id())
                         ? whyNot(holder, group)
                         : ", but " + obstacles.get(0)));
       }
@@ -125,8 +127,9 @@ final class PinnedPlacement {
   private Predicate<NodeView> leavesRoom(
       Task task, RefusalMemory.Group group, List<String> obstacles) {
     Service service = new TaskData(state, task).service().orElse(null);
-    Demand demand = group.demand();
-    long limit = demand.hostPorts().isEmpty() ? demand.placement().maxReplicasOrZero() : 1;
+    Requirements requirements = group.requirements();
+    long limit =
+        requirements.hostPorts().isEmpty() ? requirements.placement().maxReplicasOrZero() : 1;
     if (service == null || limit <= 0) {
       return any -> true;
     }
@@ -135,7 +138,7 @@ final class PinnedPlacement {
             .filter(slot -> slot != task.slot())
             .flatMap(
                 slot ->
-                    pins.tiedData(service, slot).stream()
+                    pins.pinnedData(service, slot).stream()
                         .flatMap(data -> pins.holder(data).stream())
                         .limit(1))
             .collect(Collectors.groupingBy(Node::id, Collectors.counting()));
@@ -176,8 +179,8 @@ final class PinnedPlacement {
         view ->
             allowed.test(view.node())
                 && dataGroup.services().stream()
-                    .flatMap(this::demandsOf)
-                    .allMatch(demand -> Pipeline.refusal(view, demand).isEmpty());
+                    .flatMap(this::requirementsOf)
+                    .allMatch(requirements -> Pipeline.refusal(view, requirements).isEmpty());
     if (state.nodes().stream().map(views).anyMatch(fitsAll)) {
       return fitsAll;
     }
@@ -193,20 +196,23 @@ final class PinnedPlacement {
     };
   }
 
-  private Stream<Demand> demandsOf(Service service) {
-    return demands
+  private Stream<Requirements> requirementsOf(Service service) {
+    return requirementsByService
         .computeIfAbsent(
             service.id(),
             id ->
                 state
                     .specsOf(id)
                     .filter(spec -> spec.specVersion() == service.bookkeeping().specVersion())
-                    .map(spec -> Demand.of(state, spec))
+                    .map(spec -> Requirements.of(state, spec))
                     .toList())
         .stream();
   }
 
-  /** Call it last before an assignment. Returns the reason if a twin owns the task's data there. */
+  /**
+   * Call it last before an assignment. Returns the reason if a duplicate owns the task's data
+   * there.
+   */
   Optional<String> claim(Task task, Node node) {
     owners = owners.or(() -> Optional.of(new DataOwners(state, pins)));
     return owners.orElseThrow().claim(task, node);

@@ -29,9 +29,9 @@ final class Pipeline {
   private Pipeline() {}
 
   /** The filter that refuses the node, if one does. */
-  static Optional<PlacementFilter> refusal(NodeView node, Demand demand) {
+  static Optional<PlacementFilter> refusal(NodeView node, Requirements requirements) {
     for (PlacementFilter filter : FILTERS) {
-      if (!filter.accepts(node, demand)) {
+      if (!filter.accepts(node, requirements)) {
         return Optional.of(filter);
       }
     }

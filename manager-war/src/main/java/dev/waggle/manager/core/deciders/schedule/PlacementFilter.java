@@ -4,12 +4,14 @@ import java.util.Optional;
 
 /**
  * One reason why a task may not run on a node. The answer may depend on the node, its tasks, its
- * session, the cluster volumes and the demand only: {@link RefusalMemory} keeps a refusal until one
- * of these changes.
+ * session, the cluster volumes and the requirements only: {@link RefusalMemory} keeps a refusal
+ * until one of these changes.
  */
 interface PlacementFilter {
-  /** Whether the node passes. A filter that does not apply to the demand accepts every node. */
-  boolean accepts(NodeView node, Demand demand);
+  /**
+   * Whether the node passes. A filter that does not apply to the requirements accepts every node.
+   */
+  boolean accepts(NodeView node, Requirements requirements);
 
   /**
    * Whether the answer depends on the tasks on the node, too. Where this is false a refusal is kept
@@ -23,13 +25,13 @@ interface PlacementFilter {
   String name();
 
   /** Describes the requirement and the actual value, for a node that this filter refused. */
-  String detail(NodeView node, Demand demand);
+  String detail(NodeView node, Requirements requirements);
 
   /**
    * Returns a hint about one refused node, if the count alone is not actionable. It starts the
    * task's error, because {@code service ps} shows 30 characters and {@code service create} 75.
    */
-  default Optional<String> hint(NodeView node, Demand demand) {
+  default Optional<String> hint(NodeView node, Requirements requirements) {
     return Optional.empty();
   }
 

@@ -84,22 +84,23 @@ public record PlacementReport(
 
   private static List<NodeAnswer> answers(
       ClusterState state, Task task, RetainedSpec spec, Predicate<NodeId> takesTasks) {
-    Demand demand = Demand.of(state, spec);
+    Requirements requirements = Requirements.of(state, spec);
     VolumePins pins = VolumePins.of(state);
-    List<LocalData> pinnedData = pins.tiedData(task);
+    List<LocalData> pinnedData = pins.pinnedData(task);
     Optional<String> waitReason = DataSearch.whyWaits(state, pins, task);
     Collection<NodeView> views =
         nodesToCheck(state, task).stream()
             .map(node -> new NodeView(state, node, takesTasks.test(node.id())))
             .toList();
-    return Candidates.of(state, demand, views, Map.of(), new FailureMemory(), state.clusterMillis())
+    return Candidates.of(
+            state, requirements, views, Map.of(), new FailureMemory(), state.clusterMillis())
         .stream()
         .sorted(Candidate.SPREAD)
         .map(
             candidate ->
                 answer(
                     candidate,
-                    demand,
+                    requirements,
                     pins.refusal(pinnedData, candidate.view().node()).or(() -> waitReason)))
         .sorted((a, b) -> Boolean.compare(b.accepts, a.accepts))
         .toList();
@@ -112,13 +113,15 @@ public record PlacementReport(
         : state.nodes().values();
   }
 
-  private static NodeAnswer answer(Candidate candidate, Demand demand, Optional<String> pin) {
+  private static NodeAnswer answer(
+      Candidate candidate, Requirements requirements, Optional<String> pin) {
     NodeView view = candidate.view();
     Optional<Refusal> refusal =
-        Pipeline.refusal(view, demand)
+        Pipeline.refusal(view, requirements)
             .map(
                 filter ->
-                    new Refusal(filter.name(), filter.explain(1), filter.detail(view, demand)))
+                    new Refusal(
+                        filter.name(), filter.explain(1), filter.detail(view, requirements)))
             .or(() -> pin.map(why -> new Refusal("pinned volumes", why, why)));
     return new NodeAnswer(
         view.node().id().value(),

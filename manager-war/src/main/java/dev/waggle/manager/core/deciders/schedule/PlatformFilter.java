@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 /** The image supports the node's architecture and operating system. */
 public final class PlatformFilter implements PlacementFilter {
   @Override
-  public boolean accepts(NodeView view, Demand demand) {
-    return suits(view.node(), demand.placement());
+  public boolean accepts(NodeView view, Requirements requirements) {
+    return suits(view.node(), requirements.placement());
   }
 
   /** The task's placement. A stored image's platform replaces those left from an earlier image. */
@@ -69,9 +69,9 @@ public final class PlatformFilter implements PlacementFilter {
   }
 
   @Override
-  public String detail(NodeView view, Demand demand) {
+  public String detail(NodeView view, Requirements requirements) {
     String wanted =
-        demand.placement().platformsOrEmpty().stream()
+        requirements.placement().platformsOrEmpty().stream()
             .map(PlatformFilter::text)
             .collect(Collectors.joining(", "));
     return "the task needs "

@@ -17,14 +17,14 @@ final class PluginFilter implements PlacementFilter {
       Set.of("bridge", "host", "null", "macvlan", "ipvlan");
 
   @Override
-  public boolean accepts(NodeView view, Demand demand) {
-    return demand.plugins().stream().allMatch(need -> isMet(view, need));
+  public boolean accepts(NodeView view, Requirements requirements) {
+    return requirements.plugins().stream().allMatch(need -> isMet(view, need));
   }
 
   /** Every engine lists {@code overlay}, so overlay support is taken from the agent's report. */
   private static boolean isMet(NodeView view, PluginNeed need) {
     if (need.equals(new PluginNeed(PluginNeed.NETWORK, PluginNeed.OVERLAY))) {
-      return view.reported().filter(NodeNetwork.Reported::carries).isPresent();
+      return view.reported().filter(NodeNetwork.Reported::overlayReady).isPresent();
     }
     return isAttachable(need)
         && view.node().description().engine().plugins().map(list -> has(list, need)).orElse(true);
@@ -47,18 +47,18 @@ final class PluginFilter implements PlacementFilter {
   }
 
   @Override
-  public String detail(NodeView view, Demand demand) {
-    return demand.plugins().stream()
+  public String detail(NodeView view, Requirements requirements) {
+    return requirements.plugins().stream()
         .filter(need -> !isMet(view, need))
         .map(need -> "no " + need.type() + " plugin " + need.name())
         .collect(Collectors.joining(", "));
   }
 
   @Override
-  public Optional<String> hint(NodeView view, Demand demand) {
-    return demand.overlays().isEmpty()
+  public Optional<String> hint(NodeView view, Requirements requirements) {
+    return requirements.overlays().isEmpty()
         ? Optional.empty()
-        : view.reported().flatMap(NodeNetwork.Reported::lack);
+        : view.reported().flatMap(NodeNetwork.Reported::whyNotReady);
   }
 
   @Override

@@ -7,7 +7,7 @@ import dev.waggle.model.spec.Availability;
 /** The node is Ready and active, and has a session with this leader. */
 final class ReadyFilter implements PlacementFilter {
   @Override
-  public boolean accepts(NodeView view, Demand demand) {
+  public boolean accepts(NodeView view, Requirements requirements) {
     return takesTasks(view.node(), view.hasSession());
   }
 
@@ -23,7 +23,7 @@ final class ReadyFilter implements PlacementFilter {
   }
 
   @Override
-  public String detail(NodeView view, Demand demand) {
+  public String detail(NodeView view, Requirements requirements) {
     Node node = view.node();
     return "status "
         + node.status().state().apiName()

@@ -56,7 +56,7 @@ final class RefusalMemory {
   /** The requirements of one spec, and the nodes that refused them. */
   static final class Group {
     private final String spec;
-    private final Demand demand;
+    private final Requirements requirements;
     private final SortedMap<NodeId, PlacementFilter> refusals = new TreeMap<>();
 
     private final SortedMap<NodeId, String> hints = new TreeMap<>();
@@ -66,27 +66,27 @@ final class RefusalMemory {
 
     private Optional<String> text = Optional.empty();
     private Optional<String> published = Optional.empty();
-    private boolean tiedToData;
+    private boolean pinned;
 
-    private Group(String spec, Demand demand) {
+    private Group(String spec, Requirements requirements) {
       this.spec = spec;
-      this.demand = demand;
+      this.requirements = requirements;
     }
 
     String spec() {
       return spec;
     }
 
-    boolean isTiedToData() {
-      return tiedToData;
+    boolean isPinned() {
+      return pinned;
     }
 
-    void markTiedToData() {
-      tiedToData = true;
+    void markPinned() {
+      pinned = true;
     }
 
-    Demand demand() {
-      return demand;
+    Requirements requirements() {
+      return requirements;
     }
 
     /** Returns the filter that refuses the node. Runs the filters only on a cache miss. */
@@ -96,11 +96,11 @@ final class RefusalMemory {
       if (cached.isPresent()) {
         return cached;
       }
-      Optional<PlacementFilter> refusal = Pipeline.refusal(view, demand);
+      Optional<PlacementFilter> refusal = Pipeline.refusal(view, requirements);
       refusal.ifPresent(filter -> refusals.put(node, filter));
       Optional<String> hint =
           refusal
-              .flatMap(filter -> filter.hint(view, demand))
+              .flatMap(filter -> filter.hint(view, requirements))
               .map(reason -> reason + " (" + view.node().hostname() + "): ");
       boolean sameHint = hint.equals(Optional.ofNullable(hints.remove(node)));
       hint.ifPresent(reason -> hints.put(node, reason));
@@ -176,7 +176,8 @@ final class RefusalMemory {
     networks = state.networks();
     // The availability of a cluster volume also depends on other nodes.
     if (volumes != state.volumes() || nodes != state.nodes()) {
-      complete &= !groups.values().removeIf(group -> !group.demand.clusterVolumes().isEmpty());
+      complete &=
+          !groups.values().removeIf(group -> !group.requirements.clusterVolumes().isEmpty());
     }
     volumes = state.volumes();
     nodes = state.nodes();
@@ -203,12 +204,14 @@ final class RefusalMemory {
     return changed;
   }
 
-  /** Returns the spec's cached group, or a new one if its demand has changed. */
-  Group of(String spec, Demand demand) {
+  /** Returns the spec's cached group, or a new one if its requirements have changed. */
+  Group of(String spec, Requirements requirements) {
     return groups.compute(
         spec,
         (key, cached) ->
-            cached == null || !cached.demand.equals(demand) ? new Group(key, demand) : cached);
+            cached == null || !cached.requirements.equals(requirements)
+                ? new Group(key, requirements)
+                : cached);
   }
 
   /** Whether every pending task was refused by all its possible nodes, and shows the reason. */

@@ -58,7 +58,7 @@ record ReplacedTasks(ClusterState state, ServiceId service) {
   }
 
   private Optional<Task> replacedBy(Task task) {
-    if (task.bookkeeping().trial().isEmpty()) {
+    if (task.bookkeeping().monitorPeriod().isEmpty()) {
       return Optional.empty();
     }
     return state.tasksIn(service, task.slot()).stream()

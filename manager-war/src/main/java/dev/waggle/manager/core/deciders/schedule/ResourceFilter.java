@@ -3,8 +3,8 @@ package dev.waggle.manager.core.deciders.schedule;
 /** The node has room for the task's reservations. Limits and actual load are ignored. */
 final class ResourceFilter implements PlacementFilter {
   @Override
-  public boolean accepts(NodeView node, Demand demand) {
-    return !demand.reserves() || node.free().has(demand.reservations());
+  public boolean accepts(NodeView node, Requirements requirements) {
+    return !requirements.reserves() || node.free().has(requirements.reservations());
   }
 
   @Override
@@ -18,8 +18,8 @@ final class ResourceFilter implements PlacementFilter {
   }
 
   @Override
-  public String detail(NodeView node, Demand demand) {
-    return node.free().shortage(demand.reservations());
+  public String detail(NodeView node, Requirements requirements) {
+    return node.free().shortage(requirements.reservations());
   }
 
   @Override

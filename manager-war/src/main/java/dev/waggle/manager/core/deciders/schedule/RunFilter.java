@@ -56,18 +56,18 @@ public record RunFilter(
   }
 
   @Override
-  public boolean accepts(NodeView view, Demand demand) {
-    return demand.run().isEmpty() || hint(view, demand).isEmpty();
+  public boolean accepts(NodeView view, Requirements requirements) {
+    return requirements.run().isEmpty() || hint(view, requirements).isEmpty();
   }
 
   @Override
-  public Optional<String> hint(NodeView view, Demand demand) {
-    return demand.run().flatMap(run -> check.apply(view.node(), run));
+  public Optional<String> hint(NodeView view, Requirements requirements) {
+    return requirements.run().flatMap(run -> check.apply(view.node(), run));
   }
 
   @Override
-  public String detail(NodeView view, Demand demand) {
-    return hint(view, demand).orElse("");
+  public String detail(NodeView view, Requirements requirements) {
+    return hint(view, requirements).orElse("");
   }
 
   @Override

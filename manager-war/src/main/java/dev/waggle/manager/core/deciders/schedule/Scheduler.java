@@ -4,13 +4,13 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.object.service.MonitorPeriod;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
@@ -137,7 +137,9 @@ public final class Scheduler implements Decider {
         : state
             .streamTasksOf(service.id())
             .filter(
-                task -> lacksImage(task) && task.bookkeeping().trial().map(Trial::run).equals(run))
+                task ->
+                    lacksImage(task)
+                        && task.bookkeeping().monitorPeriod().map(MonitorPeriod::run).equals(run))
             .flatMap(task -> task.nodeId().stream())
             .collect(Collectors.toSet());
   }
@@ -149,7 +151,7 @@ public final class Scheduler implements Decider {
   /** Marks an unassigned task as shut down. No agent knows it, so none would report its end. */
   private static void markShutDown(Draft draft, DecisionContext context, Task task) {
     draft.put(
-        TaskStamps.observed(
+        TaskTransitions.observed(
             task,
             task.status()
                 .withState(TaskState.SHUTDOWN)

@@ -8,7 +8,7 @@ import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Features;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
@@ -47,7 +47,7 @@ final class SchedulingRound {
   private final ReturningNodes arrivals;
   private final List<NodeId> changedNodes;
   private final Map<String, Group> groups = new HashMap<>();
-  private final Map<String, String> twins = new HashMap<>();
+  private final Map<String, String> duplicates = new HashMap<>();
   private final Set<String> waitingSpecs = new HashSet<>();
   private final Map<NodeId, NodeView> views = new HashMap<>();
   private Optional<List<NodeView>> allViews = Optional.empty();
@@ -100,13 +100,13 @@ final class SchedulingRound {
     draft.changedTasks().forEach(id -> before.tasks().get(id).ifPresent(tasks::add));
     // Always recheck tasks with local data, because a change of any node can affect them.
     memory.groups().stream()
-        .filter(Group::isTiedToData)
-        .forEach(group -> tasks.addAll(before.unassignedTasksOf(group.demand().service())));
+        .filter(Group::isPinned)
+        .forEach(group -> tasks.addAll(before.unassignedTasksOf(group.requirements().service())));
     if (!changedNodes.isEmpty()) {
       changedNodes.forEach(node -> tasks.addAll(before.tasksOn(node)));
       memory.groups().stream()
           .filter(this::hasNewResult)
-          .forEach(group -> tasks.addAll(before.unassignedTasksOf(group.demand().service())));
+          .forEach(group -> tasks.addAll(before.unassignedTasksOf(group.requirements().service())));
     }
     return tasks;
   }
@@ -168,22 +168,24 @@ final class SchedulingRound {
       return;
     }
     Group group = found.get();
-    unflushedServices.add(group.demand().service());
+    unflushedServices.add(group.requirements().service());
     group
         .check(view.get())
         .ifPresentOrElse(
             filter -> refuse(task, group, group.hintOf(view.get().node().id()) + filter.explain(1)),
             () -> {
-              if (isHeldByTwin(task, view.get(), group)) {
+              if (isHeldByDuplicate(task, view.get(), group)) {
                 refuse(task, group, whyUnplaced(group));
               } else {
-                assign(task, view.get(), group.demand(), CONFIRMED);
+                assign(task, view.get(), group.requirements(), CONFIRMED);
               }
             });
   }
 
-  /** A task that follows no pin may still meet pinned data, and there the twin that owns it. */
-  private boolean isHeldByTwin(WaitingTask waiting, NodeView view, Group group) {
+  /**
+   * A task that follows no pin may still meet pinned data, and there the duplicate that owns it.
+   */
+  private boolean isHeldByDuplicate(WaitingTask waiting, NodeView view, Group group) {
     Task task = waiting.task();
     Optional<String> why =
         new TaskData(before, task)
@@ -191,14 +193,14 @@ final class SchedulingRound {
             ? pinned().claim(task, view.node())
             : Optional.empty();
     if (why.isPresent()) {
-      group.markTiedToData();
-      twins.put(group.spec(), "on " + view.node().displayName() + " " + why.get());
+      group.markPinned();
+      duplicates.put(group.spec(), "on " + view.node().displayName() + " " + why.get());
     }
     return why.isPresent();
   }
 
   private String whyUnplaced(Group group) {
-    return Optional.ofNullable(twins.get(group.spec())).orElseGet(group::publishExplanation);
+    return Optional.ofNullable(duplicates.get(group.spec())).orElseGet(group::publishExplanation);
   }
 
   private Optional<Group> group(WaitingTask waiting) {
@@ -208,7 +210,7 @@ final class SchedulingRound {
         .map(
             spec ->
                 groups.computeIfAbsent(
-                    spec.key(), key -> memory.of(key, Demand.of(draft.state(), spec))));
+                    spec.key(), key -> memory.of(key, Requirements.of(draft.state(), spec))));
   }
 
   /** Places tasks of one spec as far as there are nodes for them. */
@@ -221,19 +223,19 @@ final class SchedulingRound {
     }
     Group group = found.get();
     List<WaitingTask> unpinned = new ArrayList<>();
-    List<WaitingTask> tied = new ArrayList<>();
-    boolean mayBeTied = mayBeTied(tasks.get(0).task());
+    List<WaitingTask> withPinnedData = new ArrayList<>();
+    boolean mayHavePinnedData = mayHavePinnedData(tasks.get(0).task());
     for (WaitingTask task : tasks) {
-      if (mayBeTied && pinned().hasPinnedData(task.task())) {
-        tied.add(task);
+      if (mayHavePinnedData && pinned().hasPinnedData(task.task())) {
+        withPinnedData.add(task);
       } else if (!placeOnLastNode(task, group)) {
         unpinned.add(task);
       }
     }
 
-    if (!tied.isEmpty()) {
-      group.markTiedToData();
-      placePinned(tied, group);
+    if (!withPinnedData.isEmpty()) {
+      group.markPinned();
+      placePinned(withPinnedData, group);
     }
     if (!unpinned.isEmpty()) {
       spread(unpinned, group);
@@ -241,7 +243,7 @@ final class SchedulingRound {
   }
 
   /** A cheap pre-check, so that most services avoid loading all pins. */
-  private boolean mayBeTied(Task task) {
+  private boolean mayHavePinnedData(Task task) {
     TaskData data = new TaskData(before, task);
     return Features.isEnabled(before, Feature.POLICIES)
         && data.service()
@@ -280,41 +282,41 @@ final class SchedulingRound {
     }
     Optional<PlacementFilter> refusal = group.check(view);
     if (refusal.isEmpty()) {
-      if (isHeldByTwin(task, view, group)) {
+      if (isHeldByDuplicate(task, view, group)) {
         return false;
       }
-      assign(task, view, group.demand(), ASSIGNED);
+      assign(task, view, group.requirements(), ASSIGNED);
     } else if (refusal.get().dependsOnTasks() && last.awaitsRoomOn(view.node().id())) {
-      group.markTiedToData();
+      group.markPinned();
       refuse(
           task,
           group,
           "waits for the earlier task on " + view.node().displayName() + ", where its data is");
     } else if (refusal.get() instanceof NetworkFilter && !last.hasOtherReplicas()) {
-      group.markTiedToData();
+      group.markPinned();
       refuse(
           task,
           group,
           "waits for "
               + view.node().displayName()
               + ", where its data is: "
-              + refusal.get().detail(view, group.demand()));
+              + refusal.get().detail(view, group.requirements()));
     } else {
       return false;
     }
-    unflushedServices.add(group.demand().service());
+    unflushedServices.add(group.requirements().service());
     return true;
   }
 
   private void spread(List<WaitingTask> tasks, Group group) {
     List<WaitingTask> unplaced = isRefusedByAll(group) ? tasks : assignInOrder(tasks, group);
-    unflushedServices.add(group.demand().service());
+    unflushedServices.add(group.requirements().service());
     if (!unplaced.isEmpty()) {
       waitingSpecs.add(group.spec());
     }
     boolean isHeldBack =
         tasks.get(0).groupKey().priority() == WaitingTask.Priority.REFUSED_BEFORE
-            && arrivals.holdsBack(group.demand().service());
+            && arrivals.holdsBack(group.requirements().service());
     if (!isHeldBack) {
       unplaced.forEach(task -> refuse(task, group, whyUnplaced(group)));
     }
@@ -322,23 +324,27 @@ final class SchedulingRound {
 
   private void placePinned(List<WaitingTask> tasks, Group group) {
     // Rank lazily: most pinned tasks have only one possible node.
-    Map<Demand, SpreadRanker.Branch> rankCache = new HashMap<>();
+    Map<Requirements, SpreadRanker.Branch> rankCache = new HashMap<>();
     Function<Map<NodeId, Integer>, SpreadRanker.Branch> ranked =
         affinities ->
-            rankCache.computeIfAbsent(group.demand(), demand -> ranked(demand, affinities));
+            rankCache.computeIfAbsent(
+                group.requirements(), requirements -> ranked(requirements, affinities));
     for (WaitingTask task : tasks) {
       Optional<String> why =
           pinned()
               .place(
-                  task.task(), group, ranked, view -> assign(task, view, group.demand(), ASSIGNED));
+                  task.task(),
+                  group,
+                  ranked,
+                  view -> assign(task, view, group.requirements(), ASSIGNED));
       why.ifPresent(text -> refuse(task, group, text));
-      unflushedServices.add(group.demand().service());
+      unflushedServices.add(group.requirements().service());
     }
   }
 
-  private SpreadRanker.Branch ranked(Demand demand, Map<NodeId, Integer> affinities) {
+  private SpreadRanker.Branch ranked(Requirements requirements, Map<NodeId, Integer> affinities) {
     return SpreadRanker.rank(
-        candidates(demand, affinities), demand.placement().preferencesOrEmpty());
+        candidates(requirements, affinities), requirements.placement().preferencesOrEmpty());
   }
 
   /** Whether all nodes refuse the group. Returns false if too many nodes have no cached result. */
@@ -358,8 +364,9 @@ final class SchedulingRound {
 
   /** Assigns tasks to the best nodes until one fits no node. Returns the rest. */
   private List<WaitingTask> assignInOrder(List<WaitingTask> tasks, Group group) {
-    GroupQueue queue = new GroupQueue(tasks, new ReplacedTasks(before, group.demand().service()));
-    SpreadRanker.Branch ranked = ranked(group.demand(), queue.affinities());
+    GroupQueue queue =
+        new GroupQueue(tasks, new ReplacedTasks(before, group.requirements().service()));
+    SpreadRanker.Branch ranked = ranked(group.requirements(), queue.affinities());
     Predicate<Candidate> attempt =
         best -> queue.offer(best.view().node().id(), task -> tryAssign(best, task, group));
     while (!queue.isEmpty()) {
@@ -372,37 +379,38 @@ final class SchedulingRound {
 
   private boolean tryAssign(Candidate candidate, WaitingTask task, Group group) {
     if (group.check(candidate.view()).isPresent()
-        || isHeldBack(candidate, task, group.demand())
-        || isHeldByTwin(task, candidate.view(), group)) {
+        || isHeldBack(candidate, task, group.requirements())
+        || isHeldByDuplicate(task, candidate.view(), group)) {
       return false;
     }
-    assign(task, candidate.view(), group.demand(), ASSIGNED);
+    assign(task, candidate.view(), group.requirements(), ASSIGNED);
     return true;
   }
 
-  private boolean isHeldBack(Candidate candidate, WaitingTask task, Demand demand) {
+  private boolean isHeldBack(Candidate candidate, WaitingTask task, Requirements requirements) {
     return task.groupKey().priority() == WaitingTask.Priority.REFUSED_BEFORE
-        && !arrivals.mayTake(candidate.view().node().id(), demand.service());
+        && !arrivals.mayTake(candidate.view().node().id(), requirements.service());
   }
 
-  private List<Candidate> candidates(Demand demand, Map<NodeId, Integer> affinities) {
-    if (unflushedServices.contains(demand.service())) {
+  private List<Candidate> candidates(Requirements requirements, Map<NodeId, Integer> affinities) {
+    if (unflushedServices.contains(requirements.service())) {
       flush();
     }
     return Candidates.of(
-        draft.state(), demand, allViews(), affinities, failures, context.clusterMillis());
+        draft.state(), requirements, allViews(), affinities, failures, context.clusterMillis());
   }
 
-  private void assign(WaitingTask waiting, NodeView view, Demand demand, String message) {
-    List<GenericResource> resources = view.place(demand);
-    arrivals.recordAssignment(view.node().id(), demand.service());
+  private void assign(
+      WaitingTask waiting, NodeView view, Requirements requirements, String message) {
+    List<GenericResource> resources = view.place(requirements);
+    arrivals.recordAssignment(view.node().id(), requirements.service());
     Task bound =
-        TaskStamps.observed(
+        TaskTransitions.observed(
             waiting.task().withNodeId(view.node().id()),
             TaskStatus.of(context.wallClock(), TaskState.ASSIGNED, message),
             context);
-    if (!demand.clusterVolumes().isEmpty()) {
-      bound = view.volumes(demand).claim(draft, bound, context);
+    if (!requirements.clusterVolumes().isEmpty()) {
+      bound = view.volumes(requirements).claim(draft, bound, context);
     }
     outcomes.add(waiting, resources.isEmpty() ? bound : bound.withGenericResources(resources));
   }
@@ -417,7 +425,7 @@ final class SchedulingRound {
     Task task = waiting.task();
     if (!task.status().err().equals(Optional.of(why))) {
       TaskStatus status = task.status().withErr(why).withTimestamp(context.wallClock());
-      outcomes.add(waiting, TaskStamps.observed(task, status, context));
+      outcomes.add(waiting, TaskTransitions.observed(task, status, context));
     }
   }
 }

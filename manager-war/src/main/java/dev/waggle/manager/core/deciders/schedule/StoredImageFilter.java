@@ -34,8 +34,8 @@ public final class StoredImageFilter implements PlacementFilter {
   }
 
   @Override
-  public boolean accepts(NodeView view, Demand demand) {
-    return !demand.storedImage() || hint(view, demand).isEmpty();
+  public boolean accepts(NodeView view, Requirements requirements) {
+    return !requirements.storedImage() || hint(view, requirements).isEmpty();
   }
 
   @Override
@@ -44,13 +44,13 @@ public final class StoredImageFilter implements PlacementFilter {
   }
 
   @Override
-  public Optional<String> hint(NodeView view, Demand demand) {
+  public Optional<String> hint(NodeView view, Requirements requirements) {
     return whyUnsupported(view.node());
   }
 
   @Override
-  public String detail(NodeView view, Demand demand) {
-    return hint(view, demand).orElse("");
+  public String detail(NodeView view, Requirements requirements) {
+    return hint(view, requirements).orElse("");
   }
 
   @Override

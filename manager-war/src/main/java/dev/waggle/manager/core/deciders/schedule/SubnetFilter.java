@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
  */
 final class SubnetFilter implements PlacementFilter {
   @Override
-  public boolean accepts(NodeView view, Demand demand) {
-    return demand.overlays().isEmpty() || detail(view, demand).isEmpty();
+  public boolean accepts(NodeView view, Requirements requirements) {
+    return requirements.overlays().isEmpty() || detail(view, requirements).isEmpty();
   }
 
   @Override
@@ -20,16 +20,16 @@ final class SubnetFilter implements PlacementFilter {
   }
 
   @Override
-  public String detail(NodeView view, Demand demand) {
-    return demand.overlays().stream()
+  public String detail(NodeView view, Requirements requirements) {
+    return requirements.overlays().stream()
         .filter(overlay -> view.reported().filter(host -> host.uses(overlay.subnet())).isPresent())
         .map(Overlay::overlapMessage)
         .collect(Collectors.joining(", "));
   }
 
   @Override
-  public Optional<String> hint(NodeView view, Demand demand) {
-    return Optional.of(detail(view, demand));
+  public Optional<String> hint(NodeView view, Requirements requirements) {
+    return Optional.of(detail(view, requirements));
   }
 
   @Override

@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 /** An encrypted network needs WireGuard on the node, except in single-machine local mode. */
 final class TunnelFilter implements PlacementFilter {
   @Override
-  public boolean accepts(NodeView view, Demand demand) {
-    return demand.overlays().isEmpty()
-        || demand.overlays().stream().noneMatch(Overlay::isEncrypted)
+  public boolean accepts(NodeView view, Requirements requirements) {
+    return requirements.overlays().isEmpty()
+        || requirements.overlays().stream().noneMatch(Overlay::isEncrypted)
         || view.reported().filter(NodeNetwork.Reported::canEncrypt).isPresent();
   }
 
@@ -19,8 +19,8 @@ final class TunnelFilter implements PlacementFilter {
   }
 
   @Override
-  public String detail(NodeView view, Demand demand) {
-    return demand.overlays().stream()
+  public String detail(NodeView view, Requirements requirements) {
+    return requirements.overlays().stream()
         .filter(Overlay::isEncrypted)
         .map(
             overlay ->

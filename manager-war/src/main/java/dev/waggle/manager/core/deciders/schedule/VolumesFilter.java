@@ -5,13 +5,13 @@ import java.util.Optional;
 /** The task can have all its cluster volumes on the node. */
 final class VolumesFilter implements PlacementFilter {
   @Override
-  public boolean accepts(NodeView view, Demand demand) {
-    return demand.clusterVolumes().isEmpty() || hint(view, demand).isEmpty();
+  public boolean accepts(NodeView view, Requirements requirements) {
+    return requirements.clusterVolumes().isEmpty() || hint(view, requirements).isEmpty();
   }
 
   @Override
-  public Optional<String> hint(NodeView view, Demand demand) {
-    return view.volumes(demand).obstacle();
+  public Optional<String> hint(NodeView view, Requirements requirements) {
+    return view.volumes(requirements).obstacle();
   }
 
   @Override
@@ -20,8 +20,8 @@ final class VolumesFilter implements PlacementFilter {
   }
 
   @Override
-  public String detail(NodeView view, Demand demand) {
-    return hint(view, demand).orElse("");
+  public String detail(NodeView view, Requirements requirements) {
+    return hint(view, requirements).orElse("");
   }
 
   @Override

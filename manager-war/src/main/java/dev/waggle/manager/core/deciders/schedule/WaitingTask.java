@@ -68,7 +68,7 @@ record WaitingTask(
 
     private static Priority of(Task task) {
       Task.Bookkeeping bookkeeping = task.bookkeeping();
-      if (bookkeeping.awaits().isPresent() && bookkeeping.trial().isPresent()) {
+      if (bookkeeping.awaits().isPresent() && bookkeeping.monitorPeriod().isPresent()) {
         return REPLACEMENT;
       }
       return task.status().err().isPresent() ? REFUSED_BEFORE : NEW;

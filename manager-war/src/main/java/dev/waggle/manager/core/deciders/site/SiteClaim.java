@@ -15,12 +15,12 @@ import java.util.regex.Pattern;
  * A rule or a name that a service's labels take at the proxy, where all stacks share one namespace.
  *
  * @param id equal for claims that collide
- * @param shown for people; a rule may hold a token, so only its host is shown
+ * @param displayText for people; a rule may hold a token, so only its host is shown
  * @param label the first label that makes the claim
  * @param definition what must be equal for two services to share it
  */
 record SiteClaim(
-    Kind kind, List<?> id, String shown, String label, Map<String, String> definition) {
+    Kind kind, List<?> id, String displayText, String label, Map<String, String> definition) {
   enum Kind {
     RULE,
     ROUTER,
@@ -43,12 +43,13 @@ record SiteClaim(
     for (var label : labels.labels().entrySet()) {
       Matcher key = NAMED.matcher(label.getKey());
       if (key.matches()) {
-        String shown = "Traefik " + key.group(2) + " " + key.group(3);
+        String displayText = "Traefik " + key.group(2) + " " + key.group(3);
         Kind kind = KINDS.getOrDefault(key.group(2), Kind.ROUTER);
         SiteClaim claim =
             names.computeIfAbsent(
                 key.group(1),
-                id -> new SiteClaim(kind, List.of(id), shown, label.getKey(), new TreeMap<>()));
+                id ->
+                    new SiteClaim(kind, List.of(id), displayText, label.getKey(), new TreeMap<>()));
         // The servers of equal balancers are merged.
         if (!label.getKey().contains(".loadbalancer.server.")) {
           claim.definition.put(label.getKey(), label.getValue());
@@ -70,7 +71,7 @@ record SiteClaim(
     String label = TraefikLabels.ruleKey(router);
     Map<String, String> balancer = Map.of("service", labels.service(router));
     for (Set<String> matchers : rule.alternatives()) {
-      String shown =
+      String displayText =
           Rule.hostOf(matchers)
               .map(host -> (matchers.size() == 1 ? "site " : "same rule for ") + host)
               .orElse("same rule");
@@ -80,7 +81,8 @@ record SiteClaim(
           .forEach(
               at ->
                   claims.add(
-                      new SiteClaim(Kind.RULE, List.of(at, matchers), shown, label, balancer)));
+                      new SiteClaim(
+                          Kind.RULE, List.of(at, matchers), displayText, label, balancer)));
     }
   }
 }

@@ -102,7 +102,7 @@ public record SiteClash(
             .formatted(
                 other.owner.name(),
                 other.owner.stack().map(" of stack "::concat).orElse(""),
-                Printable.line(Printable.cut(claim.shown(), MAX_SHOWN)),
+                Printable.line(Printable.cut(claim.displayText(), MAX_SHOWN)),
                 result);
     return new SiteClash(service, other.owner, claim.id(), claim.label(), breaks, isWanted, text);
   }

@@ -13,7 +13,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
@@ -261,7 +261,7 @@ public final class JobSupervisor implements Decider {
     }
 
     private void stop(Task task) {
-      draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context));
+      draft.put(TaskTransitions.desired(task, TaskState.SHUTDOWN, context));
     }
   }
 }

@@ -17,8 +17,8 @@ import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateRules;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.NodeConditions;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.NodeId;
@@ -82,7 +82,7 @@ public final class ServiceRollout {
     if (diagnosis.hasPendingSpec()) {
       return progress(Rollout.PROGRESSING, ready, wanted, diagnosis.rolloutText());
     }
-    if (wanted == 0 && Place.isGlobal(service)) {
+    if (wanted == 0 && TaskSlot.isGlobal(service)) {
       return withoutNodes();
     }
     Optional<Part> crashLoop = service.spec().isJob() ? Optional.empty() : crashLoop(ready, wanted);
@@ -120,7 +120,7 @@ public final class ServiceRollout {
             .filter(task -> Orphaning.mayHaveContainer(state, task, state.clusterMillis()))
             .flatMap(task -> task.nodeId().stream())
             .toList();
-    long stopping = nodes.stream().filter(node -> !NodeStanding.isLost(state, node)).count();
+    long stopping = nodes.stream().filter(node -> !NodeConditions.isLost(state, node)).count();
     if (stopping > 0) {
       return progress(Rollout.PROGRESSING, stopping, 0, "stopping", Reason.STOPPED);
     }
@@ -228,7 +228,7 @@ public final class ServiceRollout {
                     state.nodes().stream()
                         .filter(
                             node ->
-                                NodeStanding.isLost(state, node.id())
+                                NodeConditions.isLost(state, node.id())
                                     && ConstraintMatcher.matches(node, constraints)))
             .map(Node::displayName)
             .toList();
@@ -272,7 +272,7 @@ public final class ServiceRollout {
             task ->
                 task.state() == TaskState.RUNNING
                     && task.desiredState() == TaskState.RUNNING
-                    && task.bookkeeping().trial().isEmpty())
+                    && task.bookkeeping().monitorPeriod().isEmpty())
         .mapToLong(
             task -> {
               long millis = task.bookkeeping().statusAppliedAtMillis();
@@ -292,7 +292,7 @@ public final class ServiceRollout {
     Task last = slot.newest();
     if (!DesiredState.isWanted(last)
         && (last.state().isTerminal()
-            || last.nodeId().filter(node -> NodeStanding.isLost(state, node)).isPresent())) {
+            || last.nodeId().filter(node -> NodeConditions.isLost(state, node)).isPresent())) {
       boolean isFinal =
           slots().hasFailed(last)
               || !new RestartRule().mayRestart(state, last, slot.tasks(), state.clusterMillis());

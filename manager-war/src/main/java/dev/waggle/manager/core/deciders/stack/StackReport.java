@@ -23,7 +23,10 @@ import java.util.stream.Stream;
 public final class StackReport {
   private StackReport() {}
 
-  /** Returns the status. It is CONVERGED only after {@link StackKeeper} saw the tasks stay up. */
+  /**
+   * Returns the status. It is CONVERGED only after {@link RevisionReconciler} saw the tasks stay
+   * up.
+   */
   public static StackStatus status(Stack stack) {
     List<Change> drift = stack.newest().map(newest -> Drift.of(stack, newest)).orElse(List.of());
     List<Part> parts =

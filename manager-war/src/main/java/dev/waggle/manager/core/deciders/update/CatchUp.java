@@ -4,7 +4,7 @@ import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.slot.DirtyPlaces;
+import dev.waggle.manager.core.state.slot.DirtySlots;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
 import dev.waggle.protocol.PullReport;
@@ -26,7 +26,7 @@ final class CatchUp {
     ClusterState state = draft.state();
     boolean mayBeBehind =
         WaitMessage.namesImage(service)
-            || DirtyPlaces.tasks(draft, service.id()).stream()
+            || DirtySlots.tasks(draft, service.id()).stream()
                 .anyMatch(task -> TaskStaleness.isDirty(state, service, task));
     if (!mayBeBehind) {
       return;

@@ -5,7 +5,7 @@ import dev.waggle.manager.core.deciders.image.ImageAccess;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.node.Impairment;
@@ -36,7 +36,7 @@ final class ImageGate {
 
   private final Draft draft;
   private final DecisionContext context;
-  private final MonitoredTasks trials;
+  private final MonitoredTasks monitored;
   private final UpdatePulls pulls;
   private final boolean settled;
   private final SortedSet<NodeId> awaited = new TreeSet<>();
@@ -44,11 +44,11 @@ final class ImageGate {
   private boolean rejected;
   private boolean allFailed = true;
 
-  ImageGate(Draft draft, DecisionContext context, MonitoredTasks trials, ImagePulls all) {
+  ImageGate(Draft draft, DecisionContext context, MonitoredTasks monitored, ImagePulls all) {
     this.draft = draft;
     this.context = context;
-    this.trials = trials;
-    this.pulls = all.track(draft.state(), trials.service(), context);
+    this.monitored = monitored;
+    this.pulls = all.track(draft.state(), monitored.service(), context);
     this.settled = all.isSettled(draft.state());
   }
 
@@ -78,7 +78,7 @@ final class ImageGate {
         .map(
             entry ->
                 WaitMessage.forImage(
-                    draft.state(), trials.service(), entry.getKey(), entry.getValue()));
+                    draft.state(), monitored.service(), entry.getKey(), entry.getValue()));
   }
 
   private List<SlotUpdate> choose(List<SlotUpdate> waiting, long room) {
@@ -100,11 +100,11 @@ final class ImageGate {
       // cost.
       List<SlotUpdate> batch =
           candidates.stream().limit(room).filter(slot -> slot.rank() <= awaitedRank).toList();
-      Set<Place> blocked = blocked(batch);
+      Set<TaskSlot> blocked = blocked(batch);
       if (blocked.isEmpty()) {
         return batch;
       }
-      candidates.removeIf(slot -> blocked.contains(slot.place()));
+      candidates.removeIf(slot -> blocked.contains(slot.taskSlot()));
     }
     return List.of();
   }
@@ -112,7 +112,7 @@ final class ImageGate {
   private void await(SlotUpdate slot, NodeId node) {
     awaited.add(node);
     allFailed &=
-        slot.hasImageRejection(trials.run())
+        slot.hasImageRejection(monitored.run())
             && pulls.lastReport(node).filter(ImageGate::isMissing).isPresent();
     awaitedRank = Math.min(awaitedRank, slot.rank());
   }
@@ -132,29 +132,29 @@ final class ImageGate {
 
   private boolean stopsFirst(SlotUpdate slot) {
     return (slot.healthyTask().isPresent() || slot.keptOn().isPresent())
-        && slot.overlapping(trials.rules()).isEmpty();
+        && slot.overlapping(monitored.rules()).isEmpty();
   }
 
   private boolean isOnTroubledNode(SlotUpdate slot) {
     return slot.keptOn().filter(node -> !pulls.takesTasks(node)).isPresent()
-        || slot.hasImageRejection(trials.run());
+        || slot.hasImageRejection(monitored.run());
   }
 
   /** Returns the slots of the batch that would stop a task for a node without the image. */
-  private Set<Place> blocked(List<SlotUpdate> batch) {
+  private Set<TaskSlot> blocked(List<SlotUpdate> batch) {
     List<SlotUpdate> stopping = batch.stream().filter(this::stopsFirst).toList();
     if (stopping.isEmpty() || !settled) {
-      return stopping.stream().map(SlotUpdate::place).collect(Collectors.toSet());
+      return stopping.stream().map(SlotUpdate::taskSlot).collect(Collectors.toSet());
     }
-    Map<Place, NodeId> targets = targets(batch);
-    Set<Place> blocked = new HashSet<>();
+    Map<TaskSlot, NodeId> targets = targets(batch);
+    Set<TaskSlot> blocked = new HashSet<>();
     // A task that finds no node at first gets the room that one of the old tasks frees.
     boolean needsOldNodes = targets.size() < batch.size();
     for (SlotUpdate slot : stopping) {
 
       List<NodeId> needed =
           Stream.concat(
-                  Stream.ofNullable(targets.get(slot.place())),
+                  Stream.ofNullable(targets.get(slot.taskSlot())),
                   needsOldNodes ? slot.keptOn().stream() : Stream.empty())
               .map(node -> pulls.standInFor(draft.state(), node))
               .toList();
@@ -163,7 +163,7 @@ final class ImageGate {
           .findFirst()
           .ifPresent(
               node -> {
-                blocked.add(slot.place());
+                blocked.add(slot.taskSlot());
                 await(slot, node);
               });
     }
@@ -171,18 +171,19 @@ final class ImageGate {
   }
 
   /** Replaces the slots in a copy of the state, and asks the scheduler where the tasks would go. */
-  private Map<Place, NodeId> targets(List<SlotUpdate> batch) {
-    Service service = trials.service();
+  private Map<TaskSlot, NodeId> targets(List<SlotUpdate> batch) {
+    Service service = monitored.service();
     if (service.spec().isGlobal()) {
       return Map.of();
     }
     Draft copy = new Draft(draft.state());
-    batch.forEach(slot -> slot.replace(copy, context, trials.run(), trials.rules()));
+    batch.forEach(slot -> slot.replace(copy, context, monitored.run(), monitored.rules()));
     new DataHints().decide(copy, context);
     return Scheduler.preview(copy, context, service.id(), pulls::takesTasks).stream()
         .filter(task -> task.nodeId().isPresent())
         .collect(
-            Collectors.toMap(task -> Place.of(service, task), task -> task.nodeId().orElseThrow()));
+            Collectors.toMap(
+                task -> TaskSlot.of(service, task), task -> task.nodeId().orElseThrow()));
   }
 
   private boolean hasImage(SlotUpdate slot, NodeId node) {
@@ -191,14 +192,18 @@ final class ImageGate {
     }
     Optional<PullReport> result = pulls.await(draft.state(), node, context.clusterMillis());
     if (pulls.isPulling(draft.state(), node)) {
-      ImageAccess.allowPullAhead(draft, node, trials.service().spec().imageOrEmpty());
+      ImageAccess.allowPullAhead(draft, node, monitored.service().spec().imageOrEmpty());
     }
     result
         .filter(report -> isMissing(report) && isNewFailure(slot, node))
         .ifPresent(
             report -> {
               slot.rejectForImage(
-                  draft, context, trials.run(), slot.place().node().orElse(node), report.text());
+                  draft,
+                  context,
+                  monitored.run(),
+                  slot.taskSlot().node().orElse(node),
+                  report.text());
               rejected = true;
             });
     return result.filter(PullReport::hasImage).isPresent();
@@ -208,12 +213,12 @@ final class ImageGate {
    * A rejection makes the scheduler avoid its node, so the slot tries another if the run goes on.
    */
   private boolean isNewFailure(SlotUpdate slot, NodeId node) {
-    if (!slot.hasImageRejection(trials.run())) {
+    if (!slot.hasImageRejection(monitored.run())) {
       return true;
     }
-    Set<NodeId> avoided = Scheduler.nodesWithoutImage(draft.state(), trials.service());
+    Set<NodeId> avoided = Scheduler.nodesWithoutImage(draft.state(), monitored.service());
     return avoided.size() < MAX_AVOIDED
         && !avoided.contains(node)
-        && !trials.service().spec().isGlobal();
+        && !monitored.service().spec().isGlobal();
   }
 }

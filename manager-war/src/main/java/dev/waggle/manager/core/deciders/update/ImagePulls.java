@@ -3,7 +3,7 @@ package dev.waggle.manager.core.deciders.update;
 import dev.waggle.manager.core.deciders.image.ImageAccess;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.ImageWish;
+import dev.waggle.manager.core.state.ImagePullRequest;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 public final class ImagePulls {
   /** How long a move's pull goes on after the last request for it. */
-  private static final long WISH_MILLIS = 10_000;
+  private static final long PULL_REQUEST_MILLIS = 10_000;
 
   private record Wanted(NodeId node, String image, Optional<String> login) {}
 
@@ -80,10 +80,10 @@ public final class ImagePulls {
     if (moves.values().removeIf(move -> move.expiresMillis() <= now)) {
       revision++;
     }
-    for (ImageWish wish : draft.imageWishes()) {
+    for (ImagePullRequest pullRequest : draft.pullRequests()) {
       revision++;
-      Service service = wish.service();
-      NodeId node = wish.node();
+      Service service = pullRequest.service();
+      NodeId node = pullRequest.node();
       Wanted key =
           new Wanted(node, service.spec().imageOrEmpty(), service.bookkeeping().registryAuth());
       MovePull known = moves.remove(key);
@@ -98,10 +98,10 @@ public final class ImagePulls {
                 .orElse(new PullReport("", PullReport.State.PULLING, ""));
       }
       if (!report.hasEnded()) {
-        moves.put(key, new MovePull(pulls, now + WISH_MILLIS));
+        moves.put(key, new MovePull(pulls, now + PULL_REQUEST_MILLIS));
         ImageAccess.allowPullAhead(draft, node, key.image());
       }
-      wish.answer().accept(report);
+      pullRequest.answer().accept(report);
     }
   }
 

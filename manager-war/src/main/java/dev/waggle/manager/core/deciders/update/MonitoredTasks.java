@@ -4,13 +4,13 @@ import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.NodeConditions;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.object.service.MonitorPeriod;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.task.TaskState;
@@ -25,13 +25,14 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The tasks that one update run created, and the results of their monitor periods (trials). All is
- * derived from the tasks, so a new leader can continue. The reaper keeps them during the run.
+ * The tasks that one update run created, and the results of their monitor periods. All is derived
+ * from the tasks, so a new leader can continue. The reaper keeps them during the run.
  */
 record MonitoredTasks(
     ClusterState state, Service service, UpdateRun run, List<Task> tasks, UpdateRules rules) {
   private static final Comparator<Task> BY_END =
-      Comparator.<Task>comparingLong(task -> trialOf(task).endedAtMillis().orElse(Long.MAX_VALUE))
+      Comparator.<Task>comparingLong(
+              task -> monitorPeriodOf(task).endedAtMillis().orElse(Long.MAX_VALUE))
           .thenComparing(Task::id);
 
   static MonitoredTasks of(ClusterState state, Service service, UpdateRun run) {
@@ -41,12 +42,15 @@ record MonitoredTasks(
   }
 
   static boolean isIn(UpdateRun run, Task task) {
-    return task.bookkeeping().trial().filter(trial -> trial.run() == run.number()).isPresent();
+    return task.bookkeeping()
+        .monitorPeriod()
+        .filter(monitorPeriod -> monitorPeriod.run() == run.number())
+        .isPresent();
   }
 
   /** Whether the task, of whatever run, has neither run nor ended yet. */
   static boolean isUndecided(Task task) {
-    return task.bookkeeping().trial().filter(Trial::isPending).isPresent()
+    return task.bookkeeping().monitorPeriod().filter(MonitorPeriod::isPending).isPresent()
         && !task.state().isTerminal()
         && !task.desiredState().isAfter(TaskState.RUNNING);
   }
@@ -73,7 +77,10 @@ record MonitoredTasks(
     Stream<Task> starting =
         undecided(state, service).stream()
             .filter(task -> !isUnschedulable(task) || displacedHealthyTask(state, task));
-    return Stream.concat(starting, delayed).map(task -> Place.of(service, task)).distinct().count();
+    return Stream.concat(starting, delayed)
+        .map(task -> TaskSlot.of(service, task))
+        .distinct()
+        .count();
   }
 
   /** Returns the slots that may have their turn: none gives up a task for one that cannot run. */
@@ -128,39 +135,41 @@ record MonitoredTasks(
 
   private static boolean wasForcedOff(ClusterState state, Task task) {
     return RestartRule.wasEvicted(task)
-        || task.nodeId().filter(node -> NodeStanding.losesTasks(state, node)).isPresent();
+        || task.nodeId().filter(node -> NodeConditions.losesTasks(state, node)).isPresent();
   }
 
-  private static Trial trialOf(Task task) {
-    return task.bookkeeping().trial().orElseGet(() -> Trial.of(0));
+  private static MonitorPeriod monitorPeriodOf(Task task) {
+    return task.bookkeeping().monitorPeriod().orElseGet(() -> MonitorPeriod.of(0));
   }
 
-  /** Records in the task's trial, of whichever run, that the task has started or ended. */
+  /** Records in the task's monitor period, of whichever run, that the task has started or ended. */
   static Task updated(Task task, long nowMillis) {
-    Optional<Trial> trial = task.bookkeeping().trial();
-    if (trial.isEmpty() || task.desiredState() == TaskState.REMOVE) {
+    Optional<MonitorPeriod> monitorPeriod = task.bookkeeping().monitorPeriod();
+    if (monitorPeriod.isEmpty() || task.desiredState() == TaskState.REMOVE) {
       return task;
     }
-    Trial current = trial.get();
+    MonitorPeriod current = monitorPeriod.get();
     if (current.ranAtMillis().isEmpty()
         && isUndecided(task)
         && task.status().isConfirmedRunning()) {
-      return withTrial(task, current.withRanAtMillis(nowMillis));
+      return withMonitorPeriod(task, current.withRanAtMillis(nowMillis));
     }
     return current.endedAtMillis().isEmpty() && RestartRule.hasEndedByItself(task)
-        ? withTrial(task, current.withEndedAtMillis(task.bookkeeping().statusAppliedAtMillis()))
+        ? withMonitorPeriod(
+            task, current.withEndedAtMillis(task.bookkeeping().statusAppliedAtMillis()))
         : task;
   }
 
-  /** Starts a new trial of the task in this run. */
-  static Task startTrial(UpdateRun run, Task task) {
-    return startTrial(run, task, trialOf(task).mayComplete().orElse(false));
+  /** Starts a new monitor period of the task in this run. */
+  static Task startMonitorPeriod(UpdateRun run, Task task) {
+    return startMonitorPeriod(run, task, monitorPeriodOf(task).mayComplete().orElse(false));
   }
 
-  static Task startTrial(UpdateRun run, Task task, boolean mayComplete) {
-    return withTrial(
+  static Task startMonitorPeriod(UpdateRun run, Task task, boolean mayComplete) {
+    return withMonitorPeriod(
         task,
-        Trial.of(run.number()).withMayComplete(mayComplete ? Optional.of(true) : Optional.empty()));
+        MonitorPeriod.of(run.number())
+            .withMayComplete(mayComplete ? Optional.of(true) : Optional.empty()));
   }
 
   /**
@@ -169,17 +178,17 @@ record MonitoredTasks(
    */
   static boolean isDone(ClusterState state, Task task) {
     return RestartRule.hasCompletedAsIntended(state, task)
-        && (trialOf(task).mayComplete().orElse(false)
+        && (monitorPeriodOf(task).mayComplete().orElse(false)
             || RestartRule.conditionOf(state, task) == RestartCondition.NONE);
   }
 
-  /** Removes the task's trial, so that no run counts it. */
-  static Task withoutTrial(Task task) {
-    return task.withBookkeeping(task.bookkeeping().withTrial(Optional.empty()));
+  /** Removes the task's monitor period, so that no run counts it. */
+  static Task withoutMonitorPeriod(Task task) {
+    return task.withBookkeeping(task.bookkeeping().withMonitorPeriod(Optional.empty()));
   }
 
-  private static Task withTrial(Task task, Trial trial) {
-    return task.withBookkeeping(task.bookkeeping().withTrial(Optional.of(trial)));
+  private static Task withMonitorPeriod(Task task, MonitorPeriod monitorPeriod) {
+    return task.withBookkeeping(task.bookkeeping().withMonitorPeriod(Optional.of(monitorPeriod)));
   }
 
   /** Returns when the update delay after this task ends, and frees its share of parallelism. */
@@ -189,8 +198,10 @@ record MonitoredTasks(
 
   /** When the task was known to run, or to have ended before it did. */
   private static OptionalLong decidedAt(Task task) {
-    Trial trial = trialOf(task);
-    return trial.ranAtMillis().isPresent() ? trial.ranAtMillis() : trial.endedAtMillis();
+    MonitorPeriod monitorPeriod = monitorPeriodOf(task);
+    return monitorPeriod.ranAtMillis().isPresent()
+        ? monitorPeriod.ranAtMillis()
+        : monitorPeriod.endedAtMillis();
   }
 
   private static OptionalLong plus(OptionalLong instant, long millis) {
@@ -209,12 +220,12 @@ record MonitoredTasks(
 
   /** Returns the task whose failure exceeds the maximum failure ratio, if any. */
   Optional<Task> failureOverLimit(long slots) {
-    Map<Place, Task> bySlot = new LinkedHashMap<>();
+    Map<TaskSlot, Task> bySlot = new LinkedHashMap<>();
     long firstStart = firstStartMillis();
     tasks.stream()
         .filter(task -> hasFailed(task, firstStart))
         .sorted(BY_END)
-        .forEach(task -> bySlot.putIfAbsent(Place.of(service, task), task));
+        .forEach(task -> bySlot.putIfAbsent(TaskSlot.of(service, task), task));
     List<Task> failed = List.copyOf(bySlot.values());
     // In single precision, as Docker counts: 3 of 10 are not more than a ratio of 0.3.
     for (int count = 1; count <= failed.size(); count++) {
@@ -226,19 +237,19 @@ record MonitoredTasks(
   }
 
   private boolean hasFailed(Task task, long firstStart) {
-    Trial trial = trialOf(task);
-    return trial.endedAtMillis().isPresent()
+    MonitorPeriod monitorPeriod = monitorPeriodOf(task);
+    return monitorPeriod.endedAtMillis().isPresent()
         && !isDone(state, task)
-        && trial.endedAtMillis().getAsLong() - rules.monitorMillis()
+        && monitorPeriod.endedAtMillis().getAsLong() - rules.monitorMillis()
             <= regularPassMillis(task, firstStart);
   }
 
   /** Returns how long the run's first task took to pass a regular check; 0 if none has. */
   private long firstStartMillis() {
     return tasks.stream()
-        .filter(task -> trialOf(task).ranAtMillis().isPresent())
+        .filter(task -> monitorPeriodOf(task).ranAtMillis().isPresent())
         .min(Comparator.comparingLong(MonitoredTasks::ranAt))
-        .map(first -> ranAt(first) - SpecProof.containerStartMillis(first))
+        .map(first -> ranAt(first) - EarlyCheckRule.containerStartMillis(first))
         .orElse(0L);
   }
 
@@ -246,12 +257,14 @@ record MonitoredTasks(
    * Estimates when the task would have run without early checks, which save an interval at most.
    */
   private long regularPassMillis(Task task, long firstStart) {
-    long regular = SpecProof.containerStartMillis(task) + firstStart;
+    long regular = EarlyCheckRule.containerStartMillis(task) + firstStart;
     long ranAt = ranAt(task);
-    return regular <= ranAt ? ranAt : Math.min(regular, ranAt + SpecProof.intervalMillis(service));
+    return regular <= ranAt
+        ? ranAt
+        : Math.min(regular, ranAt + EarlyCheckRule.intervalMillis(service));
   }
 
   private static long ranAt(Task task) {
-    return trialOf(task).ranAtMillis().orElse(Long.MAX_VALUE);
+    return monitorPeriodOf(task).ranAtMillis().orElse(Long.MAX_VALUE);
   }
 }

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.deciders.update;
 
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.slot.DirtyPlaces;
+import dev.waggle.manager.core.state.slot.DirtySlots;
 import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -17,7 +17,7 @@ record OverlappingSlot(Service service, SlotUpdate slot) {
    * Finds them also on nodes that the update skips, but leaves out slots with a move in progress.
    */
   static List<OverlappingSlot> all(Draft draft, Service service) {
-    return DirtyPlaces.withHistory(draft, service).entrySet().stream()
+    return DirtySlots.withHistory(draft, service).entrySet().stream()
         .map(
             tasks ->
                 new SlotUpdate(
@@ -44,7 +44,8 @@ record OverlappingSlot(Service service, SlotUpdate slot) {
         .filter(task -> !next.equals(Optional.of(task)) && !before.equals(Optional.of(task)))
         .forEach(task -> SlotUpdate.stop(draft, context, task));
     next.filter(task -> before.isPresent() && mustStartOver(task))
-        .ifPresent(task -> SlotUpdate.stop(draft, context, MonitoredTasks.withoutTrial(task)));
+        .ifPresent(
+            task -> SlotUpdate.stop(draft, context, MonitoredTasks.withoutMonitorPeriod(task)));
   }
 
   private boolean hasTakenOver(Task next) {

@@ -12,8 +12,8 @@ import dev.waggle.manager.core.state.data.DataOwners;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.slot.DirtyPlaces;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.DirtySlots;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Printable;
@@ -106,7 +106,7 @@ public final class RollingUpdater implements Decider {
     if (needsAllSlots(service) || (service.spec().isGlobal() && !draft.changedNodes().isEmpty())) {
       draft.markDirty(service.id()); // a run needs all slots, and a node may have missed an update
     }
-    updateTrials(draft, context, service);
+    updateMonitorPeriods(draft, context, service);
     List<OverlappingSlot> overlapping = OverlappingSlot.all(draft, service);
     overlapping.forEach(slot -> slot.reduce(draft, context));
     Optional<UpdateRun> run = service.bookkeeping().updateRun();
@@ -124,9 +124,9 @@ public final class RollingUpdater implements Decider {
     }
   }
 
-  private static void updateTrials(Draft draft, DecisionContext context, Service service) {
-    DirtyPlaces.tasks(draft, service.id()).stream()
-        .filter(task -> task.bookkeeping().trial().isPresent())
+  private static void updateMonitorPeriods(Draft draft, DecisionContext context, Service service) {
+    DirtySlots.tasks(draft, service.id()).stream()
+        .filter(task -> task.bookkeeping().monitorPeriod().isPresent())
         .map(task -> MonitoredTasks.updated(task, context.clusterMillis()))
         .forEach(draft::put);
   }
@@ -140,35 +140,35 @@ public final class RollingUpdater implements Decider {
       UpdateRun run,
       List<OverlappingSlot> overlapping) {
     List<Task> adopted = MonitoredTasks.undecided(draft.state(), service);
-    Set<Place> places = new HashSet<>();
-    overlapping.forEach(overlap -> places.add(overlap.slot().place()));
+    Set<TaskSlot> taskSlots = new HashSet<>();
+    overlapping.forEach(overlap -> taskSlots.add(overlap.slot().taskSlot()));
     SlotUpdate.of(draft, context, service).stream()
         .filter(slot -> slot.isDirty() || (service.isRollingBack() && slot.lastLackedImage()))
-        .forEach(slot -> places.add(slot.place()));
-    adopted.forEach(task -> places.add(Place.of(service, task)));
-    if (places.isEmpty()) {
+        .forEach(slot -> taskSlots.add(slot.taskSlot()));
+    adopted.forEach(task -> taskSlots.add(TaskSlot.of(service, task)));
+    if (taskSlots.isEmpty()) {
       Service finished =
           service.isRollingBack() ? UpdateStatuses.completed(service, context) : service;
       end(draft, context, finished);
       return;
     }
-    adopted.forEach(task -> draft.put(MonitoredTasks.startTrial(run, task)));
-    UpdateRun begun = run.begin(places.size(), context.clusterMillis());
+    adopted.forEach(task -> draft.put(MonitoredTasks.startMonitorPeriod(run, task)));
+    UpdateRun begun = run.begin(taskSlots.size(), context.clusterMillis());
     Service updating = withRun(UpdateStatuses.begun(service, context), Optional.of(begun), context);
     draft.put(updating);
     continueRun(draft, context, updating, begun);
   }
 
   private void continueRun(Draft draft, DecisionContext context, Service service, UpdateRun run) {
-    MonitoredTasks trials = MonitoredTasks.of(draft.state(), service, run);
+    MonitoredTasks monitored = MonitoredTasks.of(draft.state(), service, run);
     Optional<Task> failed =
-        trials.rules().failureAction() == FailureAction.CONTINUE
+        monitored.rules().failureAction() == FailureAction.CONTINUE
             ? Optional.empty()
-            : trials.failureOverLimit(run.slots().orElse(0));
+            : monitored.failureOverLimit(run.slots().orElse(0));
     if (failed.isPresent()) {
       fail(draft, context, service, failed.get());
     } else {
-      updateNextSlots(draft, context, service, run, trials);
+      updateNextSlots(draft, context, service, run, monitored);
     }
   }
 
@@ -205,7 +205,11 @@ public final class RollingUpdater implements Decider {
   }
 
   private void updateNextSlots(
-      Draft draft, DecisionContext context, Service service, UpdateRun run, MonitoredTasks trials) {
+      Draft draft,
+      DecisionContext context,
+      Service service,
+      UpdateRun run,
+      MonitoredTasks monitored) {
     long now = context.clusterMillis();
 
     List<SlotUpdate> waiting =
@@ -213,10 +217,10 @@ public final class RollingUpdater implements Decider {
             .filter(slot -> slot.isDirty() && !slot.isTried(run))
             .sorted(Comparator.comparing(SlotUpdate::rank))
             .toList();
-    long inFlight = trials.inFlight(now);
-    long room = Math.max(0, trials.rules().parallelism() - inFlight);
-    Optional<ImageGate> gate = pulls.map(all -> new ImageGate(draft, context, trials, all));
-    List<SlotUpdate> due = trials.withinLimit(trials.withoutSpared(waiting));
+    long inFlight = monitored.inFlight(now);
+    long room = Math.max(0, monitored.rules().parallelism() - inFlight);
+    Optional<ImageGate> gate = pulls.map(all -> new ImageGate(draft, context, monitored, all));
+    List<SlotUpdate> due = monitored.withinLimit(monitored.withoutSpared(waiting));
     List<SlotUpdate> next =
         gate.map(images -> images.admit(due, room))
             .orElseGet(() -> due.stream().limit(room).toList());
@@ -224,10 +228,11 @@ public final class RollingUpdater implements Decider {
       return; // the next round counts the failure
     }
     Function<SlotUpdate, Optional<DataHint>> search =
-        slot -> pulls.flatMap(any -> Successors.search(draft, this::owners, slot, trials.rules()));
+        slot ->
+            pulls.flatMap(any -> Successors.search(draft, this::owners, slot, monitored.rules()));
     boolean isLate = now > run.begunAtMillis().orElse(0) + SILENCE_MILLIS;
     Optional<String> obstacle =
-        Successors.obstacle(draft.state(), this::owners, next, trials.rules())
+        Successors.obstacle(draft.state(), this::owners, next, monitored.rules())
             .or(
                 () ->
                     next.stream()
@@ -246,7 +251,7 @@ public final class RollingUpdater implements Decider {
     for (SlotUpdate slot : next) {
       Optional<DataHint> answer = search.apply(slot);
       if (answer.map(DataHint::isNew).orElse(true)) {
-        Task successor = slot.replace(draft, context, run, trials.rules());
+        Task successor = slot.replace(draft, context, run, monitored.rules());
         answer.ifPresent(hint -> draft.put(successor.withDataHint(hint)));
       }
     }
@@ -257,8 +262,8 @@ public final class RollingUpdater implements Decider {
             service,
             imageWait.orElseGet(() -> WaitMessage.forLimit(draft.state(), service, isIdle)));
     draft.put(explained);
-    boolean isOver = waiting.isEmpty() && trials.areAllDecided();
-    if (isOver && trials.monitorEnd().orElse(now) <= now) {
+    boolean isOver = waiting.isEmpty() && monitored.areAllDecided();
+    if (isOver && monitored.monitorEnd().orElse(now) <= now) {
       end(draft, context, UpdateStatuses.completed(explained, context));
     }
   }
@@ -291,9 +296,9 @@ public final class RollingUpdater implements Decider {
 
   /** Returns the deadlines of the service's update in cluster time; empty without an update. */
   public static LongStream deadlines(ClusterState state, Service service) {
-    Optional<MonitoredTasks> trials =
+    Optional<MonitoredTasks> monitored =
         service.bookkeeping().updateRun().map(run -> MonitoredTasks.of(state, service, run));
-    return trials.stream()
+    return monitored.stream()
         .flatMapToLong(
             t ->
                 LongStream.concat(

@@ -10,9 +10,9 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
-import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
+import dev.waggle.manager.core.state.slot.NodeConditions;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.FrozenText;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 record SlotUpdate(
     ClusterState state,
     Service service,
-    Place place,
+    TaskSlot taskSlot,
     List<Task> currentTasks,
     List<Task> attempts) {
 
@@ -51,7 +51,7 @@ record SlotUpdate(
   /** Returns the slots that an update of the service visits. */
   static List<SlotUpdate> of(Draft draft, DecisionContext context, Service service) {
     ClusterState state = draft.state();
-    Map<Place, List<Task>> all = Place.group(service, state.tasksOf(service.id()));
+    Map<TaskSlot, List<Task>> all = TaskSlot.group(service, state.tasksOf(service.id()));
     return UpdatableSlots.of(state, service, context.clusterMillis()).entrySet().stream()
         .map(
             slot ->
@@ -115,7 +115,7 @@ record SlotUpdate(
                 task.state() == TaskState.RUNNING
                     || (service.lastGood().isPresent()
                         && !task.state().isTerminal()
-                        && task.bookkeeping().trial().isEmpty()))
+                        && task.bookkeeping().monitorPeriod().isEmpty()))
         .findFirst();
   }
 
@@ -131,7 +131,7 @@ record SlotUpdate(
             task ->
                 Stream.concat(Stream.of(task), attempts.stream())
                     .flatMap(any -> VolumePins.boundTo(state, any).stream())
-                    .filter(node -> !NodeStanding.losesTasks(state, node.id()))
+                    .filter(node -> !NodeConditions.losesTasks(state, node.id()))
                     .map(node -> task.withNodeId(node.id())))
         .findFirst();
   }
@@ -229,7 +229,8 @@ record SlotUpdate(
     Task.Bookkeeping kept =
         created.bookkeeping().withAwaits(replaced, created.bookkeeping().awaitUntilMillis());
     boolean mayComplete = service.isRollingBack() || wanted().stream().noneMatch(this::isServer);
-    Task monitored = MonitoredTasks.startTrial(run, created.withBookkeeping(kept), mayComplete);
+    Task monitored =
+        MonitoredTasks.startMonitorPeriod(run, created.withBookkeeping(kept), mayComplete);
     draft.put(monitored);
     return monitored;
   }
@@ -248,7 +249,7 @@ record SlotUpdate(
     return wanted().stream()
         .filter(task -> task.state().isBefore(TaskState.ASSIGNED))
         .map(Task::bookkeeping)
-        .filter(kept -> kept.trial().isPresent())
+        .filter(kept -> kept.monitorPeriod().isPresent())
         .flatMap(kept -> kept.awaits().stream())
         .findFirst();
   }
@@ -257,11 +258,12 @@ record SlotUpdate(
   void rejectForImage(
       Draft draft, DecisionContext context, UpdateRun run, NodeId node, String error) {
     Task created =
-        UpdatableSlots.newTask(draft, context, service, place, attempts).withNodeId(node);
+        UpdatableSlots.newTask(draft, context, service, taskSlot, attempts).withNodeId(node);
     TaskStatus status =
         TaskStatus.of(context.wallClock(), TaskState.REJECTED, FrozenText.IMAGE_MISSING.text())
             .withErr(error);
-    Task rejected = TaskStamps.observed(MonitoredTasks.startTrial(run, created), status, context);
+    Task rejected =
+        TaskTransitions.observed(MonitoredTasks.startMonitorPeriod(run, created), status, context);
     stop(draft, context, MonitoredTasks.updated(rejected, context.clusterMillis()));
   }
 
@@ -270,7 +272,8 @@ record SlotUpdate(
     boolean mayComplete =
         attempts.stream().noneMatch(task -> task.state() == TaskState.COMPLETE && !isDirty(task));
     draft.put(
-        MonitoredTasks.startTrial(run, replace(draft, context, overlapping(rules)), mayComplete));
+        MonitoredTasks.startMonitorPeriod(
+            run, replace(draft, context, overlapping(rules)), mayComplete));
   }
 
   /** Replaces the slot's tasks at once with a task of the current spec, outside any run. */
@@ -282,10 +285,10 @@ record SlotUpdate(
     wanted().stream()
         .filter(task -> !kept.equals(Optional.of(task)))
         .forEach(task -> stop(draft, context, task));
-    return UpdatableSlots.newTask(draft, context, service, place, attempts);
+    return UpdatableSlots.newTask(draft, context, service, taskSlot, attempts);
   }
 
   static void stop(Draft draft, DecisionContext context, Task task) {
-    draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context));
+    draft.put(TaskTransitions.desired(task, TaskState.SHUTDOWN, context));
   }
 }

@@ -9,7 +9,7 @@ import dev.waggle.manager.core.state.data.DataOwners;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
@@ -71,7 +71,7 @@ public final class Successors {
       return Optional.empty();
     }
     VolumePins pins = owners.apply(slot.state()).pins();
-    return pins.withoutNode(pins.tiedData(slot.service(), old.slot())).stream()
+    return pins.withoutNode(pins.pinnedData(slot.service(), old.slot())).stream()
         .map(data -> draft.searchedAhead().getOrDefault(data.key(), DataHint.NONE))
         .min(Comparator.comparing(DataHint::isNew));
   }
@@ -99,20 +99,22 @@ public final class Successors {
 
   private Optional<String> obstacle(DataOwners owners, Service service, Task old) {
     VolumePins pins = owners.pins();
-    List<LocalData> tied = pins.tiedData(service, old.slot());
-    List<LocalData> unlocated = pins.withoutNode(tied);
+    List<LocalData> pinned = pins.pinnedData(service, old.slot());
+    List<LocalData> unlocated = pins.withoutNode(pinned);
     for (Node node : unlocated.isEmpty() ? List.<Node>of() : DataSearch.nodesOf(state)) {
-      if (NodeStanding.isLost(state, node.id())) {
+      if (NodeConditions.isLost(state, node.id())) {
         return Optional.of(
             "%s may be on %s, which is Down. Start that node, or name the node for the data: %s"
                 .formatted(
-                    unlocated.get(0).shown(), node.displayName(), NodePins.command(unlocated)));
+                    unlocated.get(0).kindAndName(),
+                    node.displayName(),
+                    NodePins.command(unlocated)));
       }
     }
-    for (LocalData data : tied) {
+    for (LocalData data : pinned) {
       Node holder = pins.holder(data).orElse(null);
       if (holder != null) {
-        return pins.refusal(tied, holder)
+        return pins.refusal(pinned, holder)
             .or(() -> place(service, old, holder))
             .map(
                 why ->
@@ -121,7 +123,7 @@ public final class Successors {
                             VolumePins.describe(holder, data), why, NodePins.moveCommand(data)))
             .or(
                 () ->
-                    owners.twin(
+                    owners.duplicate(
                         service,
                         TaskFactory.retainedSpec(service),
                         old.slot(),
@@ -158,7 +160,7 @@ public final class Successors {
     return new NodeChecks(trial.state(), any -> true)
         .of(TaskFactory.retainedSpec(service))
         .apply(
-            NodeStanding.isLost(state, node.id())
+            NodeConditions.isLost(state, node.id())
                 ? node
                 : node.withStatus(node.status().withState(NodeState.READY)))
         .map(refused -> refused.detail().get());

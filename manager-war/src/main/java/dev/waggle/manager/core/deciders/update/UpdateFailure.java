@@ -3,7 +3,7 @@ package dev.waggle.manager.core.deciders.update;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.text.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Printable;
@@ -45,12 +45,12 @@ public final class UpdateFailure {
     }
     return ofTask(state, last)
         + last.nodeId()
-            .filter(node -> NodeStanding.losesTasks(state, node))
+            .filter(node -> NodeConditions.losesTasks(state, node))
             .map(
                 node ->
                     ": its node "
                         + nameOf(state, node)
-                        + (NodeStanding.isLost(state, node) ? " was lost" : " was drained"))
+                        + (NodeConditions.isLost(state, node) ? " was lost" : " was drained"))
             .orElse(": it was stopped");
   }
 

@@ -6,7 +6,7 @@ import dev.waggle.manager.core.deciders.schedule.StoredImageFilter;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.Feature;
@@ -86,7 +86,7 @@ final class UpdatePulls {
                 DesiredState.isWanted(task)
                     && TaskStaleness.isDirty(state, service, task)
                     && TaskStaleness.nodeFitsNewSpec(state, service, task))
-        .sorted(Comparator.comparing(task -> Place.of(service, task)))
+        .sorted(Comparator.comparing(task -> TaskSlot.of(service, task)))
         .flatMap(task -> task.nodeId().stream())
         .distinct()
         // A dependency may yet create a path, so those are checked in the slot's turn.

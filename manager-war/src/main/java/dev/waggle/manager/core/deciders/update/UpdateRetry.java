@@ -55,7 +55,7 @@ public final class UpdateRetry {
 
   /** Whether the task exited with 0, and neither its policy nor an update sees a failure. */
   public static boolean isDone(ClusterState state, Task task) {
-    return task.bookkeeping().trial().isPresent()
+    return task.bookkeeping().monitorPeriod().isPresent()
         ? MonitoredTasks.isDone(state, task)
         : RestartRule.hasCompletedAsIntended(state, task);
   }

@@ -5,8 +5,8 @@ import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -64,7 +64,7 @@ public final class CronRuns {
     return new CronState.Run(
         due,
         forced,
-        Place.isGlobal(job) ? JobProgress.eligibleNodes(state, job) : List.of(),
+        TaskSlot.isGlobal(job) ? JobProgress.eligibleNodes(state, job) : List.of(),
         false);
   }
 
@@ -81,7 +81,8 @@ public final class CronRuns {
                 draft.state().tasksOf(job.id()).stream()
                     .filter(task -> task.state().isBefore(TaskState.RUNNING))
                     .forEach(
-                        task -> draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context)));
+                        task ->
+                            draft.put(TaskTransitions.desired(task, TaskState.SHUTDOWN, context)));
               });
     }
   }

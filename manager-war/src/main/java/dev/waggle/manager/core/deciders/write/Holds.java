@@ -5,7 +5,7 @@ import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.Hold;
@@ -114,7 +114,7 @@ public final class Holds {
               task ->
                   task.state().isBefore(TaskState.ASSIGNED)
                       && TaskStaleness.isDirty(draft.state(), service, task))
-          .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.REMOVE, context)));
+          .forEach(task -> draft.put(TaskTransitions.desired(task, TaskState.REMOVE, context)));
     }
   }
 

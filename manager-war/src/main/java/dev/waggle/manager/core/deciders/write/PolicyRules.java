@@ -2,7 +2,7 @@ package dev.waggle.manager.core.deciders.write;
 
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
@@ -137,7 +137,7 @@ public final class PolicyRules {
   public static Service closeRun(Draft draft, Service job, DecisionContext context) {
     draft.state().tasksOf(job.id()).stream()
         .filter(task -> task.state().isBefore(TaskState.STARTING))
-        .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context)));
+        .forEach(task -> draft.put(TaskTransitions.desired(task, TaskState.SHUTDOWN, context)));
     return Holds.release(job)
         .withoutUpdateStatus()
         .withPolicyState(policy -> policy.withRunClosed(true));

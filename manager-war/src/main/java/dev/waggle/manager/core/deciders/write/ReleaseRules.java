@@ -51,9 +51,10 @@ public final class ReleaseRules {
     if (isKnown || !hasWorked(write.draft().state(), old, write.context())) {
       return next;
     }
-    Service.Bookkeeping book = old.bookkeeping();
+    Service.Bookkeeping bookkeeping = old.bookkeeping();
     Release release =
-        new Release(old.spec(), book.specVersion(), book.registryAuth(), old.policies());
+        new Release(
+            old.spec(), bookkeeping.specVersion(), bookkeeping.registryAuth(), old.policies());
     return next.withLastGood(isNewRelease ? Optional.of(release) : Optional.empty());
   }
 

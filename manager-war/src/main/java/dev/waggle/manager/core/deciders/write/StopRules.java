@@ -2,7 +2,7 @@ package dev.waggle.manager.core.deciders.write;
 
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.CronState;
@@ -64,7 +64,8 @@ final class StopRules {
       // The others stay for their logs, and to tell on which node the service has run.
       draft.state().tasksOf(next.id()).stream()
           .filter(task -> wouldHinderStart(write, task))
-          .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.REMOVE, write.context())));
+          .forEach(
+              task -> draft.put(TaskTransitions.desired(task, TaskState.REMOVE, write.context())));
     }
     // All tasks are new, so they decide, and not the failure of one before the stop.
     return next.isUpdatePaused() ? next.withoutUpdateStatus() : next;
@@ -72,7 +73,7 @@ final class StopRules {
 
   private static Service stop(SpecWrite write, Service next) {
     Draft draft = write.draft();
-    TaskStamps.shutDownAll(draft, next.id(), write.context());
+    TaskTransitions.shutDownAll(draft, next.id(), write.context());
     boolean isInRun = next.cron().flatMap(CronState::run).isPresent();
     if (!isInRun && !next.isUnscheduledJob()) {
       return next;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.membership.backup;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -49,7 +49,7 @@ public final class CallList {
   }
 
   private static Stream<Node> missing(ClusterState state) {
-    return state.nodes().stream().filter(node -> NodeStanding.missesRestore(state, node));
+    return state.nodes().stream().filter(node -> NodeConditions.missesRestore(state, node));
   }
 
   public static Optional<Cluster.Restoration> restoration(ClusterState state) {

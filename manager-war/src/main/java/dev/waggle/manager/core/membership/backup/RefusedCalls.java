@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.membership.backup;
 
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.protocol.RefusedRestores;
@@ -22,8 +22,8 @@ public final class RefusedCalls {
   }
 
   /** The warning for the first node that has reported a refusal to the leader. */
-  public static Optional<String> firstWarning(Map<NodeId, ShownStatus> statuses) {
-    for (Map.Entry<NodeId, ShownStatus> node : statuses.entrySet()) {
+  public static Optional<String> firstWarning(Map<NodeId, LiveStatus> statuses) {
+    for (Map.Entry<NodeId, LiveStatus> node : statuses.entrySet()) {
       Optional<String> remark = FrozenText.REFUSED_RESTORE.find(node.getValue().message(), 0);
       if (remark.isPresent()) {
         return Optional.of(warning("Node " + node.getKey(), remark.get()));

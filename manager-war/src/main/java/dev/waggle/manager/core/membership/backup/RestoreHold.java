@@ -4,7 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -56,7 +56,7 @@ public final class RestoreHold implements Decider {
   }
 
   private boolean isOver(ClusterState state, long nowMillis) {
-    if (isRehearsal(state) || state.nodes().stream().anyMatch(NodeStanding::mustRejoin)) {
+    if (isRehearsal(state) || state.nodes().stream().anyMatch(NodeConditions::mustRejoin)) {
       return false;
     }
     long since = rejoinedMillis.orElse(nowMillis);
@@ -96,7 +96,7 @@ public final class RestoreHold implements Decider {
     }
     List<String> names =
         state.nodes().stream()
-            .filter(NodeStanding::mustRejoin)
+            .filter(NodeConditions::mustRejoin)
             .map(Node::displayName)
             .sorted()
             .toList();

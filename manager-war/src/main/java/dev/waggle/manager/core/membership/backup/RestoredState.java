@@ -16,7 +16,7 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -75,7 +75,7 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
             ? RoleCommands.readmit(self.id())
             : ClusterCommands.admit(self);
     String raftId = admission.decide(draft, context).orThrow().raftId().orElseThrow();
-    RaftSeat.Voter voter = new RaftSeat.Voter(raftId, self.raftAddr().orElseThrow());
+    RaftMembership.Voter voter = new RaftMembership.Voter(raftId, self.raftAddr().orElseThrow());
     RoleCommands.forceNewEpoch(self.id(), epoch, self.clusterAddr(), voter)
         .decide(draft, context)
         .orThrow();

@@ -5,7 +5,7 @@ import dev.waggle.protocol.AddressChange;
 import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.JoinGrant;
 import dev.waggle.protocol.JoinRequest;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import dev.waggle.protocol.RenewGrant;
 import dev.waggle.protocol.RenewRequest;
 import dev.waggle.protocol.RootAnswer;
@@ -31,7 +31,7 @@ public interface Admission {
   RenewGrant renew(NodeId node, RenewRequest request);
 
   /** Makes a manager that has copied the log a voter, and waits for that. Idempotent. */
-  void takeSeat(NodeId manager);
+  void joinVoters(NodeId manager);
 
   /**
    * Gives a new raft id to a manager that lost its log, and removes its old id from the voters.
@@ -39,7 +39,7 @@ public interface Admission {
    *
    * @return the new raft id and the current voters, which do not include it yet
    */
-  RaftSeat readmit(NodeId manager);
+  RaftMembership readmit(NodeId manager);
 
   /** Records a manager's new addresses. Refused if the manager is not reachable there. */
   void updateAddresses(NodeId manager, AddressChange change);
@@ -52,5 +52,5 @@ public interface Admission {
   EpochStatus epochStatus(Optional<NodeId> caller);
 
   /** Removes a leaving manager from the voters. Refused if the rest would have no quorum. */
-  void leaveSeat(NodeId manager);
+  void leaveVoters(NodeId manager);
 }

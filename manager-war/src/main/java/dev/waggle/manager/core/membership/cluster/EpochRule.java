@@ -82,7 +82,7 @@ public record EpochRule(Epoch epoch, List<Epoch> knownForeign, Leader leader) {
   public List<Epoch> foreignEpochs(Collection<PeerStatus> peers) {
     SortedSet<Epoch> separate = new TreeSet<>(ORDER);
     separate.addAll(knownForeign);
-    ofThisEpoch(peers).forEach(peer -> separate.addAll(peer.notOurs()));
+    ofThisEpoch(peers).forEach(peer -> separate.addAll(peer.foreignEpochs()));
     if (hasLeader() || ofThisEpoch(peers).anyMatch(EpochStatus::hasLeader)) {
       peers.stream()
           .map(other -> other.status().epoch())
@@ -145,7 +145,7 @@ public record EpochRule(Epoch epoch, List<Epoch> knownForeign, Leader leader) {
 
   private Optional<String> refusalByPeer(PeerStatus other, long lastTerm, long lastIndex) {
     EpochStatus status = other.status();
-    if (status.led().isEmpty()) {
+    if (status.knowsLeader().isEmpty()) {
       return Optional.of(
           "manager "
               + other.addr()

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.membership.cluster;
 
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.model.id.NodeId;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -14,7 +14,7 @@ public interface ManagerView {
    * Returns the live statuses that differ from the stored ones: of nodes that have no session or
    * report that they are not ready. Empty on a follower.
    */
-  SortedMap<NodeId, ShownStatus> liveStatuses();
+  SortedMap<NodeId, LiveStatus> liveStatuses();
 
   /** Returns the Raft voters and their reachability. */
   LogMembers log();

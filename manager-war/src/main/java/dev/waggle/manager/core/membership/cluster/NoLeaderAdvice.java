@@ -33,7 +33,7 @@ public final class NoLeaderAdvice {
     /** Its Raft log was damaged and moved aside, and it waits for a copy from a leader. */
     SET_ASIDE,
     /** Only its last entry is damaged. It votes as if it had the entry, but is no candidate. */
-    CUT,
+    LOST_RECORD,
     INTACT,
     HAS_LEADER,
     /** It is in a later epoch: its swarm was recreated or restored. */
@@ -48,7 +48,7 @@ public final class NoLeaderAdvice {
    * @param name by which the operator finds its machine
    * @param term of its last entry, damaged or not
    * @param index of that entry
-   * @param cut the value for {@code --accept-cut}; empty unless it is {@link Condition#CUT}
+   * @param cut the value for {@code --accept-cut}; empty unless it is {@link Condition#LOST_RECORD}
    */
   public record Voter(
       NodeId id, String name, Condition condition, long term, long index, String cut) {
@@ -72,7 +72,7 @@ public final class NoLeaderAdvice {
         boolean supersedes = status.count() > ownEpoch.count() && !foreign.contains(status.epoch());
         return of(id, name, supersedes ? Condition.RECREATED : Condition.OFF);
       }
-      if (status.led().isEmpty() || status.hasLeader()) {
+      if (status.knowsLeader().isEmpty() || status.hasLeader()) {
         return of(id, name, status.hasLeader() ? Condition.HAS_LEADER : Condition.UNKNOWN);
       }
       Optional<EpochStatus.LogFault> fault = status.logFault();
@@ -82,14 +82,17 @@ public final class NoLeaderAdvice {
       boolean setAside = fault.filter(EpochStatus.LogFault::setAside).isPresent();
       return fault
           .flatMap(EpochStatus.LogFault::lost)
-          .map(lost -> new Voter(id, name, Condition.CUT, lost.term(), lost.index(), lost.name()))
+          .map(
+              lost ->
+                  new Voter(
+                      id, name, Condition.LOST_RECORD, lost.term(), lost.index(), lost.name()))
           .orElseGet(() -> of(id, name, setAside ? Condition.SET_ASIDE : Condition.STOPPED));
     }
 
     /** Marks the last entry as damaged. Older versions report that only in their votes. */
-    public Voter withCut(String cutName) {
+    public Voter withLostRecord(String recordName) {
       return is(Condition.INTACT)
-          ? new Voter(id, name, Condition.CUT, term, index + 1, cutName)
+          ? new Voter(id, name, Condition.LOST_RECORD, term, index + 1, recordName)
           : this;
     }
 
@@ -103,7 +106,7 @@ public final class NoLeaderAdvice {
 
   private NoLeaderAdvice(Collection<Voter> voters) {
     this.voters = voters.stream().sorted(Comparator.comparing(Voter::name)).toList();
-    this.readable = votersIn(Condition.INTACT, Condition.CUT);
+    this.readable = votersIn(Condition.INTACT, Condition.LOST_RECORD);
   }
 
   /** Returns the advice of the manager {@code self}, given the conditions of all voters. */
@@ -191,14 +194,14 @@ public final class NoLeaderAdvice {
   private String lastResort() {
     return readable.stream()
         .max(BEST)
-        .map(best -> best.is(Condition.CUT) ? acceptCutAdvice(best) : forceAdvice(best))
+        .map(best -> best.is(Condition.LOST_RECORD) ? lostRecordAdvice(best) : forceAdvice(best))
         .orElse(
             "restore a backup on one manager, and run \"docker swarm init --force-new-cluster\""
                 + " there. This loses all acknowledged writes since the backup. Without a backup,"
                 + " run \"docker swarm leave --force\" on each node and create a new swarm.");
   }
 
-  private static String acceptCutAdvice(Voter best) {
+  private static String lostRecordAdvice(Voter best) {
     return ("restart %s once with --accept-cut=%s. This discards the damaged last entry of its Raft"
             + " log, and can lose acknowledged writes.")
         .formatted(best.name(), best.cut());
@@ -208,7 +211,7 @@ public final class NoLeaderAdvice {
     // This many logs intersect every quorum, unless a voter was added that they do not know.
     boolean meetsEachQuorum = readable.size() > voters.size() - quorum();
     List<NodeId> running =
-        votersIn(Condition.SET_ASIDE, Condition.CUT, Condition.INTACT).stream()
+        votersIn(Condition.SET_ASIDE, Condition.LOST_RECORD, Condition.INTACT).stream()
             .filter(other -> !other.equals(best))
             .map(Voter::id)
             .toList();

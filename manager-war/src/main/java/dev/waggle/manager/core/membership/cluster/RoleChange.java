@@ -3,7 +3,7 @@ package dev.waggle.manager.core.membership.cluster;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Stage;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import dev.waggle.protocol.RenewGrant;
 import java.util.Optional;
 
@@ -43,9 +43,9 @@ public sealed interface RoleChange {
           ? new SameRole(worker)
           : new NewRole(worker.withRole(Role.WORKER, Optional.empty()).withStage(Stage.MEMBER));
     }
-    Optional<RaftSeat> member = grant.raftMember();
+    Optional<RaftMembership> member = grant.raftMember();
     boolean same =
-        self.raftMember().map(RaftSeat::raftId).equals(member.map(RaftSeat::raftId))
+        self.raftMember().map(RaftMembership::raftId).equals(member.map(RaftMembership::raftId))
             || member.isEmpty();
     return same
         ? new SameRole(self)

@@ -11,7 +11,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeStatus;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -70,7 +70,7 @@ public final class RoleCommands {
    * @param voter its raft id and current Raft address
    */
   public static Command<NodeId> forceNewEpoch(
-      NodeId self, long epoch, String clusterAddr, RaftSeat.Voter voter) {
+      NodeId self, long epoch, String clusterAddr, RaftMembership.Voter voter) {
     return (draft, context) ->
         ClusterCommands.withCluster(
             draft,
@@ -149,7 +149,7 @@ public final class RoleCommands {
   }
 
   private static Node asVoter(
-      Node node, String clusterAddr, RaftSeat.Voter voter, DecisionContext context) {
+      Node node, String clusterAddr, RaftMembership.Voter voter, DecisionContext context) {
     Node.Bookkeeping updated =
         node.bookkeeping()
             .withObservedRole(Role.MANAGER)

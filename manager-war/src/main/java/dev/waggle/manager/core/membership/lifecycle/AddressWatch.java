@@ -12,7 +12,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Listeners;
 import dev.waggle.protocol.NodeIdentity.Stage;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
@@ -139,7 +139,7 @@ final class AddressWatch implements Flows.Watch {
             .map(Node::bookkeeping);
     return stored.isPresent()
         && node.facts().hasLeader()
-        && stored.get().raftId().equals(self.raftMember().map(RaftSeat::raftId))
+        && stored.get().raftId().equals(self.raftMember().map(RaftMembership::raftId))
         && !(stored.get().clusterAddr().equals(Optional.of(self.listeners().advertise()))
             && stored.get().raftAddr().equals(Optional.of(self.listeners().raft())));
   }
@@ -165,6 +165,6 @@ final class AddressWatch implements Flows.Watch {
             Level.INFO,
             "this node's advertise address changed to %s from %s"
                 .formatted(to.advertise(), self.listeners().advertise()))
-        .run(new Save(ManagerRoster.withOwnAddresses(self.withListeners(to))));
+        .run(new Save(ManagerList.withOwnAddresses(self.withListeners(to))));
   }
 }

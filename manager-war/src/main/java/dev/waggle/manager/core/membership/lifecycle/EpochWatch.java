@@ -12,7 +12,7 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.StopLog;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Epochs;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LockedManagers;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.PollManagers;
 import dev.waggle.protocol.Epoch;
 import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.ManagerAddress;
@@ -55,7 +55,7 @@ final class EpochWatch implements Flows.Watch {
     // The query caches its result, from which the "no leader" error takes its advice.
     return (node.facts().hasLeader()
             ? flow()
-            : flow().ask(new SurveyManagers(node.self()), found -> flow()))
+            : flow().ask(new PollManagers(node.self()), found -> flow()))
         .then(() -> checkSuperseded(node, this::stopIfSuperseded));
   }
 
@@ -108,7 +108,7 @@ final class EpochWatch implements Flows.Watch {
         superseded
             .or(() -> node.facts().appliedState().flatMap(CallList::originalSwarmWarning))
             .isPresent();
-    NodeIdentity next = node.self().withNotOurs(rule.foreignEpochs(peers));
+    NodeIdentity next = node.self().withForeignEpochs(rule.foreignEpochs(peers));
     return (next.equals(node.self()) ? flow() : flow().run(new Save(next)))
         .onFailure(failure -> flow().log(Level.WARNING, "cannot store a foreign epoch", failure))
         .show(Notice.SPLIT, explained ? Optional.empty() : rule.splitBrainWarning(peers))
@@ -121,15 +121,15 @@ final class EpochWatch implements Flows.Watch {
   }
 
   static EpochRule rule(LocalNode node) {
-    return new EpochRule(node.self().epoch(), node.self().notOurs(), node.leader());
+    return new EpochRule(node.self().epoch(), node.self().foreignEpochs(), node.leader());
   }
 
   /** Returns the other managers, including those that --force-new-cluster removed as voters. */
   static List<ManagerAddress> otherManagers(LocalNode node) {
     NodeIdentity self = node.self();
-    List<ManagerAddress> unseated =
-        node.facts().appliedState().map(ManagerRoster::formerVoters).orElse(List.of());
-    return Stream.concat(self.managers().stream(), unseated.stream())
+    List<ManagerAddress> nonVoters =
+        node.facts().appliedState().map(ManagerList::formerVoters).orElse(List.of());
+    return Stream.concat(self.managers().stream(), nonVoters.stream())
         .distinct()
         .filter(manager -> !manager.nodeId().equals(self.nodeId()))
         .toList();

@@ -33,7 +33,7 @@ import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Listeners;
 import dev.waggle.protocol.NodeIdentity.Stage;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
@@ -107,13 +107,14 @@ final class ForceNewCluster {
   private static NodeIdentity asSoleManager(
       LocalNode node, Listeners listeners, AgentReport agent) {
     NodeIdentity self = node.self();
-    RaftSeat member = self.raftMember().orElseThrow();
+    RaftMembership member = self.raftMember().orElseThrow();
     return self.withEpoch(self.stage() == Stage.FORCING ? self.epoch() : nextEpoch(node, agent))
         .withStage(Stage.FORCING)
         .withListeners(listeners)
         .withManagers(List.of(new ManagerAddress(self.nodeId(), listeners.advertise())))
         .withRaftMember(
-            member.withVoters(List.of(new RaftSeat.Voter(member.raftId(), listeners.raft()))));
+            member.withVoters(
+                List.of(new RaftMembership.Voter(member.raftId(), listeners.raft()))));
   }
 
   /**
@@ -124,7 +125,7 @@ final class ForceNewCluster {
     NodeFacts facts = node.facts();
     long highest =
         Stream.of(
-                self.notOurs().stream().map(Epoch::count).max(Long::compare),
+                self.foreignEpochs().stream().map(Epoch::count).max(Long::compare),
                 facts
                     .appliedState()
                     .flatMap(ClusterState::cluster)
@@ -174,7 +175,8 @@ final class ForceNewCluster {
             self.nodeId(),
             self.epoch().count(),
             self.listeners().advertise(),
-            new RaftSeat.Voter(self.raftMember().orElseThrow().raftId(), self.listeners().raft()));
+            new RaftMembership.Voter(
+                self.raftMember().orElseThrow().raftId(), self.listeners().raft()));
     return flow()
         .run(new StartLog(self, LogStart.FORCED))
         .mark(Step.OPENED)

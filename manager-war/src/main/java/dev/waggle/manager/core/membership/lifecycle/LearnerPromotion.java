@@ -6,11 +6,11 @@ import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Learner;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Manager;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.JoinVoters;
 import dev.waggle.manager.core.membership.raft.DamagedLogException;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.protocol.NodeIdentity;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -62,22 +62,22 @@ final class LearnerPromotion {
     NodeIdentity voter = withSelfAsVoter(node.self());
     return (voter.equals(node.self()) ? flow() : flow().run(new Save(voter)))
         .mark(Step.VOTERS_KEPT)
-        .ask(new TakeSeat(voter), granted -> granted ? becomeManager(node) : flow().pause(RETRY))
+        .ask(new JoinVoters(voter), granted -> granted ? becomeManager(node) : flow().pause(RETRY))
         .onFailure(failure -> retry(failure, RETRY))
         .then(() -> node.state() instanceof Manager ? flow() : joinVoters(node));
   }
 
   private static Flow becomeManager(LocalNode node) {
     return flow()
-        .mark(Step.SEAT_TAKEN)
+        .mark(Step.VOTERS_JOINED)
         .then(() -> NodeStart.markComplete(node))
         .enter(new Manager());
   }
 
   /** Saved before the node may vote, so that a missing log counts as damage from then on. */
   private static NodeIdentity withSelfAsVoter(NodeIdentity self) {
-    RaftSeat member = self.raftMember().orElseThrow();
-    RaftSeat.Voter own = new RaftSeat.Voter(member.raftId(), self.listeners().raft());
+    RaftMembership member = self.raftMember().orElseThrow();
+    RaftMembership.Voter own = new RaftMembership.Voter(member.raftId(), self.listeners().raft());
     return member.includesSelf()
         ? self
         : self.withRaftMember(

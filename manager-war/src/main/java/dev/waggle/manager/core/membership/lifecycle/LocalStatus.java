@@ -13,7 +13,7 @@ import dev.waggle.model.net.HostAndPort;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Stage;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,7 +96,8 @@ public record LocalStatus(
 
   private Optional<List<Object>> membership() {
     return identity.map(
-        self -> List.of(self.nodeId(), self.epoch(), self.raftMember().map(RaftSeat::raftId)));
+        self ->
+            List.of(self.nodeId(), self.epoch(), self.raftMember().map(RaftMembership::raftId)));
   }
 
   /** Returns log lines for the errors and warnings that are new, so each is logged once. */

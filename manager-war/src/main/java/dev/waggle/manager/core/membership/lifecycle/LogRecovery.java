@@ -6,13 +6,13 @@ import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Recovering;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.SetLogAside;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewSeat;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewRaftId;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.PollManagers;
 import dev.waggle.manager.core.membership.raft.DamagedLogException;
 import dev.waggle.manager.core.membership.raft.RaftStartException;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Stage;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.time.Duration;
 import java.util.List;
 
@@ -29,7 +29,7 @@ final class LogRecovery {
   static Flow begin(LocalNode node, DamagedLogException damage) {
     NodeIdentity self = node.self();
     String problem = String.valueOf(damage.getMessage());
-    if (self.raftMember().filter(RaftSeat::isAlone).isPresent()) {
+    if (self.raftMember().filter(RaftMembership::isAlone).isPresent()) {
       throw new RaftStartException(
           "%s, and this is the only manager: restore %s from a backup, or remove it to start over"
               .formatted(problem, node.facts().directory()),
@@ -44,9 +44,9 @@ final class LogRecovery {
 
   private static Flow requestRaftId(LocalNode node, String damage) {
     return flow()
-        .ask(new SurveyManagers(node.self()), voters -> advise(node, damage, voters))
+        .ask(new PollManagers(node.self()), voters -> advise(node, damage, voters))
         .ask(
-            new NewSeat(node.self()),
+            new NewRaftId(node.self()),
             member ->
                 member
                     .map(granted -> copyLog(node, granted))
@@ -60,7 +60,7 @@ final class LogRecovery {
             new Recovering(damage + ". This manager needs a leader to get a new copy. " + advice));
   }
 
-  private static Flow copyLog(LocalNode node, RaftSeat member) {
+  private static Flow copyLog(LocalNode node, RaftMembership member) {
     return flow()
         .run(new Save(node.self().withRaftMember(member).withStage(Stage.SEATING)))
         .then(() -> LearnerPromotion.begin(node));

@@ -4,7 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.protocol.LockSetting;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.util.List;
 
 /**
@@ -72,7 +72,7 @@ public sealed interface NodeAction {
   record StartLog(NodeIdentity identity, LogStart how) implements NodeAction {}
 
   /** Tells the open log where the managers are now. */
-  record ConnectManagers(List<RaftSeat.Voter> voters) implements NodeAction {}
+  record ConnectManagers(List<RaftMembership.Voter> voters) implements NodeAction {}
 
   record StopLog() implements NodeAction {}
 

@@ -10,7 +10,7 @@ import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Listeners;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import dev.waggle.protocol.RenewGrant;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +42,7 @@ public sealed interface NodeQuery<A> {
   record AskToJoin(PendingJoin join, Duration timeout) implements NodeQuery<JoinAnswer> {}
 
   /** Asks the leader to make this node a voter. The answer says whether it did. */
-  record TakeSeat(NodeIdentity self) implements NodeQuery<Boolean> {
+  record JoinVoters(NodeIdentity self) implements NodeQuery<Boolean> {
     /** A concurrent leave could finish first, and leave a dead voter behind. */
     @Override
     public boolean blocksRequests() {
@@ -51,10 +51,10 @@ public sealed interface NodeQuery<A> {
   }
 
   /** Asks the leader to remove this node from the voters. The answer says whether it did. */
-  record LeaveSeat(NodeIdentity self) implements NodeQuery<Boolean> {}
+  record LeaveVoters(NodeIdentity self) implements NodeQuery<Boolean> {}
 
   /** Requests a new raft id after the log was lost; empty if no leader grants one now. */
-  record NewSeat(NodeIdentity self) implements NodeQuery<Optional<RaftSeat>> {}
+  record NewRaftId(NodeIdentity self) implements NodeQuery<Optional<RaftMembership>> {}
 
   /** Reports new addresses. The answer says whether the leader has verified and stored them. */
   record ReportAddresses(NodeIdentity self, Listeners listeners) implements NodeQuery<Boolean> {}
@@ -75,7 +75,7 @@ public sealed interface NodeQuery<A> {
       implements NodeQuery<Map<ManagerAddress, Optional<Epoch>>> {}
 
   /** Collects the condition of all managers, to advise the operator when there is no leader. */
-  record SurveyManagers(NodeIdentity self) implements NodeQuery<List<NoLeaderAdvice.Voter>> {}
+  record PollManagers(NodeIdentity self) implements NodeQuery<List<NoLeaderAdvice.Voter>> {}
 
   record ReadCertificate() implements NodeQuery<Validity> {}
 

@@ -21,7 +21,7 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ConfiguredJoin;
 import dev.waggle.manager.core.membership.raft.DamagedLogException;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Stage;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
@@ -141,7 +141,7 @@ final class NodeStart {
    * The Raft log may be missing only if no other node relies on it: this manager has not yet stored
    * itself among the voters, or its init is unfinished.
    */
-  private static LogStart logStart(NodeIdentity self, RaftSeat member) {
+  private static LogStart logStart(NodeIdentity self, RaftMembership member) {
     boolean neverVoted = member.isAlone() ? self.stage() == Stage.ISSUED : !member.includesSelf();
     return neverVoted ? LogStart.EXISTING_OR_EMPTY : LogStart.EXISTING;
   }

@@ -191,7 +191,7 @@ final class RenewalRound {
                 && !(hasExpired() && timing.onlyOtherEpochAnswers(node.facts().nanos()));
     return ownHasLeader
         || (self.raftMember().isEmpty() && refusedEpochs.contains(offered.count()))
-        || self.notOurs().contains(offered);
+        || self.foreignEpochs().contains(offered);
   }
 
   /**

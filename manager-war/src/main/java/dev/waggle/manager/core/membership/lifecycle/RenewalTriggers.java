@@ -4,7 +4,7 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.RoleHint;
 import dev.waggle.model.object.Node;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.NodeIdentity;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -60,12 +60,12 @@ final class RenewalTriggers {
   private static boolean roleDiffers(Node stored, NodeIdentity self) {
     Optional<String> claimed = stored.bookkeeping().raftId();
     return stored.role() != self.role()
-        || (claimed.isPresent() && !claimed.equals(self.raftMember().map(RaftSeat::raftId)));
+        || (claimed.isPresent() && !claimed.equals(self.raftMember().map(RaftMembership::raftId)));
   }
 
   /** Whether this manager started the epoch, and still has a certificate from the previous one. */
   private static boolean isUncertified(Node stored, NodeIdentity self) {
-    return self.raftMember().filter(RaftSeat::isAlone).isPresent()
+    return self.raftMember().filter(RaftMembership::isAlone).isPresent()
         && stored.bookkeeping().certifiedEpoch().orElse(1) < self.epoch().count();
   }
 }

@@ -8,7 +8,7 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.FollowAutolock;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.protocol.NodeIdentity;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -39,13 +39,14 @@ final class StateWatch implements Flows.Watch {
     if (state.wasRemoved(self.nodeId())) {
       return EpochWatch.supersede(EpochRule.REMOVED);
     }
-    ManagerRoster roster = ManagerRoster.of(state);
+    ManagerList managerList = ManagerList.of(state);
     // A state that is still being copied may know fewer managers than the disk.
-    List<RaftSeat.Voter> all =
-        Stream.concat(roster.voters().stream(), self.raftMember().orElseThrow().voters().stream())
+    List<RaftMembership.Voter> all =
+        Stream.concat(
+                managerList.voters().stream(), self.raftMember().orElseThrow().voters().stream())
             .distinct()
             .toList();
     Flow base = flow().run(new ConnectManagers(all)).run(new FollowAutolock());
-    return roster.applyTo(self).map(next -> base.run(new Save(next))).orElse(base);
+    return managerList.applyTo(self).map(next -> base.run(new Save(next))).orElse(base);
   }
 }

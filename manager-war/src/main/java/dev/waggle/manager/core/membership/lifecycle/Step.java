@@ -15,13 +15,13 @@ public enum Step {
   /** The voters, this node included, are on the disk. */
   VOTERS_KEPT,
   /** The leader says that this node votes. */
-  SEAT_TAKEN,
+  VOTERS_JOINED,
   /** The change is complete. */
   SETTLED,
   /** The intent to leave is on the disk. */
   LEAVING_KEPT,
   /** This node votes no more. */
-  SEAT_LEFT,
+  VOTERS_LEFT,
   /** Listeners and log are shut. */
   CLOSED,
   /** Nothing of the membership is left. */

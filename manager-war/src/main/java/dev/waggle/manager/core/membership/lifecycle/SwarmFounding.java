@@ -11,7 +11,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Stage;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.util.List;
 
 /**
@@ -54,7 +54,8 @@ final class SwarmFounding {
   }
 
   static boolean isUnfinished(NodeIdentity self) {
-    return self.stage() == Stage.ISSUED && self.raftMember().filter(RaftSeat::isAlone).isPresent();
+    return self.stage() == Stage.ISSUED
+        && self.raftMember().filter(RaftMembership::isAlone).isPresent();
   }
 
   /**

@@ -11,7 +11,7 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AskToJoin;
 import dev.waggle.protocol.JoinGrant;
 import dev.waggle.protocol.LockSetting;
 import dev.waggle.protocol.NodeIdentity;
-import dev.waggle.protocol.NodeIdentity.Place;
+import dev.waggle.protocol.NodeIdentity.DiskIdentity;
 import dev.waggle.protocol.NodeIdentity.Stage;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -109,7 +109,7 @@ final class SwarmJoin {
             grant.managers(),
             grant.raftMember(),
             granted.listeners(),
-            Place.NONE);
+            DiskIdentity.NONE);
     return flow()
         .run(new Install(identity, granted.credentials(), grant.lock().orElse(LockSetting.NONE)))
         .mark(Step.IDENTITY_KEPT);

@@ -7,7 +7,7 @@ import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Leaving;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Wipe;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveSeat;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveVoters;
 import dev.waggle.protocol.NodeIdentity.Stage;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -63,7 +63,7 @@ final class SwarmLeave {
     Flow leftVoters =
         node.facts().log().isPresent()
             ? leaveVoters(node, new Attempts(node.deadlineIn(TIMEOUT), 0, false))
-                .mark(Step.SEAT_LEFT)
+                .mark(Step.VOTERS_LEFT)
             : flow();
     return leftVoters
         .run(new Close(false))
@@ -91,7 +91,7 @@ final class SwarmLeave {
             before.hadQuorum() || hasLeader || electing);
     return flow()
         .ask(
-            new LeaveSeat(node.self()),
+            new LeaveVoters(node.self()),
             left -> left ? flow() : flow().fail(new IllegalStateException("no leader has agreed")))
         .onFailure(failure -> retry(node, updated, failure));
   }

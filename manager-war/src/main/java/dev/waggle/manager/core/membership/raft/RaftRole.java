@@ -91,8 +91,8 @@ final class RaftRole {
     elections.dropUnreachableLeader(now);
   }
 
-  private void updateReachable(Heartbeats beats) {
-    beats.setReachable(now, elections.others());
+  private void updateReachable(Heartbeats tracker) {
+    tracker.setReachable(now, elections.others());
     replicator.setReachable(time, elections.others());
   }
 
@@ -125,11 +125,11 @@ final class RaftRole {
       replicator.install(from, m.snapshot());
     } else if (message instanceof RaftMessage.AppendAnswer m) {
       heartbeats
-          .filter(beats -> beats.isReachable(from))
-          .ifPresent(beats -> onAnswer(beats, from, m));
+          .filter(tracker -> tracker.isReachable(from))
+          .ifPresent(tracker -> onAnswer(tracker, from, m));
     } else if (message instanceof RaftMessage.Unreached m) {
       heartbeats.ifPresent(
-          beats -> beats.onCutOffReport(new Heartbeats.CutOff(m.voter(), from, now)));
+          tracker -> tracker.onCutOffReport(new Heartbeats.CutOff(m.voter(), from, now)));
     } else if (message instanceof RaftMessage.Resigned
         && elections.leader().equals(Optional.of(from))) {
       elections.loseLeader(now);
@@ -153,11 +153,11 @@ final class RaftRole {
     }
   }
 
-  private void onAnswer(Heartbeats beats, String from, RaftMessage.AppendAnswer m) {
-    long before = beats.majorityAnsweredAt();
+  private void onAnswer(Heartbeats tracker, String from, RaftMessage.AppendAnswer m) {
+    long before = tracker.majorityAnsweredAt();
     // Ignore a refusal's read round: earlier releases echo it even for an older term's heartbeat.
-    beats.onAnswer(now, from, m.accepted() ? m.round() : 0);
-    if (beats.majorityAnsweredAt() > before) {
+    tracker.onAnswer(now, from, m.accepted() ? m.round() : 0);
+    if (tracker.majorityAnsweredAt() > before) {
       timeout.onMessageGap(time, now - before); // measure the majority, not one slow member
     }
     caughtUp.onAnswer(time, from);
@@ -196,17 +196,17 @@ final class RaftRole {
     elections.tick(now);
   }
 
-  private void tickAsLeader(Heartbeats beats) {
+  private void tickAsLeader(Heartbeats tracker) {
     replicator.resend(time);
-    beats.tick(now);
+    tracker.tick(now);
     if (isServing()) {
       caughtUp.onLeaderTick(time, replica);
     }
-    if (rules.lostMajority(me, replica.voters(), beats.answeredAt(), now, timeout.limit())) {
+    if (rules.lostMajority(me, replica.voters(), tracker.answeredAt(), now, timeout.limit())) {
       loseQuorum();
-    } else if (beats.takeCutOff(now).filter(voter -> shouldYield(beats, voter)).isPresent()) {
+    } else if (tracker.takeCutOff(now).filter(voter -> shouldYield(tracker, voter)).isPresent()) {
       resign(time);
-    } else if (!isServing() && beats.hasLedForMaxTimeout(now) && elections.hasQuorumWithout(me)) {
+    } else if (!isServing() && tracker.hasLedForMaxTimeout(now) && elections.hasQuorumWithout(me)) {
       resign(time); // it cannot commit, and no other timeout covers the first entry
     }
   }
@@ -215,11 +215,11 @@ final class RaftRole {
    * Returns whether to step down for a member that reaches the cut-off voter ({@link RaftRules}
    * R18).
    */
-  private boolean shouldYield(Heartbeats beats, Heartbeats.CutOff voter) {
+  private boolean shouldYield(Heartbeats tracker, Heartbeats.CutOff voter) {
     return replica.voters().containsAll(List.of(voter.reportedBy(), voter.raftId()))
         && replicator.matchIndex(voter.reportedBy()) >= log.commitIndex()
         && isServing()
-        && rules.shouldYield(now, beats.answeredAt().get(voter.raftId()), timeout.limit());
+        && rules.shouldYield(now, tracker.answeredAt().get(voter.raftId()), timeout.limit());
   }
 
   /** Queues a read. Requires {@link #isServing}. */
@@ -231,16 +231,16 @@ final class RaftRole {
   void confirmReads(long time) {
     setTime(time);
     heartbeats.ifPresent(
-        beats -> {
-          endRoundIfConfirmed(beats);
-          reads.start(log.commitIndex(), () -> beats.startRound(now));
-          endRoundIfConfirmed(beats); // the only voter waits for nobody
+        tracker -> {
+          endRoundIfConfirmed(tracker);
+          reads.start(log.commitIndex(), () -> tracker.startRound(now));
+          endRoundIfConfirmed(tracker); // the only voter waits for nobody
         });
   }
 
-  private void endRoundIfConfirmed(Heartbeats beats) {
+  private void endRoundIfConfirmed(Heartbeats tracker) {
     if (reads.isInFlight()
-        && rules.confirmsRead(replica.voters(), beats.confirmedBy(reads.round()))) {
+        && rules.confirmsRead(replica.voters(), tracker.confirmedBy(reads.round()))) {
       reads.onConfirmed();
     }
   }
@@ -257,12 +257,12 @@ final class RaftRole {
 
   private void becomeLeader() {
     elections.onElected();
-    Heartbeats beats = new Heartbeats(now, replica, outbox, replicator::matchIndex);
-    heartbeats = Optional.of(beats);
+    Heartbeats tracker = new Heartbeats(now, replica, outbox, replicator::matchIndex);
+    heartbeats = Optional.of(tracker);
     firstOfTerm = log.lastAppended() + 1;
     replicator.becomeLeader();
     append(time, List.of(VoterHistory.entry(log.currentTerm(), replica.voters())));
-    updateReachable(beats);
+    updateReachable(tracker);
   }
 
   /** Updates the voters first, as jgroups-raft counts the leader's ack before appending (R9). */
@@ -272,7 +272,8 @@ final class RaftRole {
   }
 
   private void loseQuorum() {
-    heartbeats.ifPresent(beats -> silences.start(beats.silentVoters(), time - beats.silence(now)));
+    heartbeats.ifPresent(
+        tracker -> silences.start(tracker.silentVoters(), time - tracker.silence(now)));
     stepDown();
     elections.onQuorumLost();
   }

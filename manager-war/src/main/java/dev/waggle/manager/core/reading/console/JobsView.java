@@ -2,8 +2,8 @@ package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.model.object.service.CronState;
 import java.time.Instant;
 import java.util.Comparator;
@@ -33,12 +33,12 @@ public record JobsView(
       Optional<Instant> lastFailure,
       Optional<Instant> nextRun) {}
 
-  static JobsView of(HealthSurvey survey, ViewQuery query) {
-    boolean isPresent = survey.facts().managers().isPresent();
+  static JobsView of(SwarmHealth swarmHealth, ViewQuery query) {
+    boolean isPresent = swarmHealth.facts().managers().isPresent();
     Window.Page<ServiceHealth> page =
         Window.paginate(
             query,
-            survey.services().stream()
+            swarmHealth.services().stream()
                 .filter(job -> isPresent && job.service().cron().isPresent())
                 .toList(),
             job ->
@@ -49,9 +49,9 @@ public record JobsView(
                 ? Comparator.comparing(ServiceHealth::name)
                 : Comparator.comparing(ServiceHealth::health));
     return new JobsView(
-        survey.index(),
-        survey.frame(),
-        survey
+        swarmHealth.index(),
+        swarmHealth.frame(),
+        swarmHealth
             .state()
             .cluster()
             .map(cluster -> cluster.bookkeeping().lastBackup())

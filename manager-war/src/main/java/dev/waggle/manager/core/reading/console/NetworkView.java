@@ -2,10 +2,10 @@ package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NetworkUse;
 import dev.waggle.manager.core.reading.health.NodeHealth;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.lookup.References;
@@ -40,10 +40,10 @@ public record NetworkView(
       Optional<String> node,
       Optional<String> address) {}
 
-  static NetworkView of(HealthSurvey survey, ViewQuery query) {
-    NetworkId id = References.network(survey.state(), query.id()).orThrow().id();
+  static NetworkView of(SwarmHealth swarmHealth, ViewQuery query) {
+    NetworkId id = References.network(swarmHealth.state(), query.id()).orThrow().id();
     NetworkUse use =
-        survey.networks().stream()
+        swarmHealth.networks().stream()
             .filter(one -> one.network().id().equals(id))
             .findFirst()
             .orElseThrow(() -> new RejectedException(Rejection.notFound("network", query.id())));
@@ -59,13 +59,13 @@ public record NetworkView(
               service.endpoint().vipOn(id).map(Ipv4::withoutLength)));
     }
     all.sort(Comparator.comparing(Row::name));
-    for (ServiceHealth service : survey.services()) {
+    for (ServiceHealth service : swarmHealth.services()) {
       service
           .replicas()
           .attempts()
-          .forEach(attempt -> task(survey, id, service, attempt.task()).ifPresent(all::add));
+          .forEach(attempt -> task(swarmHealth, id, service, attempt.task()).ifPresent(all::add));
     }
-    survey.nodes().forEach(node -> containers(id, node).forEach(all::add));
+    swarmHealth.nodes().forEach(node -> containers(id, node).forEach(all::add));
     Window.Page<Row> page =
         Window.paginate(
             query,
@@ -75,15 +75,15 @@ public record NetworkView(
                     row.id(), row.name(), row.node().orElse(""), row.address().orElse("")),
             Comparator.comparingInt(row -> KINDS.indexOf(row.kind())));
     return new NetworkView(
-        survey.index(),
-        survey.frame(),
-        NetworksView.row(survey.state(), use),
+        swarmHealth.index(),
+        swarmHealth.frame(),
+        NetworksView.row(swarmHealth.state(), use),
         page.window(),
         page.rows(row -> row));
   }
 
   private static Optional<Row> task(
-      HealthSurvey survey, NetworkId id, ServiceHealth service, Task task) {
+      SwarmHealth swarmHealth, NetworkId id, ServiceHealth service, Task task) {
     return task.attachmentsOrEmpty().stream()
         .filter(on -> on.network().id().equals(id) && !task.state().isTerminal())
         .findFirst()
@@ -92,9 +92,9 @@ public record NetworkView(
                 new Row(
                     task.key(),
                     "task",
-                    TasksView.name(survey, service, task),
+                    TasksView.name(swarmHealth, service, task),
                     Optional.of(service.name()),
-                    task.nodeId().map(survey::nameOf),
+                    task.nodeId().map(swarmHealth::nameOf),
                     on.addresses().stream().findFirst().map(Ipv4::withoutLength)));
   }
 

@@ -3,10 +3,10 @@ package dev.waggle.manager.core.reading.console;
 import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NetworkUse;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Some;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.lookup.StandaloneAttachments;
@@ -54,12 +54,12 @@ public record NetworksView(
 
   private record Published(ServiceHealth service, PortConfig port) {}
 
-  static NetworksView of(HealthSurvey survey, ViewQuery query) {
-    Optional<ServiceHealth> service = query.service().map(survey::service);
+  static NetworksView of(SwarmHealth swarmHealth, ViewQuery query) {
+    Optional<ServiceHealth> service = query.service().map(swarmHealth::service);
     Window.Page<NetworkUse> page =
         Window.paginate(
             query,
-            survey.networks(),
+            swarmHealth.networks(),
             use ->
                 query.matchesHealth(use.health())
                     && query.matchesStack(use.stack())
@@ -71,7 +71,7 @@ public record NetworksView(
                 ? Comparator.comparingDouble(NetworkUse::fullness).reversed()
                 : Comparator.comparing(NetworkUse::name));
     List<Published> ports =
-        survey.services().stream()
+        swarmHealth.services().stream()
             .flatMap(
                 one ->
                     one.service().endpoint().portsOrEmpty().stream()
@@ -79,15 +79,15 @@ public record NetworksView(
             .sorted(Comparator.comparingLong(one -> one.port().publishedPortOrZero()))
             .toList();
     return new NetworksView(
-        survey.index(),
-        survey.frame(),
+        swarmHealth.index(),
+        swarmHealth.frame(),
         ports.stream()
             .limit(MAX_PORTS)
-            .map(one -> OpenPort.of(survey, one.service(), one.port()))
+            .map(one -> OpenPort.of(swarmHealth, one.service(), one.port()))
             .toList(),
         Math.max(0, ports.size() - MAX_PORTS),
         page.window(),
-        page.rows(use -> row(survey.state(), use)));
+        page.rows(use -> row(swarmHealth.state(), use)));
   }
 
   static Row row(ClusterState state, NetworkUse use) {
@@ -113,7 +113,7 @@ public record NetworksView(
         spec.isInternal(),
         use.overlay().filter(Overlay::isEncrypted).isPresent(),
         Some.of(use.services().stream().map(Service::name)),
-        state.holdings().tasksOn(network.id()).count(),
+        state.allocations().tasksOn(network.id()).count(),
         spec.isAttachable() ? StandaloneAttachments.on(state, network.id()).size() : 0,
         use.why(),
         network.createdAt());

@@ -3,9 +3,9 @@ package dev.waggle.manager.core.reading.console;
 import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NodeHealth;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
@@ -56,55 +56,56 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
       Optional<String> why,
       Optional<Instant> since) {}
 
-  static NodesView of(HealthSurvey survey, ViewQuery query) {
-    Optional<NodeId> only = query.node().map(survey::node);
-    Optional<ServiceHealth> service = query.service().map(survey::service);
+  static NodesView of(SwarmHealth swarmHealth, ViewQuery query) {
+    Optional<NodeId> only = query.node().map(swarmHealth::node);
+    Optional<ServiceHealth> service = query.service().map(swarmHealth::service);
     Window.Page<NodeHealth> page =
         Window.paginate(
             query,
-            survey.nodes(),
+            swarmHealth.nodes(),
             node ->
                 query.matchesText(node)
                     && query.matchesHealth(node.health())
                     && only.map(node.node().id()::equals).orElse(true)
-                    && service.map(one -> survey.runsOn(one, node.node().id())).orElse(true),
-            order(survey, query.sort()));
+                    && service.map(one -> swarmHealth.runsOn(one, node.node().id())).orElse(true),
+            order(swarmHealth, query.sort()));
     return new NodesView(
-        survey.index(),
-        survey.frame(),
-        summary(survey),
+        swarmHealth.index(),
+        swarmHealth.frame(),
+        summary(swarmHealth),
         page.window(),
-        page.rows(node -> row(survey, node)));
+        page.rows(node -> row(swarmHealth, node)));
   }
 
-  private static Comparator<NodeHealth> order(HealthSurvey survey, String key) {
+  private static Comparator<NodeHealth> order(SwarmHealth swarmHealth, String key) {
     return switch (key) {
       case "state" -> Comparator.comparing(NodeHealth::health);
       case "role" -> Comparator.comparing(NodeHealth::role);
       case "cpu" ->
           Comparator.comparingLong(
-              node -> -Amount.reserved(node, survey.checks(), Resources::nanoCpusOrZero));
+              node -> -Amount.reserved(node, swarmHealth.checks(), Resources::nanoCpusOrZero));
       case "memory" ->
           Comparator.comparingLong(
-              node -> -Amount.reserved(node, survey.checks(), Resources::memoryBytesOrZero));
-      case "tasks" -> Comparator.comparingInt(node -> -survey.placedOn(node.node().id()).size());
+              node -> -Amount.reserved(node, swarmHealth.checks(), Resources::memoryBytesOrZero));
+      case "tasks" ->
+          Comparator.comparingInt(node -> -swarmHealth.placedOn(node.node().id()).size());
       default -> Comparator.comparing(NodeHealth::name);
     };
   }
 
   /** Returns a text such as "5 nodes, 1 Down". */
-  private static String summary(HealthSurvey survey) {
+  private static String summary(SwarmHealth swarmHealth) {
     Map<String, Long> counts =
-        survey.nodes().stream()
+        swarmHealth.nodes().stream()
             .collect(Collectors.groupingBy(NodeHealth::state, TreeMap::new, Collectors.counting()));
-    return Words.count(survey.nodes().size(), "node")
+    return Words.count(swarmHealth.nodes().size(), "node")
         + counts.entrySet().stream()
             .filter(count -> !count.getKey().equals(NodeHealth.READY))
             .map(count -> ", " + count.getValue() + " " + count.getKey())
             .collect(Collectors.joining());
   }
 
-  private static Row row(HealthSurvey survey, NodeHealth status) {
+  private static Row row(SwarmHealth swarmHealth, NodeHealth status) {
     Node node = status.node();
     List<String> pins = Labels.pins(node.spec());
     Platform platform = node.description().platform();
@@ -118,10 +119,10 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
         node.spec().availabilityOrDefault().apiName(),
         status.reachable(),
         node.status().addr(),
-        Amount.cpu(status, survey.checks()),
-        Amount.memory(status, survey.checks()),
-        survey.placedOn(node.id()).size(),
-        waggle(survey, node),
+        Amount.cpu(status, swarmHealth.checks()),
+        Amount.memory(status, swarmHealth.checks()),
+        swarmHealth.placedOn(node.id()).size(),
+        waggle(swarmHealth, node),
         node.description().engine().engineVersion().map(Texts::cut),
         platform
             .os()
@@ -129,13 +130,13 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
         Texts.names(status.labels(), MAX_LABELS),
         Texts.names(pins.stream().map(key -> NodePins.data(node, key).source()), MAX_PINS),
         Math.max(0, pins.size() - MAX_PINS),
-        status.why(survey),
+        status.why(swarmHealth),
         status.since());
   }
 
-  private static Optional<String> waggle(HealthSurvey survey, Node node) {
+  private static Optional<String> waggle(SwarmHealth swarmHealth, Node node) {
     long format = node.bookkeeping().readsFormat().orElse(0);
-    if (survey.facts().managers().isEmpty() || node.hostname().isEmpty()) {
+    if (swarmHealth.facts().managers().isEmpty() || node.hostname().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(

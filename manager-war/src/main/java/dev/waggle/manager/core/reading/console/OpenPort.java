@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.deciders.diagnosis.Attempt;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Some;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.network.PublishMode;
@@ -22,18 +22,18 @@ public record OpenPort(
     String service,
     Some open,
     String text) {
-  static OpenPort of(HealthSurvey survey, ServiceHealth service, PortConfig port) {
+  static OpenPort of(SwarmHealth swarmHealth, ServiceHealth service, PortConfig port) {
     boolean inMesh = port.publishModeOrDefault() == PublishMode.INGRESS;
     Some open =
         inMesh
-            ? survey.meshNodes()
+            ? swarmHealth.meshNodes()
             : Some.of(
                 service.replicas().attempts().stream()
                     .filter(Attempt::isRunning)
                     .flatMap(one -> one.task().nodeId().stream())
                     .distinct()
-                    .map(survey::nameOf));
-    int all = survey.nodes().size();
+                    .map(swarmHealth::nameOf));
+    int all = swarmHealth.nodes().size();
     String where =
         open.total() == all && all > 1
             ? "all " + all + " nodes"

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.Problem;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import java.util.List;
 
 /**
@@ -20,15 +20,15 @@ public record OverviewView(
     implements ViewAnswer {
   private static final int MAX_PROBLEMS = 20;
 
-  static OverviewView of(HealthSurvey survey, ViewQuery query) {
-    TopologyView topology = TopologyView.of(survey, query);
-    List<Problem.Deferred> all = Problem.all(survey);
+  static OverviewView of(SwarmHealth swarmHealth, ViewQuery query) {
+    TopologyView topology = TopologyView.of(swarmHealth, query);
+    List<Problem.Deferred> all = Problem.all(swarmHealth);
     List<Problem> shown =
         all.stream().limit(MAX_PROBLEMS).map(found -> found.problem().get()).toList();
     return new OverviewView(
-        survey.index(),
-        survey.frame(),
-        SiteList.of(survey.sites()),
+        swarmHealth.index(),
+        swarmHealth.frame(),
+        SiteList.of(swarmHealth.sites()),
         shown,
         all.size() - shown.size(),
         topology.services(),

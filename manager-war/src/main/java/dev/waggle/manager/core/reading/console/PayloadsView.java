@@ -3,10 +3,10 @@ package dev.waggle.manager.core.reading.console;
 import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.PayloadUse;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Some;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
 import java.time.Instant;
@@ -40,8 +40,8 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
       Instant created,
       Instant changed) {}
 
-  static PayloadsView of(HealthSurvey survey, ViewQuery query, List<PayloadUse> all) {
-    Optional<ServiceHealth> service = query.service().map(survey::service);
+  static PayloadsView of(SwarmHealth swarmHealth, ViewQuery query, List<PayloadUse> all) {
+    Optional<ServiceHealth> service = query.service().map(swarmHealth::service);
     Window.Page<PayloadUse> page =
         Window.paginate(
             query,
@@ -58,7 +58,7 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
                     .reversed()
                 : Comparator.comparing(PayloadUse::name));
     return new PayloadsView(
-        survey.index(), survey.frame(), page.window(), page.rows(PayloadsView::row));
+        swarmHealth.index(), swarmHealth.frame(), page.window(), page.rows(PayloadsView::row));
   }
 
   private static Row row(PayloadUse use) {

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -22,10 +22,10 @@ public record SearchView(long index, Frame frame, Window window, List<Row> rows)
    */
   public record Row(String id, String kind, String name, Health health, String text) {}
 
-  static SearchView of(HealthSurvey survey, ViewQuery query) {
+  static SearchView of(SwarmHealth swarmHealth, ViewQuery query) {
     List<Row> all =
         Stream.of(
-                survey.services().stream()
+                swarmHealth.services().stream()
                     .map(
                         one ->
                             new Row(
@@ -34,7 +34,7 @@ public record SearchView(long index, Frame frame, Window window, List<Row> rows)
                                 one.name(),
                                 one.withSites(),
                                 one.summary())),
-                survey.nodes().stream()
+                swarmHealth.nodes().stream()
                     .map(
                         one ->
                             new Row(
@@ -43,9 +43,9 @@ public record SearchView(long index, Frame frame, Window window, List<Row> rows)
                                 one.name(),
                                 one.health(),
                                 one.state() + ", " + one.role())),
-                survey.stacks().stream()
+                swarmHealth.stacks().stream()
                     .map(one -> new Row(one.name(), "stack", one.name(), one.health(), one.text())),
-                survey.networks().stream()
+                swarmHealth.networks().stream()
                     .map(
                         one ->
                             new Row(
@@ -54,9 +54,9 @@ public record SearchView(long index, Frame frame, Window window, List<Row> rows)
                                 one.name(),
                                 one.health(),
                                 one.text())),
-                survey.secrets().stream()
+                swarmHealth.secrets().stream()
                     .map(one -> new Row(one.id(), "secret", one.name(), one.health(), one.text())),
-                survey.configs().stream()
+                swarmHealth.configs().stream()
                     .map(one -> new Row(one.id(), "config", one.name(), one.health(), one.text())))
             .flatMap(Function.identity())
             .toList();
@@ -69,7 +69,8 @@ public record SearchView(long index, Frame frame, Window window, List<Row> rows)
                 !text.isEmpty()
                     && query.matchesText(text.length() < SHORTEST_ID ? "" : row.id(), row.name()),
             Comparator.comparingInt(row -> rank(row.name().toLowerCase(Locale.ROOT), text)));
-    return new SearchView(survey.index(), survey.frame(), page.window(), page.rows(row -> row));
+    return new SearchView(
+        swarmHealth.index(), swarmHealth.frame(), page.window(), page.rows(row -> row));
   }
 
   private static int rank(String name, String text) {

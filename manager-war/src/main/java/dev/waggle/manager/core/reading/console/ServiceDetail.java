@@ -3,11 +3,11 @@ package dev.waggle.manager.core.reading.console;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.deciders.write.PolicyRules;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.PayloadUse;
 import dev.waggle.manager.core.reading.health.PendingReasons;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
-import dev.waggle.manager.core.reading.history.SpecWords;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
+import dev.waggle.manager.core.reading.history.SpecChanges;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
@@ -62,7 +62,7 @@ public record ServiceDetail(
   /** One line of the spec summary, such as "Limits". */
   public record Fact(String name, String text) {}
 
-  static ServiceDetail of(HealthSurvey survey, ServiceHealth health) {
+  static ServiceDetail of(SwarmHealth swarmHealth, ServiceHealth health) {
     Service service = health.service();
     ContainerSpec container = service.spec().taskTemplateOrEmpty().containerOrEmpty();
     Optional<PendingReasons> waiting = health.waiting();
@@ -81,7 +81,7 @@ public record ServiceDetail(
             .diagnosis()
             .lastFailed()
             .filter(task -> task.state() != TaskState.REJECTED)
-            .map(task -> new Ref(task.key(), TasksView.name(survey, health, task))),
+            .map(task -> new Ref(task.key(), TasksView.name(swarmHealth, health, task))),
         refusals,
         waiting.map(why -> why.refusals().size()).orElse(0) - refusals.size(),
         Texts.cut(container.imageOrEmpty()),
@@ -93,20 +93,20 @@ public record ServiceDetail(
             MAX_ITEMS),
         Texts.names(service.spec().labelsOrEmpty().keySet().stream().map(Texts::key), MAX_ITEMS),
         refs(
-            survey.networks().stream()
+            swarmHealth.networks().stream()
                 .filter(one -> isAmong(service, one.services()))
                 .map(one -> new Ref(one.network().key(), one.name()))),
-        payloads(service, survey.secrets()),
-        payloads(service, survey.configs()),
+        payloads(service, swarmHealth.secrets()),
+        payloads(service, swarmHealth.configs()),
         service.endpoint().portsOrEmpty().stream()
             .limit(MAX_PORTS)
-            .map(port -> OpenPort.of(survey, health, port))
+            .map(port -> OpenPort.of(swarmHealth, health, port))
             .toList(),
         PolicyRules.specAfterRollback(service)
             .map(previous -> changes(service.spec(), previous))
             .orElse(List.of()),
-        survey.facts().managers().isPresent()
-            ? PolicyReport.of(survey.state(), service, survey::takesTasks)
+        swarmHealth.facts().managers().isPresent()
+            ? PolicyReport.of(swarmHealth.state(), service, swarmHealth::takesTasks)
             : List.of());
   }
 
@@ -127,7 +127,7 @@ public record ServiceDetail(
 
   /** Describes the differences as the history does, without values that viewers must not see. */
   private static List<String> changes(ServiceSpec current, ServiceSpec previous) {
-    return Stream.of(SpecWords.service(current, previous).split(", "))
+    return Stream.of(SpecChanges.service(current, previous).split(", "))
         .filter(word -> !word.isEmpty())
         .map(Texts::cut)
         .toList();

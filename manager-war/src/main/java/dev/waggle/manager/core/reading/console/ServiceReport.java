@@ -3,10 +3,10 @@ package dev.waggle.manager.core.reading.console;
 import dev.waggle.manager.core.deciders.diagnosis.Attempt;
 import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.deciders.restart.Failing;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NodeRefusals;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.SlotChain;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.reading.policy.AutoscaleReport;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.manager.core.state.ClusterState;
@@ -43,21 +43,24 @@ public record ServiceReport(
   /** Whether one node would take a task, with the reason. */
   public record NodeAnswer(Ref node, boolean accepts, String text) {}
 
-  static ServiceReport of(HealthSurvey survey, ServiceHealth service) {
+  static ServiceReport of(SwarmHealth swarmHealth, ServiceHealth service) {
     NodeRefusals refusals = service.refusals();
     List<NodeAnswer> nodes =
-        survey.nodes().stream().limit(MAX_NODES).map(one -> answer(one.node(), refusals)).toList();
+        swarmHealth.nodes().stream()
+            .limit(MAX_NODES)
+            .map(one -> answer(one.node(), refusals))
+            .toList();
     List<Attempt> notable =
         service.replicas().attempts().stream()
             .filter(
                 attempt ->
                     attempt.isCurrent()
                         && (!attempt.health().isAsWanted()
-                            || !SlotChain.earlierFailures(survey.state(), attempt).isEmpty()))
+                            || !SlotChain.earlierFailures(swarmHealth.state(), attempt).isEmpty()))
             .sorted(Comparator.comparing(Attempt::health))
             .toList();
     return new ServiceReport(
-        survey.index(),
+        swarmHealth.index(),
         new Ref(service.service().key(), service.name()),
         service.withSites(),
         service.summary(),
@@ -65,13 +68,13 @@ public record ServiceReport(
         service.replicas().failing(),
         service.remedies(),
         nodes,
-        survey.nodes().size() - nodes.size(),
+        swarmHealth.nodes().size() - nodes.size(),
         notable.stream()
             .limit(MAX_SLOTS)
-            .map(attempt -> TasksView.row(survey, service, attempt))
+            .map(attempt -> TasksView.row(swarmHealth, service, attempt))
             .toList(),
         Math.max(0, notable.size() - MAX_SLOTS),
-        PolicyReport.of(survey.state(), service.service(), survey::takesTasks));
+        PolicyReport.of(swarmHealth.state(), service.service(), swarmHealth::takesTasks));
   }
 
   /** Adds the current usage to the autoscaling report. */

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import java.util.List;
 
 /** One service; the rows are its tasks. */
@@ -15,14 +15,14 @@ public record ServiceView(
     Window window,
     List<TasksView.Row> rows)
     implements ViewAnswer {
-  static ServiceView of(HealthSurvey survey, ViewQuery query) {
-    ServiceHealth service = survey.service(query.id());
-    TasksView tasks = TasksView.of(survey, query, List.of(service));
+  static ServiceView of(SwarmHealth swarmHealth, ViewQuery query) {
+    ServiceHealth service = swarmHealth.service(query.id());
+    TasksView tasks = TasksView.of(swarmHealth, query, List.of(service));
     return new ServiceView(
-        survey.index(),
-        survey.frame(),
-        ServicesView.row(survey, service),
-        ServiceDetail.of(survey, service),
+        swarmHealth.index(),
+        swarmHealth.frame(),
+        ServicesView.row(swarmHealth, service),
+        ServiceDetail.of(swarmHealth, service),
         SiteList.of(service.sites()),
         tasks.window(),
         tasks.rows());

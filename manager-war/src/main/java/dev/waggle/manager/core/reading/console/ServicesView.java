@@ -5,11 +5,11 @@ import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.deciders.write.PolicyRules;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.StackHealth;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.reading.health.UpdateProgress;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
@@ -59,24 +59,24 @@ public record ServicesView(
       Instant changed,
       Optional<String> changedBy) {}
 
-  static ServicesView of(HealthSurvey survey, ViewQuery query) {
-    Optional<NodeId> node = query.node().map(survey::node);
+  static ServicesView of(SwarmHealth swarmHealth, ViewQuery query) {
+    Optional<NodeId> node = query.node().map(swarmHealth::node);
     Window.Page<ServiceHealth> page =
         Window.paginate(
             query,
-            survey.services(),
+            swarmHealth.services(),
             service ->
                 query.matchesHealth(service.withSites())
                     && query.matchesStack(service.stack())
                     && query.matchesText(service.service().key(), service.name(), service.image())
-                    && node.map(id -> survey.runsOn(service, id)).orElse(true),
+                    && node.map(id -> swarmHealth.runsOn(service, id)).orElse(true),
             order(query.sort()));
     return new ServicesView(
-        survey.index(),
-        survey.frame(),
-        survey.stacks().stream().limit(MAX_STACKS).map(StackHealth::name).toList(),
+        swarmHealth.index(),
+        swarmHealth.frame(),
+        swarmHealth.stacks().stream().limit(MAX_STACKS).map(StackHealth::name).toList(),
         page.window(),
-        page.rows(service -> row(survey, service)));
+        page.rows(service -> row(swarmHealth, service)));
   }
 
   private static Comparator<ServiceHealth> order(String key) {
@@ -91,7 +91,7 @@ public record ServicesView(
     };
   }
 
-  static Row row(HealthSurvey survey, ServiceHealth status) {
+  static Row row(SwarmHealth swarmHealth, ServiceHealth status) {
     Service service = status.service();
     ServiceSpec spec = service.spec();
     return new Row(
@@ -99,7 +99,7 @@ public record ServicesView(
         status.name(),
         service.version().index(),
         status.stack(),
-        (Place.isGlobal(service) ? "global" : "replicated") + (spec.isJob() ? "-job" : ""),
+        (TaskSlot.isGlobal(service) ? "global" : "replicated") + (spec.isJob() ? "-job" : ""),
         status.withSites(),
         status.replicas().running(),
         status.replicas().wanted(),
@@ -108,13 +108,13 @@ public record ServicesView(
         status.image(),
         status.whyWithSites(),
         status.replicas().failing(),
-        UpdateProgress.of(survey.state(), status),
+        UpdateProgress.of(swarmHealth.state(), status),
         service.cron().flatMap(CronState::next),
         service.cron().flatMap(cron -> cron.lastEnd(CronState.Result.COMPLETED)),
         PolicyRules.specAfterRollback(service).map(previous -> rollBackTo(spec, previous)),
         service.endpoint().portsOrEmpty().stream().limit(MAX_PORTS).map(OpenPort::brief).toList(),
         service.updatedAt(),
-        survey.facts().authors().of(survey.state(), service.id()));
+        swarmHealth.facts().authors().of(swarmHealth.state(), service.id()));
   }
 
   private static String rollBackTo(ServiceSpec current, ServiceSpec previous) {

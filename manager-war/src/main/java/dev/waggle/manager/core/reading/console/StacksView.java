@@ -2,12 +2,12 @@ package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NetworkUse;
 import dev.waggle.manager.core.reading.health.PayloadUse;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Some;
 import dev.waggle.manager.core.reading.health.StackHealth;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -42,11 +42,11 @@ public record StacksView(long index, Frame frame, SiteList sites, Window window,
       Some unused,
       Instant changed) {}
 
-  static StacksView of(HealthSurvey survey, ViewQuery query) {
+  static StacksView of(SwarmHealth swarmHealth, ViewQuery query) {
     Window.Page<StackHealth> page =
         Window.paginate(
             query,
-            survey.stacks(),
+            swarmHealth.stacks(),
             stack ->
                 query.matchesHealth(stack.health())
                     && query.matchesStack(Optional.of(stack.name()))
@@ -56,8 +56,8 @@ public record StacksView(long index, Frame frame, SiteList sites, Window window,
                 : StackHealth.BY_NAME);
     boolean isOne = query.stack().isPresent() && page.elements().size() == 1;
     return new StacksView(
-        survey.index(),
-        survey.frame(),
+        swarmHealth.index(),
+        swarmHealth.frame(),
         SiteList.of(isOne ? page.elements().get(0).sites() : List.of()),
         page.window(),
         page.rows(StacksView::row));

@@ -4,10 +4,10 @@ import dev.waggle.manager.core.deciders.diagnosis.Attempt;
 import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.SlotChain;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.TaskMove;
@@ -43,35 +43,41 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
       long tries,
       Optional<String> chain) {}
 
-  static TasksView of(HealthSurvey survey, ViewQuery query) {
+  static TasksView of(SwarmHealth swarmHealth, ViewQuery query) {
     return of(
-        survey,
+        swarmHealth,
         query,
-        query.service().map(name -> List.of(survey.service(name))).orElseGet(survey::services));
+        query
+            .service()
+            .map(name -> List.of(swarmHealth.service(name)))
+            .orElseGet(swarmHealth::services));
   }
 
-  static TasksView of(HealthSurvey survey, ViewQuery query, List<ServiceHealth> services) {
-    Optional<NodeId> node = query.node().map(survey::node);
-    List<HealthSurvey.Placed> all = new ArrayList<>();
+  static TasksView of(SwarmHealth swarmHealth, ViewQuery query, List<ServiceHealth> services) {
+    Optional<NodeId> node = query.node().map(swarmHealth::node);
+    List<SwarmHealth.Placed> all = new ArrayList<>();
     for (ServiceHealth service : services) {
       for (Attempt attempt : service.replicas().attempts()) {
         if (query.earlier() || attempt.isCurrent()) {
-          all.add(new HealthSurvey.Placed(service, attempt));
+          all.add(new SwarmHealth.Placed(service, attempt));
         }
       }
     }
-    Window.Page<HealthSurvey.Placed> page =
+    Window.Page<SwarmHealth.Placed> page =
         Window.paginate(
-            query, all, one -> matches(survey, query, node, one), order(survey, query.sort()));
+            query,
+            all,
+            one -> matches(swarmHealth, query, node, one),
+            order(swarmHealth, query.sort()));
     return new TasksView(
-        survey.index(),
-        survey.frame(),
+        swarmHealth.index(),
+        swarmHealth.frame(),
         page.window(),
-        page.rows(one -> row(survey, one.service(), one.attempt())));
+        page.rows(one -> row(swarmHealth, one.service(), one.attempt())));
   }
 
   private static boolean matches(
-      HealthSurvey survey, ViewQuery query, Optional<NodeId> node, HealthSurvey.Placed one) {
+      SwarmHealth swarmHealth, ViewQuery query, Optional<NodeId> node, SwarmHealth.Placed one) {
     Task task = one.attempt().task();
     return query.matchesHealth(one.attempt().health())
         && (node.isEmpty() || node.equals(task.nodeId()))
@@ -79,10 +85,10 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
         && (query.stack().isEmpty() || query.matchesStack(one.service().stack()))
         && (query.text().isEmpty()
             || query.matchesText(
-                task.key(), name(survey, one.service(), task), nodeName(survey, task)));
+                task.key(), name(swarmHealth, one.service(), task), nodeName(swarmHealth, task)));
   }
 
-  private static Comparator<HealthSurvey.Placed> order(HealthSurvey survey, String key) {
+  private static Comparator<SwarmHealth.Placed> order(SwarmHealth swarmHealth, String key) {
     return switch (key) {
       case "state" -> Comparator.comparing(one -> one.attempt().health());
       case "node" -> {
@@ -90,46 +96,49 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
         yield Comparator.comparing(
             one ->
                 names.computeIfAbsent(
-                    one.attempt().task().nodeId(), id -> nodeName(survey, one.attempt().task())));
+                    one.attempt().task().nodeId(),
+                    id -> nodeName(swarmHealth, one.attempt().task())));
       }
       case "since" ->
-          Comparator.<HealthSurvey.Placed, Instant>comparing(one -> one.attempt().since())
+          Comparator.<SwarmHealth.Placed, Instant>comparing(one -> one.attempt().since())
               .reversed();
       default ->
-          Comparator.<HealthSurvey.Placed, String>comparing(one -> one.service().name())
+          Comparator.<SwarmHealth.Placed, String>comparing(one -> one.service().name())
               .thenComparingLong(one -> one.attempt().task().slot());
     };
   }
 
-  private static String nodeName(HealthSurvey survey, Task task) {
-    return task.nodeId().map(survey::nameOf).orElse("");
+  private static String nodeName(SwarmHealth swarmHealth, Task task) {
+    return task.nodeId().map(swarmHealth::nameOf).orElse("");
   }
 
-  static String name(HealthSurvey survey, ServiceHealth service, Task task) {
+  static String name(SwarmHealth swarmHealth, ServiceHealth service, Task task) {
     return service.name()
         + "."
-        + (Place.isGlobal(service.service()) ? nodeName(survey, task) : Long.toString(task.slot()));
+        + (TaskSlot.isGlobal(service.service())
+            ? nodeName(swarmHealth, task)
+            : Long.toString(task.slot()));
   }
 
-  static Row row(HealthSurvey survey, ServiceHealth service, Attempt attempt) {
+  static Row row(SwarmHealth swarmHealth, ServiceHealth service, Attempt attempt) {
     Task task = attempt.task();
-    List<Task> earlierFailures = SlotChain.earlierFailures(survey.state(), attempt);
+    List<Task> earlierFailures = SlotChain.earlierFailures(swarmHealth.state(), attempt);
     return new Row(
         task.key(),
-        name(survey, service, task),
+        name(swarmHealth, service, task),
         service.name(),
         task.slot(),
         attempt.health(),
-        state(survey, attempt),
-        task.nodeId().map(survey::nameOf),
-        survey.state().specOf(task).map(spec -> Texts.image(spec.taskTemplate())).orElse(""),
+        state(swarmHealth, attempt),
+        task.nodeId().map(swarmHealth::nameOf),
+        swarmHealth.state().specOf(task).map(spec -> Texts.image(spec.taskTemplate())).orElse(""),
         attempt.since(),
-        why(survey, service, attempt),
+        why(swarmHealth, service, attempt),
         SlotChain.tries(attempt, earlierFailures),
-        SlotChain.of(survey, attempt, earlierFailures));
+        SlotChain.of(swarmHealth, attempt, earlierFailures));
   }
 
-  private static String state(HealthSurvey survey, Attempt attempt) {
+  private static String state(SwarmHealth swarmHealth, Attempt attempt) {
     Task task = attempt.task();
     if (task.state().isTerminal()) {
       return task.state().apiName();
@@ -137,43 +146,44 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
     if (attempt.isWaiting() || task.desiredState() == TaskState.READY) {
       return "waiting";
     }
-    if (Attempt.isLost(survey.state(), task)) {
+    if (Attempt.isLost(swarmHealth.state(), task)) {
       return "unknown";
     }
     return attempt.phase() == Attempt.Phase.STOPS ? "stopping" : task.state().apiName();
   }
 
-  private static Optional<String> move(HealthSurvey survey, Task task) {
-    if (survey.state().isMovingAway(task)) {
+  private static Optional<String> move(SwarmHealth swarmHealth, Task task) {
+    if (swarmHealth.state().isMovingAway(task)) {
       return Optional.of("runs until the new task has taken over");
     }
     return task.bookkeeping()
         .move()
         .filter(TaskMove::open)
-        .flatMap(move -> survey.state().tasks().get(move.from()))
-        .map(old -> "moves here from " + nodeName(survey, old));
+        .flatMap(move -> swarmHealth.state().tasks().get(move.from()))
+        .map(old -> "moves here from " + nodeName(swarmHealth, old));
   }
 
-  private static Optional<String> why(HealthSurvey survey, ServiceHealth service, Attempt attempt) {
+  private static Optional<String> why(
+      SwarmHealth swarmHealth, ServiceHealth service, Attempt attempt) {
     Task task = attempt.task();
     return switch (attempt.phase()) {
       case RUNS ->
           attempt
               .crashLoop()
               .map(loop -> "runs again after " + loop.count() + " failures")
-              .or(() -> move(survey, task));
+              .or(() -> move(swarmHealth, task));
       case WAITS -> Optional.of(service.waiting(task).of(task));
-      case RETRIES -> attempt.lastError(survey.state());
+      case RETRIES -> attempt.lastError(swarmHealth.state());
       case STARTS ->
           task.state() == TaskState.PREPARING
               ? task.status()
                   .message()
                   .filter(message -> !message.equals(task.state().apiName()))
                   .map(Texts::cut)
-                  .or(() -> move(survey, task))
-              : move(survey, task);
-      case LOST -> Optional.of(nodeName(survey, task) + " is Down");
-      default -> Texts.error(survey.state(), task);
+                  .or(() -> move(swarmHealth, task))
+              : move(swarmHealth, task);
+      case LOST -> Optional.of(nodeName(swarmHealth, task) + " is Down");
+      default -> Texts.error(swarmHealth.state(), task);
     };
   }
 }

@@ -2,9 +2,9 @@ package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NodeHealth;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.model.id.NodeId;
 import java.util.Comparator;
 import java.util.List;
@@ -55,9 +55,9 @@ public record TopologyView(
    */
   public record Chip(String name, int count, Health health, Optional<Boolean> chosen) {}
 
-  static TopologyView of(HealthSurvey survey, ViewQuery query) {
-    Optional<ServiceHealth> named = query.service().map(survey::service);
-    Optional<NodeId> only = query.node().map(survey::node);
+  static TopologyView of(SwarmHealth swarmHealth, ViewQuery query) {
+    Optional<ServiceHealth> named = query.service().map(swarmHealth::service);
+    Optional<NodeId> only = query.node().map(swarmHealth::node);
     Predicate<ServiceHealth> chosen =
         service ->
             named.filter(service::equals).isPresent()
@@ -65,7 +65,7 @@ public record TopologyView(
     Window.Page<NodeHealth> page =
         Window.paginate(
             query,
-            survey.nodes(),
+            swarmHealth.nodes(),
             node ->
                 query.matchesText(node)
                     && query.matchesHealth(node.health())
@@ -76,17 +76,17 @@ public record TopologyView(
     int max =
         Math.max(MIN_CHIPS, Math.min(MAX_CHIPS, PAGE_CHIPS / Math.max(1, page.elements().size())));
     return new TopologyView(
-        survey.index(),
-        survey.frame(),
-        survey.services().stream().limit(MAX_CHOICES).map(ServiceHealth::name).toList(),
+        swarmHealth.index(),
+        swarmHealth.frame(),
+        swarmHealth.services().stream().limit(MAX_CHOICES).map(ServiceHealth::name).toList(),
         page.window(),
-        page.rows(node -> row(survey, node, chosen, max)));
+        page.rows(node -> row(swarmHealth, node, chosen, max)));
   }
 
   private static Row row(
-      HealthSurvey survey, NodeHealth node, Predicate<ServiceHealth> chosen, int max) {
-    List<HealthSurvey.Placed> all = survey.placedOn(node.node().id());
-    Predicate<HealthSurvey.Placed> folded =
+      SwarmHealth swarmHealth, NodeHealth node, Predicate<ServiceHealth> chosen, int max) {
+    List<SwarmHealth.Placed> all = swarmHealth.placedOn(node.node().id());
+    Predicate<SwarmHealth.Placed> folded =
         one ->
             one.service().isRecipe()
                 && one.service().withSites().isAsWanted()
@@ -99,8 +99,8 @@ public record TopologyView(
         node.health(),
         node.role(),
         node.state(),
-        Amount.cpu(node, survey.checks()),
-        Amount.memory(node, survey.checks()),
+        Amount.cpu(node, swarmHealth.checks()),
+        Amount.memory(node, swarmHealth.checks()),
         all.size(),
         chips.stream().limit(max).toList(),
         Math.max(0, chips.size() - max),
@@ -108,11 +108,11 @@ public record TopologyView(
   }
 
   private static List<Chip> chips(
-      List<HealthSurvey.Placed> tasks,
+      List<SwarmHealth.Placed> tasks,
       Function<ServiceHealth, String> name,
       Predicate<ServiceHealth> chosen) {
     Map<String, Chip> chips = new TreeMap<>();
-    for (HealthSurvey.Placed placed : tasks) {
+    for (SwarmHealth.Placed placed : tasks) {
       ServiceHealth service = placed.service();
       chips.merge(
           name.apply(service),

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
 import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.NodeId;
@@ -18,7 +18,7 @@ public interface ViewSource {
   Moment now();
 
   /** Returns the leader's live node statuses, also on a follower. May block briefly. */
-  default Map<NodeId, ShownStatus> liveStatuses() {
+  default Map<NodeId, LiveStatus> liveStatuses() {
     return Map.of();
   }
 

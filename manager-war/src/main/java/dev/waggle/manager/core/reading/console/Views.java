@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
 import dev.waggle.manager.core.state.ClusterState;
 
@@ -11,10 +11,10 @@ import dev.waggle.manager.core.state.ClusterState;
  * and configs, or tokens: every viewer reads them.
  */
 public final class Views {
-  private final HealthSurvey survey;
+  private final SwarmHealth swarmHealth;
 
   public Views(ClusterState state, RuntimeFacts facts) {
-    survey = new HealthSurvey(state, facts);
+    swarmHealth = new SwarmHealth(state, facts);
   }
 
   /**
@@ -22,20 +22,20 @@ public final class Views {
    */
   public ViewAnswer answer(ViewQuery query) {
     return switch (query.kind()) {
-      case FRAME -> FrameView.of(survey);
-      case OVERVIEW -> OverviewView.of(survey, query);
-      case TOPOLOGY -> TopologyView.of(survey, query);
-      case SERVICES -> ServicesView.of(survey, query);
-      case SERVICE -> ServiceView.of(survey, query);
-      case JOBS -> JobsView.of(survey, query);
-      case TASKS -> TasksView.of(survey, query);
-      case NODES -> NodesView.of(survey, query);
-      case STACKS -> StacksView.of(survey, query);
-      case NETWORKS -> NetworksView.of(survey, query);
-      case NETWORK -> NetworkView.of(survey, query);
-      case SECRETS -> PayloadsView.of(survey, query, survey.secrets());
-      case CONFIGS -> PayloadsView.of(survey, query, survey.configs());
-      case SEARCH -> SearchView.of(survey, query);
+      case FRAME -> FrameView.of(swarmHealth);
+      case OVERVIEW -> OverviewView.of(swarmHealth, query);
+      case TOPOLOGY -> TopologyView.of(swarmHealth, query);
+      case SERVICES -> ServicesView.of(swarmHealth, query);
+      case SERVICE -> ServiceView.of(swarmHealth, query);
+      case JOBS -> JobsView.of(swarmHealth, query);
+      case TASKS -> TasksView.of(swarmHealth, query);
+      case NODES -> NodesView.of(swarmHealth, query);
+      case STACKS -> StacksView.of(swarmHealth, query);
+      case NETWORKS -> NetworksView.of(swarmHealth, query);
+      case NETWORK -> NetworkView.of(swarmHealth, query);
+      case SECRETS -> PayloadsView.of(swarmHealth, query, swarmHealth.secrets());
+      case CONFIGS -> PayloadsView.of(swarmHealth, query, swarmHealth.configs());
+      case SEARCH -> SearchView.of(swarmHealth, query);
     };
   }
 
@@ -45,10 +45,10 @@ public final class Views {
    * @throws RejectedException if there is no such service
    */
   public ServiceReport explain(String service) {
-    return ServiceReport.of(survey, survey.service(service));
+    return ServiceReport.of(swarmHealth, swarmHealth.service(service));
   }
 
   public RebalanceReport rebalance() {
-    return RebalanceReport.of(survey.state(), survey::takesTasks);
+    return RebalanceReport.of(swarmHealth.state(), swarmHealth::takesTasks);
   }
 }

@@ -57,7 +57,7 @@ public record DataLoss(LocalData data, NodeId node, boolean hasTurnedUp, String 
         Printable.line(
             "%s started empty on %s, because %s was removed by force. %s. To end this warning: \"docker node update --label-add %s=%s %s\""
                 .formatted(
-                    data.shown(),
+                    data.kindAndName(),
                     holder.displayName(),
                     removed,
                     remedy(state, data),
@@ -90,7 +90,7 @@ public record DataLoss(LocalData data, NodeId node, boolean hasTurnedUp, String 
         Printable.line(
             "the old data of %s has turned up on %s, after its node was removed by force. %s delete it with \"%s\""
                 .formatted(
-                    data.shown(),
+                    data.kindAndName(),
                     node.displayName(),
                     choice,
                     DataCommands.remove(NodePins.argument(data), node.id().value()))));

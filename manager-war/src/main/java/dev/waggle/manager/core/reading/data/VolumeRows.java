@@ -199,7 +199,7 @@ final class VolumeRows {
                                 .trouble()
                                 .map(why -> name + ": " + why))
                     .stream())
-        .filter(why -> FrozenText.names(why, data.shown()))
+        .filter(why -> FrozenText.names(why, data.kindAndName()))
         .findFirst()
         .map(VolumeRows::plain);
   }

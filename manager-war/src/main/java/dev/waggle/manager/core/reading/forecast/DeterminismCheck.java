@@ -9,8 +9,8 @@ import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.NodeConditions;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
@@ -83,7 +83,7 @@ final class DeterminismCheck {
       StoredObject after = event.after().orElse(null);
       if (after instanceof Node node) {
         hasNewNode |= event.before().isEmpty();
-        lostNodes += NodeStanding.isLost(state, node.id()) ? 1 : 0;
+        lostNodes += NodeConditions.isLost(state, node.id()) ? 1 : 0;
       } else if (after instanceof Task task && task.serviceId().filter(isTracked).isPresent()) {
         hasRemoval |= task.desiredState() == TaskState.REMOVE && IdealAgents.isStopping(task);
         reservesResources |= reservesResources(state, task);
@@ -109,18 +109,18 @@ final class DeterminismCheck {
     scheduled.put(service.get().id(), service.get());
     reservations.add(service.get().spec().taskTemplateOrEmpty().reservations());
     Task.Bookkeeping internal = task.bookkeeping();
-    if (internal.trial().isPresent()) {
+    if (internal.monitorPeriod().isPresent()) {
       recordReplacement(service.get(), task);
     } else {
       hasTaskOutsideUpdate = true;
     }
     if (ServiceTrace.isPending(task)) {
       hadPendingTask = hadPendingTask || !waitsForData(state, service.get(), task);
-      hasOtherPendingTask |= internal.trial().isEmpty() || internal.awaits().isEmpty();
+      hasOtherPendingTask |= internal.monitorPeriod().isEmpty() || internal.awaits().isEmpty();
     } else {
-      hasNodeChoice |= !Place.isGlobal(service.get());
+      hasNodeChoice |= !TaskSlot.isGlobal(service.get());
       hasLateDecision |= isLate;
-      hasLateOutsideUpdate |= isLate && internal.trial().isEmpty();
+      hasLateOutsideUpdate |= isLate && internal.monitorPeriod().isEmpty();
     }
   }
 
@@ -132,13 +132,13 @@ final class DeterminismCheck {
     VolumePins pins = pinsOfEntry.orElseGet(() -> VolumePins.of(state));
     pinsOfEntry = Optional.of(pins);
     return DataSearch.whyWaits(state, pins, task).isPresent()
-        || pins.tiedData(task).stream()
+        || pins.pinnedData(task).stream()
             .flatMap(data -> pins.holder(data).stream())
-            .anyMatch(node -> NodeStanding.losesTasks(state, node.id()));
+            .anyMatch(node -> NodeConditions.losesTasks(state, node.id()));
   }
 
   private void recordReplacement(Service service, Task task) {
-    List<Task> slot = Place.of(service, task).tasks(initial, service.id());
+    List<Task> slot = TaskSlot.of(service, task).tasks(initial, service.id());
     replacesIdleSlot |= slot.stream().noneMatch(old -> ServiceTrace.isRunning(initial, old));
     for (Task old : slot) {
       if (ServiceTrace.isRunning(initial, old)) {
@@ -236,7 +236,7 @@ final class DeterminismCheck {
   private boolean dependsOnIds() {
     boolean hasNewService =
         scheduled.keySet().stream().anyMatch(id -> !initial.services().contains(id));
-    long globalServices = scheduled.values().stream().filter(Place::isGlobal).count();
+    long globalServices = scheduled.values().stream().filter(TaskSlot::isGlobal).count();
     return (hasNewNode && hasNodeChoice)
         || (hasNewService && scheduled.size() > 1)
         || (globalServices > 1 && isRoomScarce());

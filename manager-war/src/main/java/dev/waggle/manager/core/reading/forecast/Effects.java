@@ -6,7 +6,7 @@ import dev.waggle.manager.core.reading.forecast.Plan.PlannedNode;
 import dev.waggle.manager.core.reading.forecast.Plan.PlannedService;
 import dev.waggle.manager.core.reading.forecast.Plan.PlannedWait;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Words;
@@ -168,7 +168,7 @@ public final class Effects {
     if (!withRequest.initial().nodes().contains(node)) {
       return "added";
     }
-    return NodeStanding.isLost(withRequest.latest(), node) ? "lost" : "stays";
+    return NodeConditions.isLost(withRequest.latest(), node) ? "lost" : "stays";
   }
 
   String nameOf(NodeId id) {

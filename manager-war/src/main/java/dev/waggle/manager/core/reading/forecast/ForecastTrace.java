@@ -7,7 +7,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Node;
@@ -94,7 +94,7 @@ public final class ForecastTrace {
       if (object instanceof Service service) {
         track(service.id(), newlyTracked);
         of(service.id()).ifPresent(trace -> trace.onChanged(service));
-      } else if (object instanceof Node node && NodeStanding.isLost(last, node.id())) {
+      } else if (object instanceof Node node && NodeConditions.isLost(last, node.id())) {
         for (Task task : last.tasksOn(node.id())) {
           if (ServiceTrace.isRunning(first, task)) {
             task.serviceId().ifPresent(id -> track(id, newlyTracked));

@@ -1,13 +1,13 @@
 package dev.waggle.manager.core.reading.forecast;
 
 import dev.waggle.manager.core.deciders.restart.RestartRule;
-import dev.waggle.manager.core.deciders.update.SpecProof;
+import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
@@ -35,7 +35,7 @@ public final class IdealAgents {
   private static final long JOB_MILLIS = 2_000;
 
   private final ClusterState real;
-  private final SpecProof proof = new SpecProof();
+  private final EarlyCheckRule earlyCheckRule = new EarlyCheckRule();
   private final Map<ServiceId, StartTimes> startTimes = new HashMap<>();
   private final Predicate<NodeId> isReachable;
   private final TreeMap<Long, List<Step>> steps = new TreeMap<>();
@@ -81,14 +81,14 @@ public final class IdealAgents {
             service ->
                 startTimes
                     .computeIfAbsent(service.id(), id -> StartTimes.of(real, service))
-                    .forTask(state, task, proof))
+                    .forTask(state, task, earlyCheckRule))
         .orElse(Task.Bookkeeping.QUICK_START_MILLIS);
   }
 
   private boolean hasLiveAgent(ClusterState state, Task task) {
     return task.nodeId()
         .filter(isReachable)
-        .filter(n -> !NodeStanding.isLost(state, n))
+        .filter(n -> !NodeConditions.isLost(state, n))
         .isPresent();
   }
 
@@ -134,7 +134,7 @@ public final class IdealAgents {
             : task;
     return task.state().isTerminal()
         ? RestartRule.confirmStop(task, context.clusterMillis())
-        : TaskStamps.observed(
+        : TaskTransitions.observed(
             before, TaskStatus.of(context.wallClock(), step.to(), step.to().apiName()), context);
   }
 }

@@ -3,8 +3,8 @@ package dev.waggle.manager.core.reading.forecast;
 import dev.waggle.manager.core.reading.forecast.Moves.Move;
 import dev.waggle.manager.core.reading.forecast.Plan.PlannedService;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.NodeConditions;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import java.util.ArrayList;
@@ -39,26 +39,27 @@ record ServiceEffect(
       List<Task> waiting,
       List<Task> waitingAnyway) {
     Optional<ServiceTrace> other = baseline.of(trace.service().id());
-    Map<Place, Moves> otherMoves = other.map(ServiceTrace::moves).orElse(Map.of());
+    Map<TaskSlot, Moves> otherMoves = other.map(ServiceTrace::moves).orElse(Map.of());
     List<Moves> moves = new ArrayList<>();
     trace
         .moves()
         .forEach(
-            (place, own) -> {
+            (taskSlot, own) -> {
               // For a drained or lost node, report all tasks, even those that an update would have
               // replaced later.
               boolean isVacated =
                   own.stops().stream()
                       .map(Move::node)
                       .filter(withRequest.requestNodes()::contains)
-                      .anyMatch(node -> NodeStanding.losesTasks(withRequest.latest(), node));
-              if (isVacated || !own.haveSameSpecs(otherMoves.getOrDefault(place, Moves.none()))) {
+                      .anyMatch(node -> NodeConditions.losesTasks(withRequest.latest(), node));
+              if (isVacated
+                  || !own.haveSameSpecs(otherMoves.getOrDefault(taskSlot, Moves.none()))) {
                 moves.add(own);
               }
             });
-    SortedMap<Place, List<Task>> places = Place.group(trace.service(), waiting);
-    waitingAnyway.forEach(task -> places.remove(Place.of(trace.service(), task)));
-    List<Task> caused = places.values().stream().flatMap(List::stream).toList();
+    SortedMap<TaskSlot, List<Task>> taskSlots = TaskSlot.group(trace.service(), waiting);
+    waitingAnyway.forEach(task -> taskSlots.remove(TaskSlot.of(trace.service(), task)));
+    List<Task> caused = taskSlots.values().stream().flatMap(List::stream).toList();
     return new ServiceEffect(
         trace, moves, caused, waiting.size() - caused.size(), !otherMoves.isEmpty());
   }
@@ -68,11 +69,11 @@ record ServiceEffect(
   }
 
   Stream<Move> starts() {
-    return moves.stream().flatMap(place -> place.starts().stream());
+    return moves.stream().flatMap(taskSlot -> taskSlot.starts().stream());
   }
 
   Stream<Move> stops() {
-    return moves.stream().flatMap(place -> place.stops().stream());
+    return moves.stream().flatMap(taskSlot -> taskSlot.stops().stream());
   }
 
   boolean touchesTasks() {

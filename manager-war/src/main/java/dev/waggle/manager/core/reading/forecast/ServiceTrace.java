@@ -7,8 +7,8 @@ import dev.waggle.manager.core.deciders.update.UpdateRules;
 import dev.waggle.manager.core.reading.forecast.Moves.Move;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.NodeConditions;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
@@ -35,7 +35,7 @@ final class ServiceTrace {
   private final List<NodeId> initialNodes;
   private final boolean beganStable;
   private final boolean hasFailedLately;
-  private final Map<Place, Moves> moves = new HashMap<>();
+  private final Map<TaskSlot, Moves> moves = new HashMap<>();
 
   /** Running tasks of new slots. Nothing waits for their start, so the lower bound omits them. */
   private final Set<TaskId> newSlotTasks = new HashSet<>();
@@ -75,7 +75,7 @@ final class ServiceTrace {
   static boolean isRunning(ClusterState state, Task task) {
     return task.state() == TaskState.RUNNING
         && DesiredState.isWanted(task)
-        && task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent();
+        && task.nodeId().filter(node -> !NodeConditions.isLost(state, node)).isPresent();
   }
 
   /** Whether the task should run, but is not assigned to a node. */
@@ -104,7 +104,7 @@ final class ServiceTrace {
     }
     if (isRunning) {
       boolean isAwaited =
-          task.bookkeeping().trial().isPresent()
+          task.bookkeeping().monitorPeriod().isPresent()
               || task.bookkeeping().move().isPresent()
               || !movesOf(task).stops().isEmpty();
       if (!isAwaited) {
@@ -133,7 +133,7 @@ final class ServiceTrace {
   }
 
   private Moves movesOf(Task task) {
-    return moves.computeIfAbsent(Place.of(service, task), place -> Moves.none());
+    return moves.computeIfAbsent(TaskSlot.of(service, task), taskSlot -> Moves.none());
   }
 
   /** Called after the last change of a transaction. */
@@ -157,20 +157,22 @@ final class ServiceTrace {
       return;
     }
     boolean isUpdating = service.updatePhase() == UpdatePhase.RUNNING;
-    Set<Place> updatable =
+    Set<TaskSlot> updatable =
         isUpdating ? UpdatableSlots.of(state, service, nowMillis).keySet() : Set.of();
     UpdateRules rules = UpdateRules.of(service);
     long duration = startTimes().usual() + (rules.isStartFirst() ? 0 : IdealAgents.STOP_MILLIS);
     long delay = Math.min(rules.delayMillis(), ForecastTrace.HORIZON_MILLIS);
     long replaced = 0;
-    for (Map.Entry<Place, List<Task>> place : Place.group(state, service.id()).entrySet()) {
+    for (Map.Entry<TaskSlot, List<Task>> taskSlot :
+        TaskSlot.group(state, service.id()).entrySet()) {
       List<Task> wanted =
-          place.getValue().stream()
+          taskSlot.getValue().stream()
               .filter(task -> DesiredState.isWanted(task) && !task.state().isTerminal())
               .toList();
       List<Task> outdated =
           wanted.stream()
-              .filter(task -> updatable.contains(place.getKey()) && running.containsKey(task.id()))
+              .filter(
+                  task -> updatable.contains(taskSlot.getKey()) && running.containsKey(task.id()))
               .filter(task -> TaskStaleness.isDirty(state, service, task))
               .toList();
       if (outdated.isEmpty() || outdated.size() < wanted.size()) {
@@ -195,7 +197,7 @@ final class ServiceTrace {
     if (!isPending(task)) {
       return task.nodeId();
     }
-    return task.bookkeeping().trial().isPresent()
+    return task.bookkeeping().monitorPeriod().isPresent()
         ? movesOf(task).stops().stream().map(Move::node).findFirst()
         : Optional.empty();
   }
@@ -235,7 +237,7 @@ final class ServiceTrace {
     return Collections.unmodifiableCollection(running.values());
   }
 
-  Map<Place, Moves> moves() {
+  Map<TaskSlot, Moves> moves() {
     return Collections.unmodifiableMap(moves);
   }
 

@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.reading.forecast;
 
-import dev.waggle.manager.core.deciders.update.SpecProof;
+import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.object.service.MonitorPeriod;
 import dev.waggle.model.spec.container.Healthcheck;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.EarlyChecks;
@@ -66,15 +66,15 @@ record StartTimes(long usual, long first) {
   private static long firstOfLastUpdate(List<Task.Bookkeeping> started) {
     long run =
         started.stream()
-            .flatMap(task -> task.trial().stream())
-            .mapToLong(Trial::run)
+            .flatMap(task -> task.monitorPeriod().stream())
+            .mapToLong(MonitorPeriod::run)
             .max()
             .orElse(0);
     return started.stream()
         .flatMapToLong(
             task ->
-                task.trial().filter(trial -> trial.run() == run).stream()
-                    .flatMapToLong(trial -> trial.ranAtMillis().stream())
+                task.monitorPeriod().filter(monitorPeriod -> monitorPeriod.run() == run).stream()
+                    .flatMapToLong(monitorPeriod -> monitorPeriod.ranAtMillis().stream())
                     .map(
                         confirmed ->
                             startup(task) + inWholeSeconds(confirmed - task.runningSinceMillis())))
@@ -82,8 +82,9 @@ record StartTimes(long usual, long first) {
         .orElse(0);
   }
 
-  long forTask(ClusterState state, Task task, SpecProof proof) {
-    return first == usual || proof.earlyChecks(state, task).equals(Optional.of(EarlyChecks.TRUSTED))
+  long forTask(ClusterState state, Task task, EarlyCheckRule earlyCheckRule) {
+    return first == usual
+            || earlyCheckRule.earlyChecks(state, task).equals(Optional.of(EarlyChecks.TRUSTED))
         ? usual
         : first;
   }

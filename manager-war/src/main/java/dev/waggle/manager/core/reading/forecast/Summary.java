@@ -27,7 +27,7 @@ final class Summary {
     replaced =
         effects.services().stream()
             .flatMap(effect -> effect.moves().stream())
-            .mapToInt(place -> Math.min(place.starts().size(), place.stops().size()))
+            .mapToInt(taskSlot -> Math.min(taskSlot.starts().size(), taskSlot.stops().size()))
             .sum();
     isMove =
         effects.services().stream()

@@ -5,7 +5,7 @@ import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.reading.forecast.Moves.Move;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.VolumePins;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
@@ -86,7 +86,7 @@ final class Warnings {
             .map(Move::node)
             .distinct()
             .filter(node -> !isReachable.test(node))
-            .filter(node -> !NodeStanding.isLost(effects.withRequest().latest(), node))
+            .filter(node -> !NodeConditions.isLost(effects.withRequest().latest(), node))
             .map(effects::nameOf)
             .sorted()
             .toList();

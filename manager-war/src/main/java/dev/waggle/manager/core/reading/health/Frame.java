@@ -51,45 +51,45 @@ public record Frame(
   public record NoLeader(
       Instant since, int answering, int managers, int needed, List<String> start, String text) {}
 
-  static Frame of(HealthSurvey survey) {
-    Optional<RuntimeFacts.Managers> managers = survey.facts().managers();
+  static Frame of(SwarmHealth swarmHealth) {
+    Optional<RuntimeFacts.Managers> managers = swarmHealth.facts().managers();
     Optional<NoLeader> leaderless =
-        managers.filter(all -> all.leader().isEmpty()).map(all -> noLeader(survey, all));
-    List<Problem.Deferred> problems = Problem.all(survey);
+        managers.filter(all -> all.leader().isEmpty()).map(all -> noLeader(swarmHealth, all));
+    List<Problem.Deferred> problems = Problem.all(swarmHealth);
     Health ofRest = problems.stream().map(Problem.Deferred::health).findFirst().orElse(Health.OK);
-    Health health = ofRest.orWorse(SiteHealth.worst(survey.sites()));
+    Health health = ofRest.orWorse(SiteHealth.worst(swarmHealth.sites()));
     return new Frame(
-        survey.state().cluster().flatMap(swarm -> swarm.spec().name()).orElse(""),
-        managers.map(all -> survey.nameOf(all.self())),
-        managers.flatMap(RuntimeFacts.Managers::leader).map(survey::nameOf),
+        swarmHealth.state().cluster().flatMap(swarm -> swarm.spec().name()).orElse(""),
+        managers.map(all -> swarmHealth.nameOf(all.self())),
+        managers.flatMap(RuntimeFacts.Managers::leader).map(swarmHealth::nameOf),
         leaderless.isPresent() ? Health.BAD : health,
-        headline(survey, leaderless.isPresent(), health),
+        headline(swarmHealth, leaderless.isPresent(), health),
         new Counts(
-            survey.services().size(),
-            survey.services().stream()
+            swarmHealth.services().size(),
+            swarmHealth.services().stream()
                 .mapToLong(
                     one ->
                         one.replicas().attempts().size()
                             - one.replicas().inPhase(Attempt.Phase.OVER).size())
                 .sum(),
-            survey.nodes().size(),
-            survey.stacks().size(),
-            survey.networks().size(),
-            survey.secrets().size(),
-            survey.configs().size(),
+            swarmHealth.nodes().size(),
+            swarmHealth.stacks().size(),
+            swarmHealth.networks().size(),
+            swarmHealth.secrets().size(),
+            swarmHealth.configs().size(),
             problems.stream().filter(found -> found.health().isProblem()).count()),
         leaderless,
-        Rehearsals.notice(survey.state()));
+        Rehearsals.notice(swarmHealth.state()));
   }
 
-  private static String services(HealthSurvey survey) {
-    int all = survey.services().size();
-    long healthy = survey.services().stream().filter(one -> one.health().isAsWanted()).count();
-    long busy = survey.services().stream().filter(one -> one.health() == Health.BUSY).count();
+  private static String services(SwarmHealth swarmHealth) {
+    int all = swarmHealth.services().size();
+    long healthy = swarmHealth.services().stream().filter(one -> one.health().isAsWanted()).count();
+    long busy = swarmHealth.services().stream().filter(one -> one.health() == Health.BUSY).count();
     if (all == 0) {
       return "There are no services yet.";
     }
-    long stopped = survey.services().stream().filter(ServiceHealth::isStopped).count();
+    long stopped = swarmHealth.services().stream().filter(ServiceHealth::isStopped).count();
     if (healthy == all && stopped > 0) {
       return Words.of(stopped, all, "service", "is stopped", "are stopped") + ".";
     }
@@ -100,11 +100,11 @@ public record Frame(
         + (busy == 0 ? "." : ", " + busy + Words.form(busy, " is changing.", " are changing."));
   }
 
-  private static Optional<String> nodes(HealthSurvey survey) {
+  private static Optional<String> nodes(SwarmHealth swarmHealth) {
     List<NodeHealth> troubled =
-        survey.nodes().stream().filter(node -> node.health().isProblem()).toList();
+        swarmHealth.nodes().stream().filter(node -> node.health().isProblem()).toList();
     long down = troubled.stream().filter(NodeHealth::isDown).count();
-    int all = survey.nodes().size();
+    int all = swarmHealth.nodes().size();
     if (troubled.isEmpty()) {
       return Optional.empty();
     }
@@ -115,15 +115,15 @@ public record Frame(
   }
 
   /** The page shows the first sentence large, so the worst comes first. */
-  private static String headline(HealthSurvey survey, boolean leaderless, Health health) {
-    Optional<String> services = Optional.of(services(survey));
-    Optional<String> managers = survey.facts().managers().map(Frame::managers);
-    Optional<String> sites = SiteHealth.summary(survey.sites()).map(text -> text + ".");
+  private static String headline(SwarmHealth swarmHealth, boolean leaderless, Health health) {
+    Optional<String> services = Optional.of(services(swarmHealth));
+    Optional<String> managers = swarmHealth.facts().managers().map(Frame::managers);
+    Optional<String> sites = SiteHealth.summary(swarmHealth.sites()).map(text -> text + ".");
     return (leaderless
-            ? Stream.of(managers, sites, services, nodes(survey))
-            : SiteHealth.worst(survey.sites()) == health
-                ? Stream.of(sites, services, nodes(survey), managers)
-                : Stream.of(services, sites, nodes(survey), managers))
+            ? Stream.of(managers, sites, services, nodes(swarmHealth))
+            : SiteHealth.worst(swarmHealth.sites()) == health
+                ? Stream.of(sites, services, nodes(swarmHealth), managers)
+                : Stream.of(services, sites, nodes(swarmHealth), managers))
         .flatMap(Optional::stream)
         .collect(Collectors.joining(" "));
   }
@@ -148,7 +148,7 @@ public record Frame(
         managers.answering().size(), managers.voters().size(), "manager", "answers", "answer");
   }
 
-  private static NoLeader noLeader(HealthSurvey survey, RuntimeFacts.Managers managers) {
+  private static NoLeader noLeader(SwarmHealth swarmHealth, RuntimeFacts.Managers managers) {
     boolean hasQuorum = managers.answering().size() >= managers.quorum();
     String text =
         answering(managers)
@@ -164,7 +164,7 @@ public record Frame(
         managers.quorum(),
         managers.voters().stream()
             .filter(voter -> !managers.answering().contains(voter))
-            .map(survey::nameOf)
+            .map(swarmHealth::nameOf)
             .sorted()
             .toList(),
         text.strip());

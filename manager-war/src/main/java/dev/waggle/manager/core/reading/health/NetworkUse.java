@@ -2,8 +2,8 @@ package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.lookup.PredefinedNetworks;
 import dev.waggle.model.net.OverlayPools;
@@ -58,7 +58,7 @@ public record NetworkUse(
 
   private static NetworkUse of(ClusterState state, Network network, List<Service> services) {
     Optional<Overlay> overlay = Overlay.of(network);
-    long used = state.holdings().held(Holding.addresses(network.id())).count();
+    long used = state.allocations().held(AllocatedNumber.addresses(network.id())).count();
     if (network.spec().isAttachable()) {
       used +=
           state.nodes().stream()

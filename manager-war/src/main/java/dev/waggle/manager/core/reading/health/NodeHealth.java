@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.health;
 
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.model.meta.FrozenText;
@@ -41,8 +41,8 @@ public record NodeHealth(
   private static final String UNREACHABLE = "Unreachable";
 
   static NodeHealth of(Node node, RuntimeFacts facts) {
-    Optional<ShownStatus> shown = Optional.ofNullable(facts.shown().get(node.id()));
-    NodeStatus status = shown.map(live -> live.applyTo(node.status())).orElse(node.status());
+    Optional<LiveStatus> liveStatus = Optional.ofNullable(facts.liveStatuses().get(node.id()));
+    NodeStatus status = liveStatus.map(live -> live.applyTo(node.status())).orElse(node.status());
     Optional<Boolean> reachable =
         facts
             .managers()
@@ -64,7 +64,7 @@ public record NodeHealth(
       health = retired && node.role() == Role.WORKER ? Health.IDLE : Health.BAD;
     } else if (status.state() != NodeState.READY
         || unreachable
-        || shown.filter(ShownStatus::isProblem).isPresent()) {
+        || liveStatus.filter(LiveStatus::isProblem).isPresent()) {
       health = Health.WARN;
     } else {
       health = availability == Availability.ACTIVE ? Health.OK : Health.IDLE;
@@ -76,7 +76,7 @@ public record NodeHealth(
         leads ? "leader" : node.role().apiName(),
         stateLabel(status.state(), unreachable, availability),
         reachable,
-        shown.isPresent() || status.state() != NodeState.READY
+        liveStatus.isPresent() || status.state() != NodeState.READY
             ? status.message().filter(text -> !text.isEmpty()).map(Texts::cut)
             : Optional.empty());
   }
@@ -106,7 +106,7 @@ public record NodeHealth(
     return isDown() ? Optional.of(node.updatedAt()) : Optional.empty();
   }
 
-  public Optional<String> why(HealthSurvey survey) {
+  public Optional<String> why(SwarmHealth swarmHealth) {
     List<String> sentences = new ArrayList<>();
     if (state.equals(UNREACHABLE)) {
       sentences.add("This manager does not answer the other managers");
@@ -118,19 +118,19 @@ public record NodeHealth(
       sentences.add("Its certificate has expired");
     }
     if (isDown()) {
-      relocationText(survey).ifPresent(sentences::add);
+      relocationText(swarmHealth).ifPresent(sentences::add);
     }
     return Optional.of(sentences.stream().map(Texts::sentence).collect(Collectors.joining(" ")))
         .filter(text -> !text.isEmpty());
   }
 
   /** Says how many of a Down node's tasks run elsewhere. Its tasks keep their last state. */
-  private Optional<String> relocationText(HealthSurvey survey) {
+  private Optional<String> relocationText(SwarmHealth swarmHealth) {
     long total = 0;
     long elsewhere = 0;
-    for (Task task : survey.state().tasksOn(node.id())) {
+    for (Task task : swarmHealth.state().tasksOn(node.id())) {
       Optional<ServiceHealth> service =
-          survey.serviceOf(task).filter(one -> one.service().spec().isReplicated());
+          swarmHealth.serviceOf(task).filter(one -> one.service().spec().isReplicated());
       if (service.isPresent()
           && !task.state().isTerminal()
           && task.desiredState() != TaskState.REMOVE) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Explains why nodes refuse the tasks of one spec, from the scheduler's filters. */
 public final class NodeRefusals {
-  private final HealthSurvey survey;
+  private final SwarmHealth swarmHealth;
   private final RetainedSpec spec;
   private final List<LocalData> pinned;
   private final List<Constraint> constraints;
@@ -49,19 +49,19 @@ public final class NodeRefusals {
     }
   }
 
-  NodeRefusals(HealthSurvey survey, RetainedSpec spec, List<LocalData> pinned) {
+  NodeRefusals(SwarmHealth swarmHealth, RetainedSpec spec, List<LocalData> pinned) {
     this.pinned = pinned;
-    this.survey = survey;
+    this.swarmHealth = swarmHealth;
     this.spec = spec;
     this.constraints =
         ConstraintParser.parseAll(placement().constraintsOrEmpty()).orElse(List.of());
-    this.check = survey.checks().of(spec);
+    this.check = swarmHealth.checks().of(spec);
   }
 
   /** Returns the node's refusal, or empty if it would take a task. */
   public Optional<Refusal> refusalOf(Node node) {
     Optional<String> pin =
-        pinned.isEmpty() ? Optional.empty() : survey.pins().refusal(pinned, node);
+        pinned.isEmpty() ? Optional.empty() : swarmHealth.pins().refusal(pinned, node);
     return pin.map(why -> new Refusal(node, NodeChecks.Cause.OTHER, false, () -> Texts.cut(why)))
         .or(() -> check.apply(node).map(this::refusal));
   }
@@ -71,7 +71,7 @@ public final class NodeRefusals {
     boolean eligible = ConstraintMatcher.matches(node, constraints);
     if (refused.cause() == NodeChecks.Cause.UNAVAILABLE) {
       return new Refusal(
-          node, refused.cause(), eligible, () -> NodeHealth.of(node, survey.facts()).state());
+          node, refused.cause(), eligible, () -> NodeHealth.of(node, swarmHealth.facts()).state());
     }
     // The scheduler checks resources first, but more of them would not help a node that is ruled
     // out.
@@ -135,7 +135,7 @@ public final class NodeRefusals {
   }
 
   Resources free(Node node) {
-    return survey.checks().free(node);
+    return swarmHealth.checks().free(node);
   }
 
   Resources needed() {

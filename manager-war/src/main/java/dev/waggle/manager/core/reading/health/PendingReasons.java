@@ -8,7 +8,7 @@ import dev.waggle.manager.core.deciders.schedule.NodeChecks;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.deciders.update.UpdateRules;
 import dev.waggle.manager.core.state.data.NodePins;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 public final class PendingReasons {
   private static final int NAMED_NODES = 3;
 
-  private final HealthSurvey survey;
+  private final SwarmHealth swarmHealth;
   private final String service;
   private final ServiceSpec serviceSpec;
   private final Task task;
@@ -52,21 +52,23 @@ public final class PendingReasons {
   /** Empty if the task's own error is more useful: it awaits allocation, or a node now fits. */
   private final Optional<NodeRefusals> refusals;
 
-  PendingReasons(HealthSurvey survey, ServiceHealth service, Task task, List<LocalData> pinned) {
-    this.survey = survey;
+  PendingReasons(
+      SwarmHealth swarmHealth, ServiceHealth service, Task task, List<LocalData> pinned) {
+    this.swarmHealth = swarmHealth;
     this.service = service.name();
     this.serviceSpec = service.service().spec();
     this.task = task;
     this.pin =
-        pinned.stream().filter(volume -> survey.pins().holder(volume).isPresent()).findFirst();
+        pinned.stream().filter(volume -> swarmHealth.pins().holder(volume).isPresent()).findFirst();
     this.startsFirst =
         UpdateRules.of(service.service()).isStartFirst() && service.replicas().runsInSlotOf(task);
-    List<Node> nodesToCheck = nodesToCheck(survey, service);
+    List<Node> nodesToCheck = nodesToCheck(swarmHealth, service);
     Optional<RetainedSpec> spec =
-        task.state() == TaskState.PENDING ? survey.state().specOf(task) : Optional.empty();
+        task.state() == TaskState.PENDING ? swarmHealth.state().specOf(task) : Optional.empty();
     Optional<NodeRefusals> available =
-        spec.isPresent() && DataSearch.whyWaits(survey.state(), survey.pins(), task).isEmpty()
-            ? Optional.of(new NodeRefusals(survey, spec.get(), pinned))
+        spec.isPresent()
+                && DataSearch.whyWaits(swarmHealth.state(), swarmHealth.pins(), task).isEmpty()
+            ? Optional.of(new NodeRefusals(swarmHealth, spec.get(), pinned))
             : Optional.empty();
     List<NodeRefusals.Refusal> all =
         available.map(checks -> checks.refusalOf(nodesToCheck)).orElse(List.of());
@@ -77,15 +79,15 @@ public final class PendingReasons {
     }
   }
 
-  private static List<Node> nodesToCheck(HealthSurvey survey, ServiceHealth service) {
+  private static List<Node> nodesToCheck(SwarmHealth swarmHealth, ServiceHealth service) {
     Set<NodeId> bound = new HashSet<>();
     service
         .replicas()
         .inPhase(Attempt.Phase.WAITS)
         .forEach(one -> one.task().nodeId().ifPresent(bound::add));
-    return survey.nodes().stream()
+    return swarmHealth.nodes().stream()
         .map(NodeHealth::node)
-        .filter(node -> !Place.isGlobal(service.service()) || bound.contains(node.id()))
+        .filter(node -> !TaskSlot.isGlobal(service.service()) || bound.contains(node.id()))
         .toList();
   }
 
@@ -97,7 +99,7 @@ public final class PendingReasons {
   /** Returns the reason shown in a pending task's row. */
   public String of(Task waiting) {
     if (refusals.isEmpty() || pin.isPresent()) {
-      return Texts.error(survey.state(), waiting).orElse("");
+      return Texts.error(swarmHealth.state(), waiting).orElse("");
     }
     return waiting
         .nodeId()
@@ -207,7 +209,7 @@ public final class PendingReasons {
           nearest.cause() == NodeChecks.Cause.RESOURCES
               ? reserveLess(checks, nearest).stream()
               : Stream.empty(),
-          survey
+          swarmHealth
               .pins()
               .holder(pin.get())
               .map(node -> NodePins.howToMove(node, pin.get(), serviceSpec) + ".")

@@ -25,35 +25,35 @@ public record Problem(
    * Worst first. Among equals, nodes that are not Ready come first: they cause the others. Remarks
    * on Ready nodes come last: all nodes may have the same one.
    */
-  public static List<Deferred> all(HealthSurvey survey) {
+  public static List<Deferred> all(SwarmHealth swarmHealth) {
     return Stream.of(
-            nodes(survey, false),
-            DataLoss.all(survey.state()).stream()
+            nodes(swarmHealth, false),
+            DataLoss.all(swarmHealth.state()).stream()
                 .map(loss -> new Deferred(Health.BAD, () -> of(loss))),
-            survey.services().stream()
+            swarmHealth.services().stream()
                 .map(service -> new Deferred(service.health(), () -> of(service))),
-            survey.networks().stream()
+            swarmHealth.networks().stream()
                 .map(network -> new Deferred(network.health(), () -> of(network))),
-            nodes(survey, true))
+            nodes(swarmHealth, true))
         .flatMap(Function.identity())
         .filter(found -> !found.health().isAsWanted())
         .sorted(Comparator.comparing(Deferred::health))
         .toList();
   }
 
-  private static Stream<Deferred> nodes(HealthSurvey survey, boolean ready) {
-    return survey.nodes().stream()
+  private static Stream<Deferred> nodes(SwarmHealth swarmHealth, boolean ready) {
+    return swarmHealth.nodes().stream()
         .filter(node -> node.state().equals(NodeHealth.READY) == ready)
-        .map(node -> new Deferred(node.health(), () -> of(survey, node)));
+        .map(node -> new Deferred(node.health(), () -> of(swarmHealth, node)));
   }
 
-  private static Problem of(HealthSurvey survey, NodeHealth node) {
+  private static Problem of(SwarmHealth swarmHealth, NodeHealth node) {
     return new Problem(
         node.node().key(),
         "node",
         node.name(),
         node.health(),
-        node.why(survey).orElse(""),
+        node.why(swarmHealth).orElse(""),
         node.since());
   }
 

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.health;
 
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.site.SiteStatus;
 import java.time.Instant;
@@ -13,20 +13,20 @@ import java.util.Set;
  * Runtime information for the views that is not in the replicated state.
  *
  * @param managers empty for a view of the past
- * @param shown the leader's live node statuses, where they differ from the stored ones
+ * @param liveStatuses the leader's live node statuses, where they differ from the stored ones
  * @param sites their last answers to this manager
  */
 public record RuntimeFacts(
     Optional<Managers> managers,
-    Map<NodeId, ShownStatus> shown,
+    Map<NodeId, LiveStatus> liveStatuses,
     Authors authors,
     List<SiteStatus> sites) {
   public static final RuntimeFacts NONE =
       new RuntimeFacts(Optional.empty(), Map.of(), Authors.NONE);
 
   public RuntimeFacts(
-      Optional<Managers> managers, Map<NodeId, ShownStatus> shown, Authors authors) {
-    this(managers, shown, authors, List.of());
+      Optional<Managers> managers, Map<NodeId, LiveStatus> liveStatuses, Authors authors) {
+    this(managers, liveStatuses, authors, List.of());
   }
 
   /**

@@ -28,15 +28,15 @@ public final class ServiceHealth {
   public static final Comparator<ServiceHealth> BY_NAME =
       Comparator.comparing(ServiceHealth::isRecipe).thenComparing(ServiceHealth::name);
 
-  private final HealthSurvey survey;
+  private final SwarmHealth swarmHealth;
   private final Service service;
   private final Diagnosis diagnosis;
   private final Map<Map.Entry<Long, List<LocalData>>, PendingReasons> waiting = new HashMap<>();
 
-  ServiceHealth(HealthSurvey survey, Service service) {
-    this.survey = survey;
+  ServiceHealth(SwarmHealth swarmHealth, Service service) {
+    this.swarmHealth = swarmHealth;
     this.service = service;
-    this.diagnosis = new Diagnosis(survey.state(), service);
+    this.diagnosis = new Diagnosis(swarmHealth.state(), service);
   }
 
   public Diagnosis diagnosis() {
@@ -77,7 +77,7 @@ public final class ServiceHealth {
   }
 
   public List<SiteHealth> sites() {
-    return survey.sitesOf(service);
+    return swarmHealth.sitesOf(service);
   }
 
   public boolean isRecipe() {
@@ -119,10 +119,10 @@ public final class ServiceHealth {
 
   /** Explains why the task is pending. Cached for tasks with the same spec and pinned data. */
   public PendingReasons waiting(Task task) {
-    List<LocalData> pinned = survey.pins().tiedData(task);
+    List<LocalData> pinned = swarmHealth.pins().pinnedData(task);
     return waiting.computeIfAbsent(
         Map.entry(task.bookkeeping().specVersion(), pinned),
-        key -> new PendingReasons(survey, this, task, pinned));
+        key -> new PendingReasons(swarmHealth, this, task, pinned));
   }
 
   /** Returns the nodes' refusals for a task in the first pending slot, or else in a new slot. */
@@ -133,7 +133,9 @@ public final class ServiceHealth {
             .map(first -> first.task().slot())
             .orElse(replicas().wanted() + 1);
     return new NodeRefusals(
-        survey, TaskFactory.retainedSpec(service), survey.pins().tiedData(service, slot));
+        swarmHealth,
+        TaskFactory.retainedSpec(service),
+        swarmHealth.pins().pinnedData(service, slot));
   }
 
   /** Explains why the first pending task is pending. */
@@ -181,7 +183,7 @@ public final class ServiceHealth {
 
   /** Explains the service's health, if there is anything to explain. */
   public Optional<String> why() {
-    return new ServiceReasons(survey, this).text();
+    return new ServiceReasons(swarmHealth, this).text();
   }
 
   /** Explains {@link #withSites}. Tasks in trouble come first, as they are the deeper cause. */

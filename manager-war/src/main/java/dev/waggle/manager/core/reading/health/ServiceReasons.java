@@ -20,13 +20,13 @@ import java.util.stream.Stream;
 final class ServiceReasons {
   private static final int MAX_SENTENCES = 2;
 
-  private final HealthSurvey survey;
+  private final SwarmHealth swarmHealth;
   private final ServiceHealth service;
   private final Diagnosis diagnosis;
   private final Replicas replicas;
 
-  ServiceReasons(HealthSurvey survey, ServiceHealth service) {
-    this.survey = survey;
+  ServiceReasons(SwarmHealth swarmHealth, ServiceHealth service) {
+    this.swarmHealth = swarmHealth;
     this.service = service;
     this.diagnosis = service.diagnosis();
     this.replicas = service.replicas();
@@ -91,7 +91,7 @@ final class ServiceReasons {
                         .max(
                             Comparator.comparingLong(
                                 one -> one.task().bookkeeping().createdAtMillis()))
-                        .flatMap(newest -> newest.lastError(survey.state()))));
+                        .flatMap(newest -> newest.lastError(swarmHealth.state()))));
   }
 
   private Optional<String> moveText() {
@@ -159,9 +159,9 @@ final class ServiceReasons {
   private Optional<String> cause(Attempt attempt) {
     return switch (attempt.phase()) {
       case WAITS -> Optional.of(service.waiting(attempt.task()).summary());
-      case RETRIES, GAVE_UP -> attempt.lastError(survey.state());
-      case LOST -> attempt.task().nodeId().map(survey::nameOf);
-      default -> Texts.error(survey.state(), attempt.task());
+      case RETRIES, GAVE_UP -> attempt.lastError(swarmHealth.state());
+      case LOST -> attempt.task().nodeId().map(swarmHealth::nameOf);
+      default -> Texts.error(swarmHealth.state(), attempt.task());
     };
   }
 
@@ -170,7 +170,7 @@ final class ServiceReasons {
       return Optional.empty();
     }
     if (diagnosis.isUpdating()) {
-      return UpdateProgress.of(survey.state(), service)
+      return UpdateProgress.of(swarmHealth.state(), service)
           .map(
               update ->
                   (diagnosis.isUpdate(UpdateState.UPDATING) ? "Updating: " : "") + update.text());

@@ -38,29 +38,29 @@ public final class SlotChain {
 
   /** Returns "Try 3: failed on host2 → host4 went Down → host3", or empty without failures. */
   public static Optional<String> of(
-      HealthSurvey survey, Attempt attempt, List<Task> earlierFailures) {
+      SwarmHealth swarmHealth, Attempt attempt, List<Task> earlierFailures) {
     if (earlierFailures.isEmpty() || !attempt.isCurrent()) {
       return Optional.empty();
     }
     List<String> steps = new ArrayList<>();
     earlierFailures.stream()
         .limit(MAX_STEPS)
-        .forEach(task -> steps.add(0, step(survey, task, steps.isEmpty())));
+        .forEach(task -> steps.add(0, step(swarmHealth, task, steps.isEmpty())));
     if (tries(attempt, earlierFailures) - 1 > steps.size()) {
       steps.add(0, "…");
     }
-    steps.add(attempt.task().nodeId().map(survey::nameOf).orElse("no node yet"));
+    steps.add(attempt.task().nodeId().map(swarmHealth::nameOf).orElse("no node yet"));
     return Optional.of("Try " + tries(attempt, earlierFailures) + ": " + String.join(" → ", steps));
   }
 
   /** The newest error is whole: once the successor runs, no other line shows it. */
-  private static String step(HealthSurvey survey, Task task, boolean isNewest) {
-    String node = task.nodeId().map(survey::nameOf).orElse("no node");
+  private static String step(SwarmHealth swarmHealth, Task task, boolean isNewest) {
+    String node = task.nodeId().map(swarmHealth::nameOf).orElse("no node");
     return Attempt.hasFailed(task)
         ? task.state().apiName()
             + " on "
             + node
-            + Texts.error(survey.state(), task)
+            + Texts.error(swarmHealth.state(), task)
                 .map(error -> isNewest ? error : Printable.cut(error, MAX_ERROR_LENGTH))
                 .map(error -> " (" + error + ")")
                 .orElse("")

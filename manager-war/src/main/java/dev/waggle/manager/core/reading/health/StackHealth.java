@@ -25,20 +25,20 @@ public record StackHealth(
           .thenComparing(StackHealth::name);
 
   /** Returns the stacks {@link #BY_NAME}. A stack is listed while any object has its label. */
-  static List<StackHealth> all(HealthSurvey survey) {
+  static List<StackHealth> all(SwarmHealth swarmHealth) {
     Map<String, StackHealth> stacks = new TreeMap<>();
     Function<String, StackHealth> stackOf =
         name -> stacks.computeIfAbsent(name, StackHealth::empty);
-    survey
+    swarmHealth
         .services()
         .forEach(one -> one.stack().map(stackOf).ifPresent(stack -> stack.services.add(one)));
-    survey
+    swarmHealth
         .networks()
         .forEach(one -> one.stack().map(stackOf).ifPresent(stack -> stack.networks.add(one)));
-    survey
+    swarmHealth
         .secrets()
         .forEach(one -> one.stack().map(stackOf).ifPresent(stack -> stack.secrets.add(one)));
-    survey
+    swarmHealth
         .configs()
         .forEach(one -> one.stack().map(stackOf).ifPresent(stack -> stack.configs.add(one)));
     return stacks.values().stream().sorted(BY_NAME).toList();

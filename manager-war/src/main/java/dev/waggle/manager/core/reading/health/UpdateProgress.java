@@ -3,7 +3,7 @@ package dev.waggle.manager.core.reading.health;
 import dev.waggle.manager.core.deciders.diagnosis.Attempt;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateState;
@@ -35,7 +35,7 @@ public record UpdateProgress(
             total,
             service.replicas().inPhase(Attempt.Phase.RUNS).stream()
                 .filter(attempt -> isUpToDate(state, service.service(), attempt.task()))
-                .map(attempt -> Place.of(service.service(), attempt.task()))
+                .map(attempt -> TaskSlot.of(service.service(), attempt.task()))
                 .distinct()
                 .count());
     String count = done + " of " + total + " replaced" + service.diagnosis().progressText();

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A changed part of a spec, parsed from the text that {@link SpecWords} wrote into a history row.
+ * A changed part of a spec, parsed from the text that {@link SpecChanges} wrote into a history row.
  * Released versions have stored these texts, so their format stays.
  *
  * @param from empty, like {@code to}, for a part whose values are not recorded

@@ -277,7 +277,7 @@ public final class HistoryRows {
   }
 
   private static Optional<HistoryFacts> service(Service service, Optional<Service> before) {
-    String changed = before.map(b -> SpecWords.service(b.spec(), service.spec())).orElse("");
+    String changed = before.map(b -> SpecChanges.service(b.spec(), service.spec())).orElse("");
     HistoryFacts facts =
         HistoryFacts.named(service.name())
             .withImage(image(service.spec().taskTemplateOrEmpty()))
@@ -289,7 +289,7 @@ public final class HistoryRows {
               .withState(update.get().state().apiName())
               .withMessage(TaskErrors.withoutTemplates(update.get().message()));
     }
-    List<String> actions = before.map(b -> PolicyActs.between(b, service)).orElse(List.of());
+    List<String> actions = before.map(b -> PolicyActions.between(b, service)).orElse(List.of());
     if (!actions.isEmpty()) {
       facts = facts.withMessage(TaskErrors.withoutTemplates(String.join("; ", actions)));
     }
@@ -302,10 +302,10 @@ public final class HistoryRows {
   }
 
   private static Optional<HistoryFacts> node(Node node, Optional<Node> before) {
-    String changed = before.map(b -> SpecWords.node(b.spec(), node.spec())).orElse("");
+    String changed = before.map(b -> SpecChanges.node(b.spec(), node.spec())).orElse("");
     Optional<String> action =
         before.flatMap(
-            b -> PolicyActs.dataMove(b, node).or(() -> PolicyActs.imageCleanup(b, node)));
+            b -> PolicyActions.dataMove(b, node).or(() -> PolicyActions.imageCleanup(b, node)));
     boolean isVisible =
         before.isEmpty()
             || action.isPresent()
@@ -330,7 +330,7 @@ public final class HistoryRows {
 
   private static String changed(Cluster before, Cluster after) {
     List<String> words = new ArrayList<>();
-    words.add(SpecWords.cluster(before.spec(), after.spec()));
+    words.add(SpecChanges.cluster(before.spec(), after.spec()));
     Cluster.Bookkeeping old = before.bookkeeping();
     Cluster.Bookkeeping current = after.bookkeeping();
     words.add(old.workerToken().equals(current.workerToken()) ? "" : "worker join token");

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Parses the policy messages in a history row: those of {@link PolicyActs}, and statuses. */
+/** Parses the policy messages in a history row: those of {@link PolicyActions}, and statuses. */
 public record PolicyRow(HistoryRow row) {
 
   public String message() {

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.reading.lists;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.JobStatus;
@@ -58,7 +58,7 @@ public final class ServiceStatusCounts {
 
   private static boolean isRunning(ClusterState state, Task task) {
     return task.state() == TaskState.RUNNING
-        && task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent();
+        && task.nodeId().filter(node -> !NodeConditions.isLost(state, node)).isPresent();
   }
 
   /** Includes a READY replacement, so that a node between two tasks is still counted. */

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.monitor;
 
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.membership.raft.RaftStatus;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
@@ -21,7 +21,7 @@ import java.util.Optional;
 public record LogCondition(
     RaftStatus status,
     ClusterState state,
-    Map<NodeId, ShownStatus> displayedNodeStates,
+    Map<NodeId, LiveStatus> displayedNodeStates,
     Duration stall,
     Histogram commits,
     long failedProposals,

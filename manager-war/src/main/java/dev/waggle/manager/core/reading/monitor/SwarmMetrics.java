@@ -2,7 +2,7 @@ package dev.waggle.manager.core.reading.monitor;
 
 import static dev.waggle.manager.core.reading.monitor.Metric.gauge;
 
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.deciders.diagnosis.Attempt;
 import dev.waggle.manager.core.deciders.network.IngressExtensions;
 import dev.waggle.manager.core.deciders.restart.Failing;
@@ -10,13 +10,13 @@ import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.reading.data.DataLoss;
 import dev.waggle.manager.core.reading.health.Authors;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NetworkUse;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.reading.monitor.Metric.Sample;
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Holding;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.Ipv4;
@@ -50,10 +50,10 @@ final class SwarmMetrics {
   private SwarmMetrics() {}
 
   /** Nodes and tasks by state. */
-  static List<Metric> counts(ClusterState state, Map<NodeId, ShownStatus> statuses) {
+  static List<Metric> counts(ClusterState state, Map<NodeId, LiveStatus> statuses) {
     Map<NodeState, Integer> nodes = new EnumMap<>(NodeState.class);
     for (Node node : state.nodes()) {
-      ShownStatus live = statuses.get(node.id());
+      LiveStatus live = statuses.get(node.id());
       nodes.merge(live == null ? node.status().state() : live.state(), 1, Integer::sum);
     }
     Map<TaskState, Integer> tasks = new EnumMap<>(TaskState.class);
@@ -75,14 +75,15 @@ final class SwarmMetrics {
   }
 
   /** Services, networks and the last backup. */
-  static List<Metric> details(ClusterState state, Map<NodeId, ShownStatus> statuses) {
-    HealthSurvey survey =
-        new HealthSurvey(state, new RuntimeFacts(Optional.empty(), statuses, Authors.NONE));
+  static List<Metric> details(ClusterState state, Map<NodeId, LiveStatus> statuses) {
+    SwarmHealth swarmHealth =
+        new SwarmHealth(state, new RuntimeFacts(Optional.empty(), statuses, Authors.NONE));
     // A one-off job reports to its user, and must raise no alert.
     List<Metric> metrics =
         new ArrayList<>(
-            services(survey.services().stream().filter(one -> !one.service().isOneOff()).toList()));
-    metrics.addAll(networks(survey));
+            services(
+                swarmHealth.services().stream().filter(one -> !one.service().isOneOff()).toList()));
+    metrics.addAll(networks(swarmHealth));
     List<DataLoss> losses = DataLoss.all(state);
     metrics.add(
         gauge(
@@ -233,7 +234,7 @@ final class SwarmMetrics {
   /** Unused addresses in a node's own range count as free, because they are reclaimed on demand. */
   private static long free(ClusterState state, NetworkUse use) {
     NetworkId id = use.network().id();
-    long used = state.holdings().held(Holding.addresses(id)).count();
+    long used = state.allocations().held(AllocatedNumber.addresses(id)).count();
     if (use.network().spec().isAttachable()) {
       used +=
           state.nodes().stream()
@@ -246,7 +247,7 @@ final class SwarmMetrics {
 
   private static long standaloneInSlice(NodeNetwork part, NetworkId network) {
     Optional<Subnet> slice = part.shareOf(network);
-    return part.reported().guests().stream()
+    return part.reported().standaloneContainers().stream()
         .flatMap(container -> container.addresses().stream())
         .filter(address -> address.network().equals(network))
         .filter(address -> slice.filter(one -> one.contains(Ipv4.number(address.ip()))).isPresent())
@@ -254,13 +255,13 @@ final class SwarmMetrics {
   }
 
   /** Sums the ingress network with its overflow networks, since its first subnet may stay full. */
-  private static List<Metric> networks(HealthSurvey survey) {
-    ClusterState state = survey.state();
-    Optional<String> ingress = state.holdings().ingress().map(Network::name);
+  private static List<Metric> networks(SwarmHealth swarmHealth) {
+    ClusterState state = swarmHealth.state();
+    Optional<String> ingress = state.allocations().ingress().map(Network::name);
     Set<String> extended =
-        state.holdings().ingressNetworks().map(Network::name).collect(Collectors.toSet());
+        state.allocations().ingressNetworks().map(Network::name).collect(Collectors.toSet());
     Map<String, AddressStock> byName = new TreeMap<>();
-    for (NetworkUse use : survey.networks()) {
+    for (NetworkUse use : swarmHealth.networks()) {
       if (use.size() > 0) {
         String name = extended.contains(use.name()) ? ingress.orElse(use.name()) : use.name();
         byName.merge(

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.reading.monitor;
 import dev.waggle.manager.core.reading.usage.UsageQuery;
 import dev.waggle.manager.core.reading.usage.UsageView;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.usage.UsageBook;
+import dev.waggle.manager.core.state.usage.UsageCollector;
 import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.usage.DiskUse;
 import dev.waggle.model.usage.Measure;
@@ -34,7 +34,7 @@ public final class UsageMetrics {
                 "",
                 List.of("services", "nodes"),
                 Optional.of(Measure.MEMORY),
-                UsageBook.MAX_HISTORIES));
+                UsageCollector.MAX_HISTORIES));
     Rows<UsageAnswer.ServiceUsage> services =
         new Rows<>(usage.services(), one -> Map.of("service", one.name()));
     // Two nodes may have one name.

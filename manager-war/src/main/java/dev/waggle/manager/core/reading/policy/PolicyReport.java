@@ -2,14 +2,14 @@ package dev.waggle.manager.core.reading.policy;
 
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.policy.Dependencies;
-import dev.waggle.manager.core.deciders.policy.Mobility;
+import dev.waggle.manager.core.deciders.policy.MoveEligibility;
 import dev.waggle.manager.core.deciders.policy.OpenMove;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
 import dev.waggle.manager.core.deciders.schedule.RunFilter;
 import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.VolumePins;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
@@ -77,7 +77,7 @@ public record PolicyReport(
     Unavailability.of(state, service).map(PolicyReport::limit).ifPresent(reports::add);
     pins(state, service).ifPresent(reports::add);
     if (service.spec().isReplicated()
-        && (policies.rebalance().isPresent() || Mobility.isOnForSwarm(state))) {
+        && (policies.rebalance().isPresent() || MoveEligibility.isOnForSwarm(state))) {
       reports.add(moves(state, service, takesTasks));
     }
     policies
@@ -192,8 +192,10 @@ public record PolicyReport(
                   node ->
                       PolicyFact.of(
                           VolumePins.describe(node, data),
-                          NodeStanding.losesTasks(state, node.id())))
-              .orElse(PolicyFact.of(data.shown() + " is pinned when a task first starts", false)));
+                          NodeConditions.losesTasks(state, node.id())))
+              .orElse(
+                  PolicyFact.of(
+                      data.kindAndName() + " is pinned when a task first starts", false)));
     }
     String summary =
         pinnedData.isEmpty()

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.reading.policy;
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
 import dev.waggle.manager.core.deciders.policy.Dependencies;
-import dev.waggle.manager.core.deciders.policy.Mobility;
+import dev.waggle.manager.core.deciders.policy.MoveEligibility;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.deciders.write.CronRuns;
@@ -116,7 +116,7 @@ public final class PolicyWarnings {
             .map(
                 key ->
                     "the label "
-                        + LabelFault.shown(key)
+                        + LabelFault.printableKey(key)
                         + " has no effect in this version of Waggle"));
   }
 
@@ -154,7 +154,7 @@ public final class PolicyWarnings {
         .policies()
         .rebalance()
         .filter(auto -> auto && !service.policies().pinned())
-        .flatMap(any -> Mobility.risk(service))
+        .flatMap(any -> MoveEligibility.risk(service))
         .map(risk -> Label.REBALANCE.key() + "=auto moves its tasks although " + risk);
   }
 

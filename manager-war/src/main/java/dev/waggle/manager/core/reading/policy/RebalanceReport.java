@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.policy;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
-import dev.waggle.manager.core.deciders.policy.Mobility;
+import dev.waggle.manager.core.deciders.policy.MoveEligibility;
 import dev.waggle.manager.core.deciders.policy.OpenMove;
 import dev.waggle.manager.core.deciders.schedule.Balance;
 import dev.waggle.manager.core.state.ClusterState;
@@ -56,10 +56,10 @@ public record RebalanceReport(
     List<Staying> staying = new ArrayList<>();
     int listed = Math.min(services.size(), MAX_SERVICES);
     for (Service service : services.subList(0, listed)) {
-      Mobility mobility = new Mobility(state, service);
+      MoveEligibility eligibility = new MoveEligibility(state, service);
       RetainedSpec spec = TaskFactory.retainedSpec(service);
-      Set<NodeId> avoided = mobility.avoidedNodes(state.clusterMillis());
-      Optional<String> why = mobility.whyForbidden().or(mobility::whyBusy);
+      Set<NodeId> avoided = eligibility.avoidedNodes(state.clusterMillis());
+      Optional<String> why = eligibility.whyForbidden().or(eligibility::whyBusy);
       Optional<Balance.Move> better =
           why.isPresent()
               ? Optional.empty()
@@ -72,7 +72,7 @@ public record RebalanceReport(
                       service,
                       move.task(),
                       Optional.of(move.target().id()),
-                      mobility.isEnabled())),
+                      eligibility.isEnabled())),
           () ->
               staying.add(
                   new Staying(
@@ -84,7 +84,7 @@ public record RebalanceReport(
             .map(move -> listed(state, move.service(), move.old(), move.next().nodeId(), true))
             .toList();
     return new RebalanceReport(
-        Mobility.isOnForSwarm(state), underWay, next, staying, services.size() - listed);
+        MoveEligibility.isOnForSwarm(state), underWay, next, staying, services.size() - listed);
   }
 
   private static String whyNoTarget(Balance balance, RetainedSpec spec, Set<NodeId> avoided) {

@@ -20,7 +20,7 @@ public final class Watched {
   private static final int MAX_ROUTINGS = 10;
 
   /** Each has its own request, since the watch's may hang, or queue behind others that do. */
-  public enum Asker {
+  public enum Trigger {
     WATCH,
     DEPLOY
   }
@@ -30,7 +30,7 @@ public final class Watched {
   private Routing routing;
   private long routedMillis;
   private long askedMillis = Long.MIN_VALUE;
-  private final Set<Asker> asking = EnumSet.noneOf(Asker.class);
+  private final Set<Trigger> asking = EnumSet.noneOf(Trigger.class);
   private @Nullable Answer answer;
 
   /** Whether the site was up when last asked with each routing, oldest first. */
@@ -114,23 +114,23 @@ public final class Watched {
 
   boolean isDue(long now) {
     boolean isUp = answerSince(Long.MIN_VALUE).filter(Answer::isUp).isPresent();
-    return isDue(Asker.WATCH, now - (isUp ? UP_PERIOD_MILLIS : DOWN_PERIOD_MILLIS), now);
+    return isDue(Trigger.WATCH, now - (isUp ? UP_PERIOD_MILLIS : DOWN_PERIOD_MILLIS), now);
   }
 
   /** Whether the last request is older than {@code millis}, or than the proxies' routes. */
-  boolean isDue(Asker asker, long millis, long now) {
+  boolean isDue(Trigger trigger, long millis, long now) {
     return isChecked()
-        && !asking.contains(asker)
+        && !asking.contains(trigger)
         && (askedMillis < millis || (askedMillis < loadedMillis() && now >= loadedMillis()));
   }
 
-  void begin(Asker asker) {
-    asking.add(asker);
+  void begin(Trigger trigger) {
+    asking.add(trigger);
   }
 
   /** Takes the answer to the request that was sent at {@code millis}. */
-  void end(Asker asker, long millis, Answer next) {
-    asking.remove(asker);
+  void end(Trigger trigger, long millis, Answer next) {
+    asking.remove(trigger);
     if (millis < askedMillis) {
       return;
     }

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.state.data;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.FrozenText;
@@ -31,10 +31,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Keeps a service from beginning to write what its twin owns. A service owns the data that its
+ * Keeps a service from beginning to write what its duplicate owns. A service owns the data that its
  * slots' last assigned tasks write. So it owns the data between two tasks, too, and gives it up
  * when it is removed, scaled to 0, or runs without the mount. An owner never waits, and of two
- * twins that wait, the first to be assigned becomes the owner.
+ * duplicates that wait, the first to be assigned becomes the owner.
  */
 public final class DataOwners {
   public static final String ADVICE =
@@ -72,7 +72,7 @@ public final class DataOwners {
     for (Task task : state.tasksOf(service)) {
       VolumePins.boundTo(state, task).ifPresent(node -> add(task, node.id()));
     }
-    for (List<Task> slot : Place.group(state, service).values()) {
+    for (List<Task> slot : TaskSlot.group(state, service).values()) {
       if (slot.stream().anyMatch(DesiredState::isWanted)) {
         lastAssigned(slot).ifPresent(last -> add(last, last.nodeId().orElseThrow()));
       }
@@ -101,7 +101,7 @@ public final class DataOwners {
         boolean follows =
             taskData
                 .service()
-                .filter(own -> pins.tiedData(own, task.slot()).contains(data))
+                .filter(own -> pins.pinnedData(own, task.slot()).contains(data))
                 .isPresent();
         Optional<NodeId> where = follows ? pins.holder(data).map(Node::id) : Optional.of(node);
         byLocation
@@ -123,7 +123,9 @@ public final class DataOwners {
       return Optional.empty();
     }
     Optional<String> why =
-        state.specOf(task).flatMap(spec -> twin(service, spec, task.slot(), node, any -> true));
+        state
+            .specOf(task)
+            .flatMap(spec -> duplicate(service, spec, task.slot(), node, any -> true));
     if (why.isEmpty()) {
       add(task, node.id());
     }
@@ -131,12 +133,13 @@ public final class DataOwners {
   }
 
   /** Why a task of this spec would wait on the node for one of these services. */
-  public Optional<String> twin(
+  public Optional<String> duplicate(
       Service service, RetainedSpec spec, long slot, Node node, Predicate<ServiceId> counts) {
     for (LocalData data : LocalData.of(spec.serviceName(), spec.taskTemplate(), slot)) {
       for (Owner other : rivals(service, data, node.id()::equals)) {
-        if (counts.test(other.service()) && areTwins(service.name(), identity(spec, data), other)) {
-          return Optional.of(FrozenText.TWIN.text(other.name(), data.shown()) + ADVICE);
+        if (counts.test(other.service())
+            && areDuplicates(service.name(), identity(spec, data), other)) {
+          return Optional.of(FrozenText.TWIN.text(other.name(), data.kindAndName()) + ADVICE);
         }
       }
     }
@@ -164,11 +167,11 @@ public final class DataOwners {
         : owners;
   }
 
-  /** Two services that one file has listed are no twins, whatever they run. */
-  public boolean areTwins(String service, WriterIdentity own, Owner other) {
+  /** Two services that one file has listed are not duplicates, whatever they run. */
+  public boolean areDuplicates(String service, WriterIdentity own, Owner other) {
     List<Set<String>> known = filesOf(own.stack());
     return known.stream().noneMatch(file -> file.contains(service) && file.contains(other.name()))
-        && (own.isTwinOf(other.identity())
+        && (own.isDuplicateOf(other.identity())
             || (!known.isEmpty() && own.mayBeRenamed(other.identity())));
   }
 

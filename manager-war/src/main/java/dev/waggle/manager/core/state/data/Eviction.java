@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.state.data;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.NodeConditions;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.TaskSpec;
@@ -14,7 +14,7 @@ public final class Eviction {
 
   /** Whether the task must be replaced because of its node. */
   public static boolean mustLeave(ClusterState state, Task task) {
-    return task.nodeId().filter(node -> NodeStanding.losesTasks(state, node)).isPresent()
+    return task.nodeId().filter(node -> NodeConditions.losesTasks(state, node)).isPresent()
         || movesForShutdown(state, task);
   }
 
@@ -25,12 +25,12 @@ public final class Eviction {
    * work.
    */
   public static boolean movesForShutdown(ClusterState state, Task task) {
-    if (task.nodeId().filter(node -> NodeStanding.isShuttingDown(state, node)).isEmpty()) {
+    if (task.nodeId().filter(node -> NodeConditions.isShuttingDown(state, node)).isEmpty()) {
       return false;
     }
     TaskData data = new TaskData(state, task);
     TaskSpec spec = state.templateOf(task);
-    return data.service().filter(Place::isGlobal).isEmpty()
+    return data.service().filter(TaskSlot::isGlobal).isEmpty()
         && spec.restartOrDefault().conditionOrDefault() != RestartCondition.NONE
         && (task.jobIteration().isEmpty() || task.state().isBefore(TaskState.STARTING))
         && !data.staysThroughShutdown();

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.state.data;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -102,7 +102,7 @@ public final class LostData {
   public static Instant ranUntil(ClusterState state, Node node) {
     Optional<Cluster.Bookkeeping> cluster = state.cluster().map(Cluster::bookkeeping);
     Instant end = node.bookkeeping().downAt().orElse(node.updatedAt());
-    if (NodeStanding.missesRestore(state, node)) {
+    if (NodeConditions.missesRestore(state, node)) {
       Instant backup = cluster.flatMap(Cluster.Bookkeeping::restoration).orElseThrow().takenAt();
       end = backup.isBefore(end) ? backup : end;
     }
@@ -115,7 +115,7 @@ public final class LostData {
     return Stream.concat(
             all(state).stream().map(LeftData::ranUntil),
             state.nodes().stream()
-                .filter(node -> NodeStanding.isLost(state, node.id()))
+                .filter(node -> NodeConditions.isLost(state, node.id()))
                 .filter(node -> !NodePins.oldCopies(node).isEmpty())
                 .map(node -> ranUntil(state, node)))
         .min(Instant::compareTo);

@@ -173,7 +173,7 @@ public record TaskData(ClusterState state, Task task) {
   /** Whether data keeps the task on its node, including data that it is about to write and pin. */
   public boolean isTiedToNode(VolumePins pins) {
     boolean single = service().map(Service::spec).filter(ServiceSpec::isSingle).isPresent();
-    return !pins.tiedData(task).isEmpty()
+    return !pins.pinnedData(task).isEmpty()
         || !claimed().isEmpty()
         || (single && task.dataHint().lastNode().equals(task.nodeId()));
   }

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.state.data;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Node;
@@ -90,7 +90,7 @@ public final class VolumePins {
       return Optional.empty();
     }
     return task.nodeId()
-        .filter(node -> DesiredState.isWanted(task) || !NodeStanding.isLost(state, node))
+        .filter(node -> DesiredState.isWanted(task) || !NodeConditions.isLost(state, node))
         .flatMap(state.nodes()::get);
   }
 
@@ -103,14 +103,14 @@ public final class VolumePins {
   }
 
   /** The data that ties the task to a node, or will once it has one. */
-  public List<LocalData> tiedData(Task task) {
+  public List<LocalData> pinnedData(Task task) {
     TaskData taskData = new TaskData(state, task);
     boolean inherits =
         task.state().isBefore(TaskState.ASSIGNED) && taskData.dataPolicy().pinsAnonymous();
     return Stream.concat(
             taskData
                 .service()
-                .map(service -> tiedData(service, taskData.declared(), task.slot()))
+                .map(service -> pinnedData(service, taskData.declared(), task.slot()))
                 .orElseGet(taskData::claimed)
                 .stream(),
             inherits ? task.dataHint().kept().stream().map(LocalData::volume) : Stream.empty())
@@ -119,11 +119,11 @@ public final class VolumePins {
   }
 
   /** Returns the data that would tie a new task in this slot to a node. */
-  public List<LocalData> tiedData(Service service, long slot) {
-    return tiedData(service, DataClaims.mounted(service.spec(), slot), slot);
+  public List<LocalData> pinnedData(Service service, long slot) {
+    return pinnedData(service, DataClaims.mounted(service.spec(), slot), slot);
   }
 
-  private List<LocalData> tiedData(Service service, List<LocalData> mounted, long slot) {
+  private List<LocalData> pinnedData(Service service, List<LocalData> mounted, long slot) {
     Policies policies = service.policies();
     String prefix = AnonymousVolumes.prefix(service.name(), slot);
     return Stream.concat(
@@ -186,12 +186,12 @@ public final class VolumePins {
       }
       if (holder == null
           && NodePins.isGivenUp(node, one.key())
-          && !NodeStanding.isLost(state, node.id())) {
+          && !NodeConditions.isLost(state, node.id())) {
         return Optional.of(
             "%s has an old copy of %s: delete it with \"%s\""
                 .formatted(
                     node.displayName(),
-                    one.shown(),
+                    one.kindAndName(),
                     DataCommands.remove(NodePins.argument(one), node.id().value())));
       }
     }
@@ -202,6 +202,6 @@ public final class VolumePins {
   }
 
   public static String describe(Node node, LocalData data) {
-    return node.displayName() + " has " + data.shown();
+    return node.displayName() + " has " + data.kindAndName();
   }
 }

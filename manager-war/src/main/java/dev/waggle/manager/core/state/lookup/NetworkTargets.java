@@ -67,7 +67,7 @@ public final class NetworkTargets {
   public static Optional<Rejection> refusal(ClusterState state, ServiceSpec spec) {
     boolean lacksIngress =
         spec.endpointSpec().filter(EndpointSpec::needsIngress).isPresent()
-            && state.holdings().ingress().isEmpty()
+            && state.allocations().ingress().isEmpty()
             && Features.isEnabled(state, Feature.OVERLAY_NETWORKS);
     return spec.taskNetworks().stream()
         .filter(config -> !isBuiltIn(config))
@@ -116,7 +116,7 @@ public final class NetworkTargets {
   public static List<NetworkAttachment> attachments(
       ClusterState state, List<NetworkAttachmentConfig> configs, Optional<EndpointSpec> endpoint) {
     Map<NetworkId, NetworkAttachment> all = new LinkedHashMap<>();
-    Network ingress = state.holdings().ingress().orElse(null);
+    Network ingress = state.allocations().ingress().orElse(null);
     if (ingress != null && endpoint.filter(EndpointSpec::needsIngress).isPresent()) {
       all.put(
           ingress.id(),

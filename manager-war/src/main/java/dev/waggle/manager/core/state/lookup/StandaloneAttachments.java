@@ -26,7 +26,10 @@ public final class StandaloneAttachments {
   /** Returns the node's containers; none if it is Down, as it could not report their removal. */
   public static List<NodeNetwork.StandaloneContainer> of(Node node) {
     return node.status().state() != NodeState.DOWN
-        ? node.bookkeeping().network().map(nodeNet -> nodeNet.reported().guests()).orElse(List.of())
+        ? node.bookkeeping()
+            .network()
+            .map(nodeNet -> nodeNet.reported().standaloneContainers())
+            .orElse(List.of())
         : List.of();
   }
 }

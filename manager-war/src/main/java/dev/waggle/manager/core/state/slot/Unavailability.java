@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.state.slot;
 
-
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Words;
@@ -60,14 +59,15 @@ public record Unavailability(
         && task.nodeId()
             .filter(
                 node ->
-                    !NodeStanding.isLost(state, node) && !NodeStanding.isShuttingDown(state, node))
+                    !NodeConditions.isLost(state, node)
+                        && !NodeConditions.isShuttingDown(state, node))
             .isPresent();
   }
 
   /** A task in doubt may have ended. One whose data moves is stopped late in the same round. */
   private static boolean isReliable(ClusterState state, Task task) {
     return isAvailable(state, task)
-        && !isDoubted(state, task)
+        && !isSuspect(state, task)
         && task.nodeId()
             .flatMap(state.nodes()::get)
             .flatMap(Node::move)
@@ -75,8 +75,8 @@ public record Unavailability(
             .isEmpty();
   }
 
-  private static boolean isDoubted(ClusterState state, Task task) {
-    return task.nodeId().flatMap(state.nodes()::get).filter(NodeStanding::isDoubted).isPresent();
+  private static boolean isSuspect(ClusterState state, Task task) {
+    return task.nodeId().flatMap(state.nodes()::get).filter(NodeConditions::isSuspect).isPresent();
   }
 
   /** How many more slots may become unavailable. */
@@ -91,7 +91,7 @@ public record Unavailability(
       return true;
     }
     Set<Long> counted = new TreeSet<>(missing);
-    doubtedBeside(tasks).forEach(counted::remove);
+    suspectBeside(tasks).forEach(counted::remove);
     counted.addAll(lost);
     return counted.size() <= limit;
   }
@@ -100,9 +100,9 @@ public record Unavailability(
    * The slots that go on running on the one node in doubt that has all these tasks. If they counted
    * against each other, that node could never be drained.
    */
-  private Stream<Long> doubtedBeside(List<Task> tasks) {
+  private Stream<Long> suspectBeside(List<Task> tasks) {
     Task first = tasks.get(0);
-    return isDoubted(state, first)
+    return isSuspect(state, first)
             && tasks.stream().allMatch(task -> task.nodeId().equals(first.nodeId()))
         ? state
             .streamTasksOf(service.id())
@@ -131,7 +131,7 @@ public record Unavailability(
         && state
             .streamTasksOf(service.id())
             .filter(task -> missing.contains(task.slot()) && DesiredState.isWanted(task))
-            .anyMatch(task -> isDoubted(state, task) || lacksNode(task));
+            .anyMatch(task -> isSuspect(state, task) || lacksNode(task));
   }
 
   /** If an update took the slot from a node that still works, its spec is at fault instead. */
@@ -139,11 +139,11 @@ public record Unavailability(
     return task.state().isBefore(TaskState.ASSIGNED)
         && task.status().err().isPresent()
         && task.bookkeeping()
-            .trial()
+            .monitorPeriod()
             .flatMap(any -> task.bookkeeping().awaits())
             .flatMap(state.tasks()::get)
             .flatMap(Task::nodeId)
-            .filter(node -> !NodeStanding.losesTasks(state, node))
+            .filter(node -> !NodeConditions.losesTasks(state, node))
             .isEmpty();
   }
 
@@ -153,7 +153,7 @@ public record Unavailability(
         .streamTasksOf(service.id())
         .filter(task -> room() == 0 && !allows(List.of(task)))
         .flatMap(task -> task.nodeId().stream())
-        .filter(node -> NodeStanding.losesTasks(state, node))
+        .filter(node -> NodeConditions.losesTasks(state, node))
         .flatMap(node -> state.nodes().get(node).stream())
         .map(Node::displayName)
         .distinct()

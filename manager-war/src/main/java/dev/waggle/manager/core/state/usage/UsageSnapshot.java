@@ -2,7 +2,7 @@ package dev.waggle.manager.core.state.usage;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Table;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Task;
@@ -62,7 +62,8 @@ public record UsageSnapshot(
   public static List<Task> running(ClusterState state, List<Task> tasks) {
     return tasks.stream()
         .filter(task -> task.state() == TaskState.RUNNING && task.serviceId().isPresent())
-        .filter(task -> task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent())
+        .filter(
+            task -> task.nodeId().filter(node -> !NodeConditions.isLost(state, node)).isPresent())
         .toList();
   }
 

@@ -67,7 +67,7 @@ class ClientGuardTest {
               Paths.SESSION,
               Paths.CALL,
               Paths.PROBE,
-              Paths.TAKE_SEAT,
+              Paths.JOIN_VOTERS,
               "/swarm/leave")) {
         assertThat(wire.request("POST", path).answer().status()).as(path).isEqualTo(403);
       }

@@ -67,7 +67,7 @@ class ForwardedOriginTest {
     assertThat(forwarded(CLIENT, "/services/create")).isEqualTo(200);
     assertThat(forwarded(CLIENT, "/networks/create")).isEqualTo(200);
     assertThat(forwarded(WORKER, Paths.RENEW)).isEqualTo(200);
-    assertThat(forwarded("node m4 manager cluster1", Paths.TAKE_SEAT)).isEqualTo(200);
+    assertThat(forwarded("node m4 manager cluster1", Paths.JOIN_VOTERS)).isEqualTo(200);
     assertThat(forwarded("anonymous fe80::1%br_0", Paths.JOIN)).isEqualTo(200);
   }
 

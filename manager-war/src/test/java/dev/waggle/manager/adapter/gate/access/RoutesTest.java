@@ -132,8 +132,9 @@ class RoutesTest {
           .map(line -> List.of(line.split(" +")))
           .toList();
 
-  private static Caller person(ConsoleRole role) {
-    return new Caller.Person("anna", role, new ConsoleSessionId("s".repeat(25)), "host1", false);
+  private static Caller consoleUser(ConsoleRole role) {
+    return new Caller.ConsoleUser(
+        "anna", role, new ConsoleSessionId("s".repeat(25)), "host1", false);
   }
 
   /** H here, L at the leader, E at the engine, - refused with 403. */
@@ -275,7 +276,7 @@ class RoutesTest {
           .isEqualTo(open ? new Route.Here() : new Route.Refused(401, "no session"));
       for (ConsoleRole role : ConsoleRole.values()) {
         open |= line.get(2).equals(role.apiName());
-        assertThat(letter(person(role), line.get(0), line.get(1)))
+        assertThat(letter(consoleUser(role), line.get(0), line.get(1)))
             .as("%s for %s", line, role)
             .isEqualTo(open ? line.get(3) : "-");
       }
@@ -304,7 +305,7 @@ class RoutesTest {
     for (Routes.Row row : Routes.TABLE) {
       String path = "/" + String.join("/", row.path()) + (row.isPrefix() ? "/x" : "");
       for (String method : List.of("GET", "HEAD", "POST", "PUT", "DELETE")) {
-        assertThat(letter(person(ConsoleRole.ADMINISTRATOR), method, path))
+        assertThat(letter(consoleUser(ConsoleRole.ADMINISTRATOR), method, path))
             .as("%s %s", method, path)
             .matches(path.startsWith("/swarm") ? "-" : "[-HL]");
       }
@@ -313,7 +314,7 @@ class RoutesTest {
 
   @Test
   void a_person_reads_stale_but_cannot_hide_a_slash() {
-    Caller viewer = person(ConsoleRole.VIEWER);
+    Caller viewer = consoleUser(ConsoleRole.VIEWER);
     assertThat(Routes.of(viewer, "GET", "/waggle/v1/settings", Routes.Preference.STALE_READ))
         .isEqualTo(new Route.Here());
     assertThat(Routes.of(viewer, "GET", "/services/a%2Fb/logs", Routes.Preference.NOTHING))

@@ -6,7 +6,7 @@ import dev.waggle.model.id.ClusterId;
 import dev.waggle.node.Packing;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerMessage.Networks;
-import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.compact.TableBase;
 import dev.waggle.protocol.network.NetworkTable;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -29,21 +29,21 @@ class AssignmentEventTest {
 
   @Test
   void a_table_is_encoded_once_for_the_streams_that_stay() {
-    CompletableFuture<Iterator<byte[]>> leaving = table.parts(Packing.Form.LEAN);
-    CompletableFuture<Iterator<byte[]>> staying = table.parts(Packing.Form.LEAN);
+    CompletableFuture<Iterator<byte[]>> leaving = table.parts(Packing.Format.COMPACT);
+    CompletableFuture<Iterator<byte[]>> staying = table.parts(Packing.Format.COMPACT);
     leaving.cancel(false);
     encoder.remove().run();
 
     assertThat(encoder).isEmpty();
-    assertThat(staying.join().next()).isSameAs(table.parts(Packing.Form.LEAN).join().next());
+    assertThat(staying.join().next()).isSameAs(table.parts(Packing.Format.COMPACT).join().next());
   }
 
   @Test
   void a_table_whose_streams_have_ended_is_not_encoded_until_another_comes_to_it() {
-    table.parts(Packing.Form.LEAN).cancel(false);
+    table.parts(Packing.Format.COMPACT).cancel(false);
     encoder.remove().run();
 
-    CompletableFuture<Iterator<byte[]>> later = table.parts(Packing.Form.LEAN);
+    CompletableFuture<Iterator<byte[]>> later = table.parts(Packing.Format.COMPACT);
     assertThat(later).isNotDone();
     encoder.remove().run();
     assertThat(later).isCompleted();

@@ -18,7 +18,7 @@ import dev.waggle.protocol.Headers;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.ManagerMessage.KeepAlive;
 import dev.waggle.protocol.ManagerMessage.Networks;
-import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.compact.TableBase;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.testing.NetworkFixtures;
 import java.io.ByteArrayOutputStream;
@@ -129,7 +129,7 @@ class AssignmentStreamsTest {
   }
 
   @Test
-  void a_table_is_lean_only_for_who_asks() throws Exception {
+  void a_table_is_compact_only_for_who_asks() throws Exception {
     Networks table = new Networks(TABLE.fence(), true, NetworkFixtures.tableOfOneTask(), List.of());
     TableBase base = new TableBase(List.of(table.put().nodes().get(0).id()), Map.of());
     try (Wire older = asking(PATH + "?packed=1");
@@ -142,7 +142,7 @@ class AssignmentStreamsTest {
       List<ManagerMessage> packed = events(older, 2);
       assertThat(packed.get(0)).isEqualTo(table);
       assertThat(events(newer, 2))
-          .containsExactly(Packing.lean(table, base).orElseThrow(), packed.get(1));
+          .containsExactly(Packing.compact(table, base).orElseThrow(), packed.get(1));
     }
   }
 

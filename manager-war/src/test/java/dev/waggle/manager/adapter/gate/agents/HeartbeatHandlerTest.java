@@ -36,11 +36,11 @@ class HeartbeatHandlerTest {
   private static final NodeId OTHER = new NodeId("n2" + "0".repeat(23));
   private static final SessionId SESSION = new SessionId("s1" + "0".repeat(23));
   private static final String PATH = "/waggle/v1/agent/session/" + SESSION + "/heartbeat";
-  private static final Heartbeat BEAT =
+  private static final Heartbeat HEARTBEAT =
       new Heartbeat(7, Optional.empty(), Optional.of("no engine"), List.of(OTHER));
-  private static final String BODY = text(BEAT);
+  private static final String BODY = text(HEARTBEAT);
 
-  private record Taken(NodeId node, SessionId session, Heartbeat beat) {}
+  private record Taken(NodeId node, SessionId session, Heartbeat heartbeat) {}
 
   private final TestCa ca = new TestCa();
   private final BlockingQueue<Taken> taken = new LinkedBlockingQueue<>();
@@ -69,8 +69,8 @@ class HeartbeatHandlerTest {
 
   private void answering(HeartbeatResult heard) {
     node.heartbeats =
-        (from, session, beat, answer) -> {
-          taken.add(new Taken(from, session, beat));
+        (from, session, heartbeat, answer) -> {
+          taken.add(new Taken(from, session, heartbeat));
           answer.accept(heard);
         };
   }
@@ -85,7 +85,7 @@ class HeartbeatHandlerTest {
 
   /** Sends a heartbeat, waits until the gate dispatches it, and returns the response callback. */
   private Consumer<HeartbeatResult> unanswered(Wire wire) throws Exception {
-    node.heartbeats = (from, session, beat, answer) -> answers.add(answer);
+    node.heartbeats = (from, session, heartbeat, answer) -> answers.add(answer);
     wire.request("POST", PATH, "Content-Length: " + BODY.length()).send(BODY);
     Consumer<HeartbeatResult> answer = answers.poll(30, TimeUnit.SECONDS);
     assertThat(answer).isNotNull();
@@ -97,7 +97,7 @@ class HeartbeatHandlerTest {
     try (Wire wire = worker()) {
       for (int i = 0; i < 3; i++) {
         assertThat(wire.post(PATH, BODY).status()).isEqualTo(204);
-        assertThat(taken.remove()).isEqualTo(new Taken(NODE, SESSION, BEAT));
+        assertThat(taken.remove()).isEqualTo(new Taken(NODE, SESSION, HEARTBEAT));
       }
       assertThat(wire.post("/waggle/v1/agent/session", "{}").text()).startsWith("server one");
       assertThat(wire.post(PATH, BODY).status()).isEqualTo(204);
@@ -207,7 +207,8 @@ class HeartbeatHandlerTest {
     Heartbeat next = new Heartbeat(8, Optional.empty(), Optional.empty(), List.of());
     try (Wire wire = worker()) {
       wire.request("GET", PATH).send(BODY + "\n\n\n\n" + text(next) + "\n");
-      assertThat(List.of(taken.take().beat(), taken.take().beat())).containsExactly(BEAT, next);
+      assertThat(List.of(taken.take().heartbeat(), taken.take().heartbeat()))
+          .containsExactly(HEARTBEAT, next);
     }
   }
 

@@ -20,7 +20,7 @@ import dev.waggle.manager.core.agents.logs.LogQuery;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.protocol.Headers;
 import dev.waggle.protocol.Paths;
-import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogFrame;
 import dev.waggle.protocol.logs.LogQuestion;
 import dev.waggle.protocol.logs.LogSelection;
 import java.io.IOException;
@@ -134,8 +134,8 @@ class LogAnswerTest {
 
   private static void assertPassed(Wire agent, Wire client) throws IOException {
     agent.out.write(
-        new LogPiece(
-                LogPiece.Kind.STDOUT, taskId("t"), 1, 0, "", StandardCharsets.UTF_8.encode("hi\n"))
+        new LogFrame(
+                LogFrame.Kind.STDOUT, taskId("t"), 1, 0, "", StandardCharsets.UTF_8.encode("hi\n"))
             .encoded());
     agent.out.flush();
     assertThat(Answer.readChunk(client.in)).asString(StandardCharsets.UTF_8).isEqualTo("hi\n");

@@ -27,8 +27,8 @@ class NodeCallsTest {
   private final NodeCalls calls = new NodeCalls(500);
   private final List<NodeCall> taken = new ArrayList<>();
 
-  private static Caller person(int session, ConsoleRole role) {
-    return new Caller.Person(
+  private static Caller consoleUser(int session, ConsoleRole role) {
+    return new Caller.ConsoleUser(
         "anna", role, new ConsoleSessionId("%025d".formatted(session)), "host1", false);
   }
 
@@ -56,19 +56,19 @@ class NodeCallsTest {
 
   @Test
   void one_session_follows_a_service_on_250_nodes_and_leaves_calls_to_the_others() {
-    assertThat(callsOf(person(1, VIEWER), EACH_NODE)).isEqualTo(250);
-    assertThat(callsOf(person(2, VIEWER), EACH_NODE)).isEqualTo(125);
-    assertThat(callsOf(person(3, ADMINISTRATOR), EACH_NODE)).isEqualTo(63);
+    assertThat(callsOf(consoleUser(1, VIEWER), EACH_NODE)).isEqualTo(250);
+    assertThat(callsOf(consoleUser(2, VIEWER), EACH_NODE)).isEqualTo(125);
+    assertThat(callsOf(consoleUser(3, ADMINISTRATOR), EACH_NODE)).isEqualTo(63);
     assertThat(callsOf(SOCKET, EACH_NODE)).isEqualTo(62);
 
     taken.forEach(NodeCall::close);
 
-    assertThat(callsOf(person(1, VIEWER), EACH_NODE)).isEqualTo(250);
+    assertThat(callsOf(consoleUser(1, VIEWER), EACH_NODE)).isEqualTo(250);
   }
 
   @Test
   void a_session_gets_a_quarter_of_the_calls_to_one_node() {
-    assertThat(callsOf(person(1, VIEWER), ONE_NODE)).isEqualTo(32);
+    assertThat(callsOf(consoleUser(1, VIEWER), ONE_NODE)).isEqualTo(32);
     assertThat(callsOf(SOCKET, ONE_NODE)).isEqualTo(96);
   }
 }

@@ -30,9 +30,9 @@ class ContainerRequestTest {
     return of(json, "{}");
   }
 
-  /** {@code donor} is the inspect output of "ci", the container named in VolumesFrom. */
-  private Optional<ContainerRequest> of(String json, String donor) {
-    Object shown = JsonTree.parse(donor.getBytes(StandardCharsets.UTF_8));
+  /** {@code volumeSource} is the inspect output of "ci", the container named in VolumesFrom. */
+  private Optional<ContainerRequest> of(String json, String volumeSource) {
+    Object shown = JsonTree.parse(volumeSource.getBytes(StandardCharsets.UTF_8));
     return ContainerRequest.of(
         json.getBytes(StandardCharsets.UTF_8),
         socket,
@@ -112,22 +112,24 @@ class ContainerRequestTest {
   @Test
   void a_helper_gets_the_links_of_the_container_whose_volumes_it_takes() {
     String helper = "{\"HostConfig\":{\"VolumesFrom\":[\"ci\"]%s}}";
-    String donor =
+    String volumeSource =
         """
         {"Config":{"Labels":{"dev.waggle.socket":"/docker.sock"}},
         "Mounts":[{"Source":"%s","Destination":"/run/waggle"}]}\
         """
             .formatted(socket.directory());
 
-    assertThat(of(helper.formatted(""), donor).orElseThrow().links())
+    assertThat(of(helper.formatted(""), volumeSource).orElseThrow().links())
         .containsExactly("/docker.sock");
-    assertThat(of(helper.formatted(""), donor.replace("dev.waggle", "x")).orElseThrow().links())
+    assertThat(
+            of(helper.formatted(""), volumeSource.replace("dev.waggle", "x")).orElseThrow().links())
         .as("a task of 0.2")
         .containsExactly("/var/run/docker.sock");
-    assertThat(text(of(helper.formatted(",\"ReadonlyRootfs\":true"), donor).orElseThrow()))
+    assertThat(text(of(helper.formatted(",\"ReadonlyRootfs\":true"), volumeSource).orElseThrow()))
         .contains("\"" + socket.file() + "\"", "\"/docker.sock\"");
-    assertThat(of(helper.formatted(",\"Binds\":[\"/other:/docker.sock\"]"), donor)).isEmpty();
-    assertThat(of(helper.formatted(""), donor.replace("/api", "/else"))).isEmpty();
+    assertThat(of(helper.formatted(",\"Binds\":[\"/other:/docker.sock\"]"), volumeSource))
+        .isEmpty();
+    assertThat(of(helper.formatted(""), volumeSource.replace("/api", "/else"))).isEmpty();
   }
 
   @Test

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.standIn;
+import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.backingNetwork;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
@@ -76,7 +76,7 @@ class ContainerAddressesTest {
 
   private void setUp() {
     node.onEngine.clear();
-    node.onEngine.add(standIn("ov", OverlayLabels.NETWORK, OV.value()));
+    node.onEngine.add(backingNetwork("ov", OverlayLabels.NETWORK, OV.value()));
   }
 
   private String post(String target, String body) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ContainerListTest {
   @Test
-  void other_lists_and_hosts_without_stand_ins_are_left_to_the_engine() {
+  void other_lists_and_hosts_without_backing_networks_are_left_to_the_engine() {
     String target = "/v1.41/containers/json?all=1&filters=%22network%22";
     FakeUpstreams sources = new FakeUpstreams();
 
@@ -35,9 +35,11 @@ class ContainerListTest {
           {'network':7}                       | {'network':7}
           {'name':['network']}                | {'name':['network']}
           """)
-  void a_filter_that_names_a_network_of_the_swarm_finds_its_stand_in(String asked, String sent) {
+  void a_filter_that_names_a_network_of_the_swarm_finds_its_backing_network(
+      String asked, String sent) {
     FakeUpstreams sources = new FakeUpstreams();
-    sources.onEngine.addAll(List.of(FakeUpstreams.standIn("ov"), FakeUpstreams.standIn("back")));
+    sources.onEngine.addAll(
+        List.of(FakeUpstreams.backingNetwork("ov"), FakeUpstreams.backingNetwork("back")));
     String list = "/v1.41/containers/json?all=1&filters=";
     String target = list + URLEncoder.encode(asked.replace('\'', '"'), UTF_8);
 

@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
-import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import dev.waggle.manager.adapter.gate.upstream.BackendHandler;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.manager.adapter.gate.upstream.WithoutEngine;
 import dev.waggle.model.api.NetworkInspect;
@@ -48,7 +48,7 @@ public final class FakeUpstreams implements Upstreams {
   }
 
   /** Returns the engine network NAME-x that implements the swarm network NAME, id swNAME. */
-  static Map<String, Object> standIn(String name, String... otherLabels) {
+  static Map<String, Object> backingNetwork(String name, String... otherLabels) {
     Map<String, String> labels =
         new HashMap<>(
             Map.of(
@@ -58,7 +58,7 @@ public final class FakeUpstreams implements Upstreams {
                 name,
                 OverlayLabels.SWARM,
                 "ours",
-                OverlayLabels.FORM,
+                OverlayLabels.MODE,
                 "mesh",
                 OverlayLabels.ATTACHABLE,
                 "true"));
@@ -79,7 +79,7 @@ public final class FakeUpstreams implements Upstreams {
   }
 
   static NetworkInspect ofSwarm(String name) {
-    return new ListedNetwork(standIn(name))
+    return new ListedNetwork(backingNetwork(name))
         .toInspect()
         .withLabels(Optional.of(Map.of("from", "swarm")));
   }
@@ -131,7 +131,7 @@ public final class FakeUpstreams implements Upstreams {
   }
 
   @Override
-  public Future<BackHandler> dialEngine() {
+  public Future<BackendHandler> dialEngine() {
     throw new UnsupportedOperationException("a played engine streams nothing");
   }
 

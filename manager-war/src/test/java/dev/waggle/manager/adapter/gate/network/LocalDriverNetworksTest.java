@@ -19,11 +19,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Standalone containers on an attachable macvlan network whose stand-in has no labels. */
+/** Standalone containers on an attachable macvlan network whose backing network has no labels. */
 class LocalDriverNetworksTest {
   private final FakeUpstreams node = new FakeUpstreams();
   private final Network lan = macvlan();
-  private final Map<String, Object> standIn =
+  private final Map<String, Object> backingNetwork =
       FakeUpstreams.own(EngineNetworkNames.withId("lan", lan.key()), "f1");
   private Optional<String> refusal = Optional.empty();
 
@@ -38,7 +38,7 @@ class LocalDriverNetworksTest {
 
   @BeforeEach
   void worker() {
-    standIn.putAll(Map.of("Driver", "macvlan", "ConfigFrom", Map.of("Network", "config")));
+    backingNetwork.putAll(Map.of("Driver", "macvlan", "ConfigFrom", Map.of("Network", "config")));
     node.manager = false;
     node.agent =
         (path, body) -> {
@@ -46,8 +46,8 @@ class LocalDriverNetworksTest {
             if (refusal.isPresent()) {
               return DockerAnswer.error(500, refusal.get());
             }
-            node.onEngine.remove(standIn);
-            node.onEngine.add(standIn);
+            node.onEngine.remove(backingNetwork);
+            node.onEngine.add(backingNetwork);
           }
           NetworkTable table = NetworkTable.EMPTY.withLocalNetworks(List.of(lan));
           return new DockerAnswer(200, EngineJson.log().toJson(table));
@@ -64,7 +64,7 @@ class LocalDriverNetworksTest {
     for (int container = 0; container < 2; container++) {
       assertThat(run())
           .startsWith("engine")
-          .contains("'NetworkMode':'" + standIn.get("Name") + "'")
+          .contains("'NetworkMode':'" + backingNetwork.get("Name") + "'")
           .doesNotContain("Dns");
     }
   }
@@ -78,7 +78,7 @@ class LocalDriverNetworksTest {
 
   @Test
   void the_engine_is_not_told_to_prune_since_no_label_would_spare_it() {
-    node.onEngine.addAll(List.of(standIn, FakeUpstreams.own("mine", "abc1")));
+    node.onEngine.addAll(List.of(backingNetwork, FakeUpstreams.own("mine", "abc1")));
 
     assertThat(TestHandlers.route(node, "POST", "/networks/prune", "")).endsWith("['mine']}");
   }

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.gate.network;
 
+import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.backingNetwork;
 import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.ofSwarm;
 import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.own;
-import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.standIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
@@ -32,7 +32,8 @@ class NetworkRequestTest {
 
   @BeforeEach
   void networks() {
-    node.onEngine.addAll(List.of(own("mine", "abc1"), standIn("ov"), standIn("gone")));
+    node.onEngine.addAll(
+        List.of(own("mine", "abc1"), backingNetwork("ov"), backingNetwork("gone")));
     node.inSwarm.addAll(List.of(ofSwarm("ov"), ofSwarm("idle")));
   }
 
@@ -87,10 +88,10 @@ class NetworkRequestTest {
   }
 
   @Test
-  void a_manager_lists_the_swarms_networks_in_place_of_the_stand_ins() {
+  void a_manager_lists_the_swarms_networks_in_place_of_the_backing_networks() {
     Map<String, Object> marked = own("lan-waggle-" + "a".repeat(25), "f1");
     marked.put("ConfigFrom", Map.of("Network", "config"));
-    node.onEngine.addAll(List.of(marked, standIn("old", OverlayLabels.SWARM, "another")));
+    node.onEngine.addAll(List.of(marked, backingNetwork("old", OverlayLabels.SWARM, "another")));
 
     assertThat(listed("")).containsExactly("mine", "old-x", "ov", "idle");
     node.leaderAnswers = false;
@@ -100,7 +101,7 @@ class NetworkRequestTest {
   }
 
   @Test
-  void a_worker_shows_the_stand_ins_as_overlays() {
+  void a_worker_shows_the_backing_networks_as_overlays() {
     node.manager = false;
 
     assertThat(listed("")).containsExactly("mine", "ov", "gone");
@@ -121,7 +122,7 @@ class NetworkRequestTest {
     NetworkId ov = new NetworkId("o".repeat(25));
     NodeId far = new NodeId("n".repeat(25));
     ServiceId web = new ServiceId("w".repeat(25));
-    node.onEngine.add(standIn("shop", OverlayLabels.NETWORK, ov.value()));
+    node.onEngine.add(backingNetwork("shop", OverlayLabels.NETWORK, ov.value()));
     NetworkRow.Description description =
         new NetworkRow.Description(
             Instant.EPOCH, Optional.empty(), Map.of("encrypted", ""), Map.of("team", "a"));
@@ -130,7 +131,7 @@ class NetworkRequestTest {
             "t1",
             Optional.of(web),
             far,
-            MemberRow.Duty.SERVING,
+            MemberRow.TrafficState.SERVING,
             List.of(MemberRow.Address.of(ov, "10.0.4.3")),
             List.of("web.1.t1"),
             List.of(),
@@ -177,7 +178,8 @@ class NetworkRequestTest {
                     List.of(new ServiceRow.Presence(ov, Optional.of("10.0.4.2"), List.of())),
                     List.of(),
                     List.of())),
-            List.of(task, task.withId("t2").withDuty(MemberRow.Duty.COMING)));
+            List.of(
+                task, task.withId("t2").withTrafficState(MemberRow.TrafficState.NOT_YET_SERVING)));
     node.agent = (path, body) -> new DockerAnswer(200, EngineJson.log().toJson(table));
 
     assertThat(ask("GET", "/shop", ""))
@@ -219,7 +221,7 @@ class NetworkRequestTest {
   }
 
   @Test
-  void a_prune_spares_the_stand_ins_and_needs_no_leader() {
+  void a_prune_spares_the_backing_networks_and_needs_no_leader() {
     assertThat(ask("POST", "/prune", "")).endsWith("['of-engine','of-leader']}");
     assertThat(node.asked.get(1)).endsWith("{\"label!\":[\"dev.waggle.network\"]}");
 

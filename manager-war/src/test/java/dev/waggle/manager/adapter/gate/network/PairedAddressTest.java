@@ -10,9 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PairedAddressTest {
-  private static final ListedNetwork STAND_IN =
+  private static final ListedNetwork BACKING_NETWORK =
       new ListedNetwork(
-          FakeUpstreams.standIn(
+          FakeUpstreams.backingNetwork(
               "ov",
               PoolsLabel.NAME,
               "{\"Configs\":[{\"Subnet\":\"10.0.4.0/22\"},{\"Subnet\":\"fd00::/64\"}]}"));
@@ -26,7 +26,8 @@ class PairedAddressTest {
   void either_address_brings_the_other_and_stays_the_users_choice(String ip, String ip6) {
     Attachment.Binding place =
         new Attachment.Binding(
-            STAND_IN, PairedAddress.requestedIpv4(STAND_IN.toInspect(), endpoint(ip, ip6)));
+            BACKING_NETWORK,
+            PairedAddress.requestedIpv4(BACKING_NETWORK.toInspect(), endpoint(ip, ip6)));
     assertThat(place.settings(endpoint(ip, ip6))).isEqualTo(endpoint("10.0.5.16", "fd00::110"));
   }
 
@@ -37,7 +38,8 @@ class PairedAddressTest {
     "10.0.4.10, fd00::10, goes with 10.0.4.16"
   })
   void any_other_is_refused(String ip, String ip6, String why) {
-    assertThatThrownBy(() -> PairedAddress.requestedIpv4(STAND_IN.toInspect(), endpoint(ip, ip6)))
+    assertThatThrownBy(
+            () -> PairedAddress.requestedIpv4(BACKING_NETWORK.toInspect(), endpoint(ip, ip6)))
         .satisfies(
             refusal ->
                 assertThat(NextHop.failed(refusal).answer().body()).asString().contains(why));

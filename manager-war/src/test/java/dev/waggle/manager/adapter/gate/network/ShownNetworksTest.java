@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.gate.network;
 
+import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.backingNetwork;
 import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.own;
-import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.standIn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,11 +27,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests how stand-in networks appear to clients, with a real gate and a fake engine. */
+/** Tests how backing networks appear to clients, with a real gate and a fake engine. */
 @Timeout(120)
 class ShownNetworksTest {
   private static final String CHUNKED = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n";
-  private static final String ON_STAND_IN =
+  private static final String ON_BACKING_NETWORK =
       "{'Id':'c','Size':9007199254740993,'HostConfig':{'NetworkMode':'ov-x','Dns':['10.0.4.1','1.1.1.1']},"
           + "'NetworkSettings':{'Networks':{'mine':{'NetworkID':'abc'},"
           + "'ov-x':{'Links':null,'NetworkID':'db0123456789ov'}}}}";
@@ -43,7 +43,7 @@ class ShownNetworksTest {
       "{ 'NetworkSettings':{'Networks':{'mine':{'NetworkID':'abc'}}}}";
 
   private final BlockingQueue<Wire> streams = new LinkedBlockingQueue<>();
-  private volatile List<Object> networks = List.of(own("mine", "abc"), standIn("ov"));
+  private volatile List<Object> networks = List.of(own("mine", "abc"), backingNetwork("ov"));
   private volatile Optional<String> answer = Optional.empty();
   private TestNode node;
   private Wire client;
@@ -77,9 +77,10 @@ class ShownNetworksTest {
 
   @Test
   void an_inspection_and_the_disk_usage_show_the_swarms_name_and_id() throws IOException {
-    assertThat(shown("/v1.41/containers/c/json", ON_STAND_IN + "\n")).isEqualTo(SHOWN + "\n");
+    assertThat(shown("/v1.41/containers/c/json", ON_BACKING_NETWORK + "\n"))
+        .isEqualTo(SHOWN + "\n");
     for (String version : List.of("/v1.41", "/v1.52")) {
-      assertThat(shown(version + "/system/df", "{'Containers':[" + ON_STAND_IN + "]}"))
+      assertThat(shown(version + "/system/df", "{'Containers':[" + ON_BACKING_NETWORK + "]}"))
           .contains(SHOWN);
     }
     assertThat(node.engine.seen)
@@ -90,7 +91,7 @@ class ShownNetworksTest {
 
   @Test
   void a_client_of_http_1_0_gets_the_same_without_chunks() throws IOException {
-    answer = Optional.of(ON_STAND_IN);
+    answer = Optional.of(ON_BACKING_NETWORK);
     client.send("GET /containers/c/json HTTP/1.0\r\n\r\n");
 
     assertThat(new String(client.in.readAllBytes(), UTF_8)).endsWith("\r\n\r\n" + json(SHOWN));
@@ -99,7 +100,8 @@ class ShownNetworksTest {
   @Test
   void a_list_streams_and_other_containers_keep_their_bytes() throws Exception {
     client.request("GET", "/containers/json");
-    Wire engine = streams.take().send(chunk("[" + ON_STAND_IN + "," + ON_OWN.substring(0, 9)));
+    Wire engine =
+        streams.take().send(chunk("[" + ON_BACKING_NETWORK + "," + ON_OWN.substring(0, 9)));
     Answer.readHead(client.in);
     assertThat(next()).isEqualTo("[" + SHOWN + ",");
     engine.send(chunk(ON_OWN.substring(9) + "]\n") + chunk(""));
@@ -111,7 +113,8 @@ class ShownNetworksTest {
   }
 
   @Test
-  void a_stopped_container_is_shown_on_the_network_of_its_stand_ins_name() throws IOException {
+  void a_stopped_container_is_shown_on_the_network_of_its_backing_networks_name()
+      throws IOException {
     String mark = "a".repeat(25);
     String stopped = "{'NetworkSettings':{'Networks':{'%s':{'NetworkID':'%s'}}}}";
 
@@ -168,7 +171,7 @@ class ShownNetworksTest {
         "GET", "/events?filters=" + URLEncoder.encode(json("{'network':['swnew']}"), UTF_8));
     Wire engine = streams.take();
     Answer.readHead(client.in);
-    networks = List.of(own("mine", "abc"), standIn("ov"), standIn("new"));
+    networks = List.of(own("mine", "abc"), backingNetwork("ov"), backingNetwork("new"));
     String event =
         "{'Type':'network','Action':'%s','Actor':{'ID':'%s','Attributes':{'name':'%s','type':'%s'}}}\n";
     engine.send(

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.gate.network;
 
+import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.backingNetwork;
 import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.ofSwarm;
-import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.standIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.adapter.gate.TestHandlers;
@@ -31,11 +31,11 @@ class StandaloneContainersTest {
 
   @ParameterizedTest
   @CsvSource({"true, true", "true, false", "false, false"})
-  void a_standalone_container_waits_for_the_stand_in_and_asks_its_gateway_for_names(
+  void a_standalone_container_waits_for_the_backing_network_and_asks_its_gateway_for_names(
       boolean manager, boolean leader) {
     node.manager = manager;
     node.leaderAnswers = leader;
-    node.meanwhile = () -> node.onEngine.add(standIn("ov"));
+    node.meanwhile = () -> node.onEngine.add(backingNetwork("ov"));
 
     assertThat(
             create(
@@ -52,7 +52,8 @@ class StandaloneContainersTest {
   @Test
   void the_users_name_servers_follow_the_gateway_and_local_mode_needs_none() {
     node.manager = false;
-    node.onEngine.addAll(List.of(standIn("ov"), standIn("small", OverlayLabels.FORM, "local")));
+    node.onEngine.addAll(
+        List.of(backingNetwork("ov"), backingNetwork("small", OverlayLabels.MODE, "local")));
 
     assertThat(create("{'HostConfig':{'NetworkMode':'ov','Dns':['192.0.2.1']}}"))
         .contains("'Dns':['10.0.4.1','192.0.2.1']");
@@ -75,15 +76,15 @@ class StandaloneContainersTest {
   void a_network_that_is_not_attachable_is_refused(boolean manager) {
     node.manager = manager;
     node.inSwarm.add(ofSwarm("shut").withAttachable(false));
-    node.onEngine.add(standIn("shut", OverlayLabels.ATTACHABLE, ""));
+    node.onEngine.add(backingNetwork("shut", OverlayLabels.ATTACHABLE, ""));
 
     assertThat(run("shut")).startsWith("403").contains("network shut not manually attachable");
     assertThat(run("db")).as("the beginning of the stand-in's id").contains("network db not found");
   }
 
   @Test
-  void waiting_has_an_end_and_the_stand_in_of_a_removed_network_does_not_count() {
-    node.onEngine.add(standIn("ov", OverlayLabels.NETWORK, "before"));
+  void waiting_has_an_end_and_the_backing_network_of_a_removed_network_does_not_count() {
+    node.onEngine.add(backingNetwork("ov", OverlayLabels.NETWORK, "before"));
     assertThat(run("ov")).startsWith("503").contains("has not set it up");
 
     node.manager = false;

@@ -35,7 +35,7 @@ class NetworkPoolsTest {
     String json =
         "{'Name':'%s','Driver':'overlay',%s'IPAM':{'Config':[%s]}}".formatted(name, fields, pools);
     swarm.create(
-        NetworkForms.spec(
+        NetworkTranslator.spec(
             EngineJson.api().fromJson(json.replace('\'', '"'), NetworkCreateRequest.class)));
   }
 
@@ -46,7 +46,7 @@ class NetworkPoolsTest {
   }
 
   private NetworkInspect shown(String name) {
-    return NetworkForms.toApi(swarm.network(name), ApiVersion.HIGHEST);
+    return NetworkTranslator.toApi(swarm.network(name), ApiVersion.HIGHEST);
   }
 
   private List<String> addressesOfTasks(int count) {
@@ -134,7 +134,7 @@ class NetworkPoolsTest {
         "'Options':{'com.docker.network.driver.mtu':'1280'},",
         "{'Subnet':'FD00:0::/64','IPRange':'fd00::100/120','Gateway':'fd00::0103','AuxiliaryAddresses':{'a':'fd00::104'}},{'Subnet':'10.9.0.0/24'}");
     assertThat(addressesOfTasks(1)).containsExactly("10.9.0.5/24");
-    swarm.beat();
+    swarm.sendHeartbeats();
     NetworkRow row =
         swarm.agent("n1").table.networks().stream()
             .filter(one -> !one.ingress())

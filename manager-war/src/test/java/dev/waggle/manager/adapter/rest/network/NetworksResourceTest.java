@@ -37,7 +37,7 @@ class NetworksResourceTest {
 
   @Test
   void a_network_of_every_host_is_shown_as_a_real_swarm_shows_it() {
-    assertThat(EngineJson.api().toJson(NetworkForms.toApi(HOST, new ApiVersion("1.41"))))
+    assertThat(EngineJson.api().toJson(NetworkTranslator.toApi(HOST, new ApiVersion("1.41"))))
         .isEqualTo(
             "{\"Name\":\"host\",\"Id\":\""
                 + HOST.id()
@@ -100,7 +100,7 @@ class NetworksResourceTest {
     Network a = swarm.network("a");
     assertThat(
             new NetworkDetails(swarm.state(), a.id())
-                .withStatus(NetworkForms.toApi(a, ApiVersion.HIGHEST))
+                .withStatus(NetworkTranslator.toApi(a, ApiVersion.HIGHEST))
                 .extra()
                 .fields()
                 .get("Status"))
@@ -112,7 +112,7 @@ class NetworksResourceTest {
     return EngineJson.api()
         .toJson(
             new NetworkDetails(swarm.state(), network.id())
-                .addedTo(NetworkForms.toApi(network, ApiVersion.HIGHEST), verbose));
+                .addedTo(NetworkTranslator.toApi(network, ApiVersion.HIGHEST), verbose));
   }
 
   @Test
@@ -120,7 +120,10 @@ class NetworksResourceTest {
     NetworkId id = swarm.create(NetworkFixtures.attachable(overlay("a", "10.9.0.0/24")));
     ClusterState without = swarm.state();
     swarm.reports(
-        "n1", said -> said.withGuests(List.of(NetworkFixtures.standalone(1, id, "10.9.0.250"))));
+        "n1",
+        said ->
+            said.withStandaloneContainers(
+                List.of(NetworkFixtures.standalone(1, id, "10.9.0.250"))));
     Iterator<ClusterState> states = List.of(swarm.state(), swarm.state(), without).iterator();
 
     NetworksResource.awaitNoStandaloneContainers(states::next, id);

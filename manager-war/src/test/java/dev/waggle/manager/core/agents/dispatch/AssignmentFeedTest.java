@@ -8,7 +8,7 @@ import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.commands.payload.ConfigCommands;
 import dev.waggle.manager.core.commands.payload.Payloads;
 import dev.waggle.manager.core.commands.payload.SecretCommands;
-import dev.waggle.manager.core.deciders.update.SpecProof;
+import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ObjectRef;
@@ -28,7 +28,7 @@ import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.ManagerMessage.Complete;
 import dev.waggle.protocol.ManagerMessage.Incremental;
 import dev.waggle.protocol.ManagerMessage.NodesGone;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +39,7 @@ class AssignmentFeedTest {
   private static final long TERM = 4;
 
   private final World world = new World().withWorkers("w1", "w2");
-  private final AssignmentFeed feed = new AssignmentFeed(node("w1"), TERM, new SpecProof());
+  private final AssignmentFeed feed = new AssignmentFeed(node("w1"), TERM, new EarlyCheckRule());
   private final Task mine = task("t1", "w1", TaskState.ASSIGNED);
 
   private AssignmentChange change() {
@@ -93,12 +93,12 @@ class AssignmentFeedTest {
 
   /** Otherwise an agent that rejected the older epoch would never get its assignments. */
   @Test
-  void a_new_life_of_the_swarm_begins_with_a_complete_set() {
+  void a_new_epoch_of_the_swarm_begins_with_a_complete_set() {
     world.put(mine);
     feed.completeSet(world.state);
     world.run(
         RoleCommands.forceNewEpoch(
-            World.M1, 7, "m1:2377", new RaftSeat.Voter(World.M1 + ".1", "m1:2378")));
+            World.M1, 7, "m1:2377", new RaftMembership.Voter(World.M1 + ".1", "m1:2378")));
     AssignmentSet set = ((Complete) feed.next(world.state).orElseThrow()).set();
     assertThat(set.fence().epoch()).isEqualTo(7);
     assertThat(set.sequence()).isEqualTo(2);
@@ -202,7 +202,7 @@ class AssignmentFeedTest {
         use(used, config),
         stored.withStatus(TaskStatus.of(stored.createdAt(), TaskState.FAILED, "x")));
     AssignmentSet later =
-        new AssignmentFeed(node("w1"), TERM, new SpecProof()).completeSet(world.state).set();
+        new AssignmentFeed(node("w1"), TERM, new EarlyCheckRule()).completeSet(world.state).set();
     assertThat(later.tasks()).hasSize(1);
     assertThat(later.secrets()).isEmpty();
     assertThat(later.configs()).isEmpty();
@@ -260,7 +260,7 @@ class AssignmentFeedTest {
 
     assertThat(change().removedSecrets()).containsExactly(used);
     assertThat(
-            new AssignmentFeed(node("w1"), TERM, new SpecProof())
+            new AssignmentFeed(node("w1"), TERM, new EarlyCheckRule())
                 .completeSet(world.state)
                 .set()
                 .secrets())

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
-import dev.waggle.manager.core.deciders.update.SpecProof;
+import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.TokenRotation;
 import dev.waggle.model.object.Task;
@@ -36,7 +36,7 @@ class DefaultLogDriverTest {
 
     assertThat(
             AssignmentPlanner.completeSet(
-                    swarm.state(), Clusters.nodeId("n2"), 1, 1, new SpecProof())
+                    swarm.state(), Clusters.nodeId("n2"), 1, 1, new EarlyCheckRule())
                 .tasks())
         .map(told -> told.task().spec().orElseThrow().logDriver().flatMap(Driver::name).orElse(""))
         .containsExactly(driver);

@@ -13,7 +13,7 @@ import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.FrozenText;
@@ -42,7 +42,7 @@ import dev.waggle.protocol.AgentMessage.Hello;
 import dev.waggle.protocol.AgentMessage.Statuses;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerMessage;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.SessionId;
 import dev.waggle.protocol.TaskStatusUpdate;
@@ -81,14 +81,14 @@ class DispatcherTest {
   }
 
   @Test
-  void such_a_session_concerns_the_deciders_only_if_the_last_table_of_its_node_is_sealed() {
+  void such_a_session_concerns_the_deciders_only_if_its_node_is_suspended() {
     world.open(node("w1"));
     assertThat(draftOfASession().hasDirtyObjects()).isFalse();
     Node known = world.stored("w1");
-    Impairment sealed =
+    Impairment suspended =
         Impairment.NONE.withLastTable(Optional.of(new Impairment.LastTable(1, 0, true, Map.of())));
     Draft away = new Draft(world.state);
-    away.put(known.withBookkeeping(known.bookkeeping().withImpairment(Optional.of(sealed))));
+    away.put(known.withBookkeeping(known.bookkeeping().withImpairment(Optional.of(suspended))));
     world.commit(away);
 
     assertThat(draftOfASession().hasDirtyObjects()).isTrue();
@@ -158,7 +158,7 @@ class DispatcherTest {
   }
 
   @Test
-  void a_process_that_is_silent_for_three_beats_does_not_keep_another_out() {
+  void a_process_that_is_silent_for_three_heartbeats_does_not_keep_another_out() {
     world.open(node("w1"));
     world.pass(3_250);
 
@@ -170,8 +170,8 @@ class DispatcherTest {
     SessionId first = world.open(node("w1"));
     SessionId second = world.open(node("w1"));
 
-    assertThat(world.beat(node("w1"), first)).isEqualTo(HeartbeatResult.NO_SESSION);
-    assertThat(world.beat(node("w1"), second)).isEqualTo(HeartbeatResult.ACCEPTED);
+    assertThat(world.sendHeartbeat(node("w1"), first)).isEqualTo(HeartbeatResult.NO_SESSION);
+    assertThat(world.sendHeartbeat(node("w1"), second)).isEqualTo(HeartbeatResult.ACCEPTED);
   }
 
   @Test
@@ -199,14 +199,14 @@ class DispatcherTest {
   void an_agent_that_still_reads_its_first_message_is_waited_for() {
     SessionId session = world.open(node("w1"));
     Heartbeat reading = new Heartbeat(0, Optional.empty(), Optional.empty(), List.of());
-    for (int beat = 0; beat < 10; beat++) {
+    for (int heartbeat = 0; heartbeat < 10; heartbeat++) {
       assertThat(world.dispatcher.heartbeat(node("w1"), session, reading, 1, world.now))
           .isEqualTo(HeartbeatResult.ACCEPTED);
     }
   }
 
   @Test
-  void an_agent_that_is_behind_for_three_beats_must_start_again() {
+  void an_agent_that_is_behind_for_three_heartbeats_must_start_again() {
     SessionId session = world.open(node("w1"));
     Heartbeat behind = new Heartbeat(1, Optional.empty(), Optional.empty(), List.of());
 
@@ -216,7 +216,7 @@ class DispatcherTest {
         .isEqualTo(HeartbeatResult.ACCEPTED);
     assertThat(world.dispatcher.heartbeat(node("w1"), session, behind, 2, world.now))
         .isEqualTo(HeartbeatResult.TOO_FAR_BEHIND);
-    assertThat(world.beat(node("w1"), session)).isEqualTo(HeartbeatResult.NO_SESSION);
+    assertThat(world.sendHeartbeat(node("w1"), session)).isEqualTo(HeartbeatResult.NO_SESSION);
   }
 
   @Test
@@ -224,14 +224,14 @@ class DispatcherTest {
     SessionId session = world.open(node("w1"));
 
     for (long taken : List.of(0L, 0L, 0L, 0L, 1L, 2L, 2L, 3L, 4L, 5L)) {
-      Heartbeat beat = new Heartbeat(taken, Optional.empty(), Optional.empty(), List.of());
-      assertThat(world.dispatcher.heartbeat(node("w1"), session, beat, taken + 2, world.now))
+      Heartbeat heartbeat = new Heartbeat(taken, Optional.empty(), Optional.empty(), List.of());
+      assertThat(world.dispatcher.heartbeat(node("w1"), session, heartbeat, taken + 2, world.now))
           .isEqualTo(HeartbeatResult.ACCEPTED);
     }
   }
 
   @Test
-  void the_extra_beats_of_an_agent_that_applies_tables_count_as_one() {
+  void the_extra_heartbeats_of_an_agent_that_applies_tables_count_as_one() {
     SessionId session = world.open(node("w1"));
     Heartbeat behind =
         new Heartbeat(
@@ -261,7 +261,7 @@ class DispatcherTest {
         world.now);
 
     assertThat(world.dispatcher.takesTasks(node("w1"))).isFalse();
-    ShownStatus shown = world.dispatcher.liveStatuses(world.state).get(node("w1"));
+    LiveStatus shown = world.dispatcher.liveStatuses(world.state).get(node("w1"));
     assertThat(shown.state()).isEqualTo(NodeState.UNKNOWN);
     assertThat(shown.message()).contains("/2/9/77");
   }
@@ -270,16 +270,16 @@ class DispatcherTest {
   void a_node_whose_engine_has_containers_of_one_that_is_down_is_shown_with_that_one() {
     SessionId session = world.ready("w1");
     world.ready("w2");
-    Heartbeat beat =
+    Heartbeat heartbeat =
         new Heartbeat(1, Optional.empty(), Optional.empty(), List.of(node("stranger"), node("w2")));
-    world.dispatcher.heartbeat(node("w1"), session, beat, 1, world.now);
+    world.dispatcher.heartbeat(node("w1"), session, heartbeat, 1, world.now);
     assertThat(world.dispatcher.liveStatuses(world.state)).as("both live").isEmpty();
 
     while (world.stateOf("w2") != NodeState.DOWN) {
-      world.dispatcher.heartbeat(node("w1"), session, beat, 1, world.now);
+      world.dispatcher.heartbeat(node("w1"), session, heartbeat, 1, world.now);
       world.pass(250);
     }
-    ShownStatus shown = world.dispatcher.liveStatuses(world.state).get(node("w1"));
+    LiveStatus shown = world.dispatcher.liveStatuses(world.state).get(node("w1"));
     assertThat(shown.state()).isEqualTo(NodeState.READY);
     assertThat(shown.message()).contains(node("w2").value()).doesNotContain("stranger");
   }
@@ -287,13 +287,13 @@ class DispatcherTest {
   @Test
   void what_an_agent_has_to_say_is_shown_and_keeps_no_task_away() {
     SessionId session = world.ready("w1");
-    Heartbeat beat =
+    Heartbeat heartbeat =
         new Heartbeat(
             1, Optional.empty(), Optional.empty(), List.of(), Optional.of("it has failed once"));
-    world.dispatcher.heartbeat(node("w1"), session, beat, 1, world.now);
+    world.dispatcher.heartbeat(node("w1"), session, heartbeat, 1, world.now);
     assertThat(world.dispatcher.liveStatuses(world.state))
         .containsExactly(
-            Map.entry(node("w1"), new ShownStatus(NodeState.READY, "it has failed once")));
+            Map.entry(node("w1"), new LiveStatus(NodeState.READY, "it has failed once")));
     assertThat(world.dispatcher.takesTasks(node("w1"))).isTrue();
   }
 
@@ -301,11 +301,11 @@ class DispatcherTest {
   void what_an_agent_has_to_say_is_cut_to_what_there_is_room_for() {
     SessionId session = world.ready("w1");
     Optional<String> much = Optional.of("x".repeat(200_000));
-    for (Heartbeat beat :
+    for (Heartbeat heartbeat :
         List.of(
             new Heartbeat(1, Optional.empty(), much, List.of()),
             new Heartbeat(1, Optional.empty(), Optional.empty(), List.of(), much))) {
-      world.dispatcher.heartbeat(node("w1"), session, beat, 1, world.now);
+      world.dispatcher.heartbeat(node("w1"), session, heartbeat, 1, world.now);
       assertThat(world.dispatcher.liveStatuses(world.state).get(node("w1")).message())
           .hasSize(ReportLimits.MAX_TEXT);
     }
@@ -316,7 +316,7 @@ class DispatcherTest {
     SessionId session = world.open(node("w1"));
     Fence newer = new Fence(new ClusterId(World.id("cluster")), 2, 9, 77);
     Heartbeat refuses = new Heartbeat(0, Optional.of(newer), Optional.empty(), List.of());
-    for (int beat = 0; beat < 5; beat++) {
+    for (int heartbeat = 0; heartbeat < 5; heartbeat++) {
       assertThat(world.dispatcher.heartbeat(node("w1"), session, refuses, 1, world.now))
           .isEqualTo(HeartbeatResult.ACCEPTED);
     }
@@ -395,7 +395,7 @@ class DispatcherTest {
     assertThat(world.dispatcher.liveStatuses(world.state)).isEmpty();
 
     world.pass(500);
-    ShownStatus shown = world.dispatcher.liveStatuses(world.state).get(node("w1"));
+    LiveStatus shown = world.dispatcher.liveStatuses(world.state).get(node("w1"));
     assertThat(shown.state()).isEqualTo(NodeState.UNKNOWN);
     assertThat(shown.message()).contains("leadership change");
     assertThat(world.state.appliedIndex()).isEqualTo(index);
@@ -458,8 +458,8 @@ class DispatcherTest {
         TaskStatus.of(World.WALL, TaskState.REJECTED, FrozenText.EVICTED.text())
             .withErr("constraints");
     Task evicted =
-        TaskStamps.desired(
-            TaskStamps.observed(task, rejected, world.context()),
+        TaskTransitions.desired(
+            TaskTransitions.observed(task, rejected, world.context()),
             TaskState.SHUTDOWN,
             world.context());
     world.put(evicted);
@@ -586,7 +586,7 @@ class DispatcherTest {
     world
         .run(
             RoleCommands.forceNewEpoch(
-                World.M1, 2, "m1:1", new RaftSeat.Voter(World.M1 + ".1", "m1:2")))
+                World.M1, 2, "m1:1", new RaftMembership.Voter(World.M1 + ".1", "m1:2")))
         .orThrow();
     ManagerMessage.SessionStarted started =
         (ManagerMessage.SessionStarted)
@@ -598,11 +598,11 @@ class DispatcherTest {
 
   /** The managers of the node's epoch may be alive. It must not go Down while it waits for them. */
   @Test
-  void a_node_that_follows_an_earlier_life_gets_no_session_and_is_not_down() {
+  void a_node_that_follows_an_earlier_epoch_gets_no_session_and_is_not_down() {
     world.open(node("w1"));
     world.run(
         RoleCommands.forceNewEpoch(
-            World.M1, 2, "m1:1", new RaftSeat.Voter(World.M1 + ".1", "m1:2")));
+            World.M1, 2, "m1:1", new RaftMembership.Voter(World.M1 + ".1", "m1:2")));
     world.dispatcher.newTerm(world.state, world.now);
     Hello hello = hello(node("w1"), "p1");
 

@@ -27,7 +27,7 @@ class ExpiredLeaderTest {
     expiredFor(700_000, true);
     assertThat(world.stateOf("w1")).isEqualTo(NodeState.READY);
     assertThat(world.dispatcher.liveStatuses(world.state).values())
-        .extracting(ShownStatus::message)
+        .extracting(LiveStatus::message)
         .anyMatch(text -> text.contains("external CA"));
 
     world.passWithProbes(295_000, true, "m1");

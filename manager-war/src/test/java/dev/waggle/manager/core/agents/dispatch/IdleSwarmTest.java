@@ -42,7 +42,7 @@ class IdleSwarmTest {
             () -> {
               for (int i = 0; i < 3; i++) {
                 swarm.passQuietly(333);
-                swarm.beat(ONE);
+                swarm.sendHeartbeat(ONE);
               }
             });
 
@@ -51,9 +51,9 @@ class IdleSwarmTest {
 
   @Test
   void nodes_are_shown_anew_only_when_one_says_something_new() {
-    Object shown = swarm.shown();
+    Object shown = swarm.liveStatuses();
     swarm.passWithPings(3);
-    assertThat(swarm.shown()).isSameAs(shown);
+    assertThat(swarm.liveStatuses()).isSameAs(shown);
 
     swarm.agent(ONE).remark = Optional.of("its disk is nearly full");
     swarm.passWithPings(2);

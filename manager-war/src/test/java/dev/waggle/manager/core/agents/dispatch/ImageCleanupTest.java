@@ -226,12 +226,12 @@ class ImageCleanupTest {
 
   @Test
   void a_full_disk_is_a_warning_that_says_what_to_do() {
-    Map<NodeId, ShownStatus> shown =
+    Map<NodeId, LiveStatus> shown =
         Map.of(
             W1,
-            new ShownStatus(NodeState.READY, "other; " + FrozenText.DISK_PRESSURE.text()),
+            new LiveStatus(NodeState.READY, "other; " + FrozenText.DISK_PRESSURE.text()),
             World.M1,
-            new ShownStatus(NodeState.READY, "other"));
+            new LiveStatus(NodeState.READY, "other"));
     assertThat(ImageCleanup.warnings(world.state, shown))
         .singleElement()
         .asString()

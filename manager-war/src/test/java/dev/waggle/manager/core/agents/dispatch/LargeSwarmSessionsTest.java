@@ -28,17 +28,17 @@ class LargeSwarmSessionsTest {
   private SessionId known() {
     SessionId opened = world.ready("late");
     world.passWithProbes(1_000, true, "m1");
-    world.beat(node("late"), opened);
+    world.sendHeartbeat(node("late"), opened);
     return opened;
   }
 
   @Test
   void a_node_whose_machine_answers_keeps_its_session_for_two_periods() {
     world.passWithProbes(9_000, true, "m1");
-    assertThat(world.beat(node("late"), session)).isEqualTo(HeartbeatResult.ACCEPTED);
+    assertThat(world.sendHeartbeat(node("late"), session)).isEqualTo(HeartbeatResult.ACCEPTED);
 
     world.passWithProbes(10_250, true, "m1");
-    assertThat(world.beat(node("late"), session)).isEqualTo(HeartbeatResult.NO_SESSION);
+    assertThat(world.sendHeartbeat(node("late"), session)).isEqualTo(HeartbeatResult.NO_SESSION);
   }
 
   @Test
@@ -87,7 +87,7 @@ class LargeSwarmSessionsTest {
 
     int seconds = 0;
     for (; world.stateOf("late") != NodeState.DOWN; seconds++) {
-      back.forEach(world::beat);
+      back.forEach(world::sendHeartbeat);
       world.passWithProbes(1_000, true, "m1");
     }
 

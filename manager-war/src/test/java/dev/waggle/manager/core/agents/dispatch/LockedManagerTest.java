@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.protocol.AgentMessage.Statuses;
-import dev.waggle.protocol.Farewell;
 import dev.waggle.protocol.SessionId;
+import dev.waggle.protocol.StopNotice;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class LockedManagerTest {
         world.dispatcher.report(
             node("m2"),
             session,
-            new Statuses(false, List.of(), Optional.of(Farewell.STOPPING)),
+            new Statuses(false, List.of(), Optional.of(StopNotice.STOPPING)),
             () -> {}));
     locked(7_200, "boot-1");
     world.dispatcher.newTerm(world.state, world.now);

@@ -9,8 +9,8 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.AgentMessage.Statuses;
-import dev.waggle.protocol.Farewell;
 import dev.waggle.protocol.SessionId;
+import dev.waggle.protocol.StopNotice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,13 +24,13 @@ class NodeLivenessTest {
     while (world.now < end) {
       world.pass(500);
       for (int i = 0; i < names.length; i++) {
-        world.beat(node(names[i]), sessions.get(i));
+        world.sendHeartbeat(node(names[i]), sessions.get(i));
       }
     }
   }
 
   @Test
-  void a_node_that_beats_stays_ready_and_nothing_is_written_for_it() {
+  void a_node_that_sends_heartbeats_stays_ready_and_nothing_is_written_for_it() {
     SessionId session = world.ready("w1");
     long index = world.state.appliedIndex();
     beating(60_000, List.of(session), "w1");
@@ -89,7 +89,7 @@ class NodeLivenessTest {
         .contains("the machine is reachable");
   }
 
-  private void farewell(String name, SessionId session, Farewell why) {
+  private void stopNotice(String name, SessionId session, StopNotice why) {
     world.run(
         world.dispatcher.report(
             node(name), session, new Statuses(false, List.of(), Optional.of(why)), () -> {}));
@@ -97,7 +97,7 @@ class NodeLivenessTest {
 
   @Test
   void a_node_that_was_stopped_is_waited_for_ten_times_as_long_whoever_leads() {
-    farewell("w1", world.ready("w1"), Farewell.STOPPING);
+    stopNotice("w1", world.ready("w1"), StopNotice.STOPPING);
     assertThat(world.stateOf("w1")).isEqualTo(NodeState.DISCONNECTED);
     world.passWithProbes(200_000, true, "m1");
     world.dispatcher.newTerm(world.state, world.now);
@@ -113,7 +113,7 @@ class NodeLivenessTest {
   /** The node may have restarted long ago, but had no leader to connect to. */
   @Test
   void a_node_that_was_stopped_before_the_managers_were_away_has_time_to_find_the_new_leader() {
-    farewell("w1", world.ready("w1"), Farewell.STOPPING);
+    stopNotice("w1", world.ready("w1"), StopNotice.STOPPING);
     world.now += 400_000;
     world.dispatcher.newTerm(world.state, world.now);
     world.passWithProbes(29_500, true, "m1");
@@ -129,14 +129,14 @@ class NodeLivenessTest {
     SessionId session = world.ready("w1");
     Task pulling = World.task("pulling", "w1", TaskState.PREPARING);
     world.put(pulling);
-    farewell("w1", session, Farewell.STOPPING);
+    stopNotice("w1", session, StopNotice.STOPPING);
 
     assertThat(world.stored(pulling).state()).isEqualTo(TaskState.PREPARING);
   }
 
   @Test
   void a_node_that_was_stopped_is_ready_when_it_is_back_and_has_its_usual_grace_again() {
-    farewell("w1", world.ready("w1"), Farewell.STOPPING);
+    stopNotice("w1", world.ready("w1"), StopNotice.STOPPING);
     world.passWithProbes(60_000, true, "m1");
     world.ready("w1");
     assertThat(world.stateOf("w1")).isEqualTo(NodeState.READY);
@@ -147,14 +147,14 @@ class NodeLivenessTest {
 
   @Test
   void a_machine_that_is_switched_off_in_good_order_is_down_as_quickly_as_any() {
-    farewell("w1", world.ready("w1"), Farewell.STOPPING);
+    stopNotice("w1", world.ready("w1"), StopNotice.STOPPING);
     world.passWithProbes(8_000, false, "m1");
     assertThat(world.stateOf("w1")).isEqualTo(NodeState.DOWN);
   }
 
   @Test
   void a_node_that_leaves_is_down_at_once() {
-    farewell("w1", world.ready("w1"), Farewell.LEAVING);
+    stopNotice("w1", world.ready("w1"), StopNotice.LEAVING);
     assertThat(world.stateOf("w1")).isEqualTo(NodeState.DOWN);
     assertThat(world.stored("w1").bookkeeping().downSinceMillis()).hasValue(world.now);
   }
@@ -232,9 +232,9 @@ class NodeLivenessTest {
     world.silent("w1", "m1");
     assertThat(world.dispatcher.liveStatuses(world.state)).as("one may be lost").isEmpty();
 
-    world.beat(node("w1"), session);
+    world.sendHeartbeat(node("w1"), session);
     world.silent("w1", "m1");
-    ShownStatus shown = world.dispatcher.liveStatuses(world.state).get(node("w1"));
+    LiveStatus shown = world.dispatcher.liveStatuses(world.state).get(node("w1"));
     assertThat(shown).isNotNull();
     assertThat(shown.state()).isEqualTo(NodeState.READY);
     assertThat(shown.message())

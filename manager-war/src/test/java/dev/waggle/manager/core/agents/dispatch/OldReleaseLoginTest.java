@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
-import dev.waggle.manager.core.deciders.update.SpecProof;
+import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -30,7 +30,7 @@ class OldReleaseLoginTest {
                 service.bookkeeping().withSpecVersion(99).withRegistryAuth(Optional.of("fresh"))));
     assertThat(
             AssignmentPlanner.completeSet(
-                    draft.state(), Clusters.nodeId("n1"), 1, 1, new SpecProof())
+                    draft.state(), Clusters.nodeId("n1"), 1, 1, new EarlyCheckRule())
                 .tasks())
         .flatMap(AssignedTask::logins)
         .containsExactly(logins.split(" "));

@@ -13,7 +13,7 @@ import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.commands.payload.Payloads;
 import dev.waggle.manager.core.commands.payload.SecretCommands;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
-import dev.waggle.manager.core.deciders.update.SpecProof;
+import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.manager.core.reading.policy.PolicyWarnings;
 import dev.waggle.manager.core.state.ClusterState;
@@ -73,7 +73,7 @@ class RegistrySecretsTest {
     assertThat(runner.state().services().values())
         .containsExactlyElementsOf(before.services().values());
     List<AssignedTask> sent =
-        AssignmentPlanner.diff(before, runner.state(), nodeId("n1"), 1, 2, new SpecProof())
+        AssignmentPlanner.diff(before, runner.state(), nodeId("n1"), 1, 2, new EarlyCheckRule())
             .map(AssignmentChange::tasks)
             .orElse(List.of());
     assertThat(sent).allMatch(one -> one.task().slot() == 1);
@@ -99,7 +99,7 @@ class RegistrySecretsTest {
   void the_login_of_the_service_follows_that_of_the_secret() {
     runner.done(SecretCommands.create(login("all", "r.test", "me:pw")));
     assertThat(
-            AssignmentPlanner.completeSet(runner.state(), nodeId("n1"), 1, 1, new SpecProof())
+            AssignmentPlanner.completeSet(runner.state(), nodeId("n1"), 1, 1, new EarlyCheckRule())
                 .tasks())
         .filteredOn(one -> one.task().slot() == 1)
         .singleElement()

@@ -82,11 +82,11 @@ class ReportedTextsTest {
         .doesNotContainPattern(CONTROL)
         .doesNotContain("\\");
     assertThat(world.stored("w1").hostname()).matches("a.b");
-    for (Heartbeat beat :
+    for (Heartbeat heartbeat :
         List.of(
             new Heartbeat(1, Optional.empty(), some, List.of()),
             new Heartbeat(1, Optional.empty(), Optional.empty(), List.of(), some))) {
-      world.dispatcher.heartbeat(node("w1"), session, beat, 1, world.now);
+      world.dispatcher.heartbeat(node("w1"), session, heartbeat, 1, world.now);
       assertThat(world.dispatcher.liveStatuses(world.state).get(node("w1")).message())
           .doesNotContainPattern(CONTROL)
           .containsPattern("a.b");

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.protocol.AgentMessage.Statuses;
-import dev.waggle.protocol.Farewell;
 import dev.waggle.protocol.SessionId;
+import dev.waggle.protocol.StopNotice;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -75,7 +75,7 @@ class StartingNodeTest {
         world.dispatcher.report(
             node("m2"),
             session,
-            new Statuses(false, List.of(), Optional.of(Farewell.STOPPING)),
+            new Statuses(false, List.of(), Optional.of(StopNotice.STOPPING)),
             () -> {}));
     silent(290);
 

@@ -149,7 +149,7 @@ final class World {
     return session;
   }
 
-  HeartbeatResult beat(NodeId node, SessionId session) {
+  HeartbeatResult sendHeartbeat(NodeId node, SessionId session) {
     return dispatcher.heartbeat(
         node, session, new Heartbeat(1, Optional.empty(), Optional.empty(), List.of()), 1, now);
   }

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.agents.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogFrame;
 import dev.waggle.protocol.logs.LogSelection;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -14,16 +14,16 @@ class LogDetailsTest {
     LogSelection selection = new LogSelection(true, true, false, 0, LogSelection.ALL);
     LogQuery order =
         new LogQuery(Clusters.serviceId("web"), Optional.empty(), selection, false, true, true, 1);
-    LogPiece piece =
-        new LogPiece(
-            LogPiece.Kind.STDOUT,
+    LogFrame logFrame =
+        new LogFrame(
+            LogFrame.Kind.STDOUT,
             Clusters.taskId("t"),
             0,
             0,
             "PASSWORD=hunter2",
             StandardCharsets.UTF_8.encode("hello"));
     return StandardCharsets.UTF_8
-        .decode(new LogFormatter(order, idsOnly).line("n1", piece))
+        .decode(new LogFormatter(order, idsOnly).line("n1", logFrame))
         .toString();
   }
 

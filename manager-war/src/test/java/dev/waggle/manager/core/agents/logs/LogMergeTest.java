@@ -15,8 +15,8 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Snapshot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.task.TaskState;
-import dev.waggle.protocol.logs.LogPiece;
-import dev.waggle.protocol.logs.LogPiece.Kind;
+import dev.waggle.protocol.logs.LogFrame;
+import dev.waggle.protocol.logs.LogFrame.Kind;
 import dev.waggle.protocol.logs.LogQuestion;
 import dev.waggle.protocol.logs.LogSelection;
 import java.nio.ByteBuffer;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LogMergeTest implements Calls, LogMerge.Output {
   private static final LogSelection ONCE = new LogSelection(true, true, false, 0, 5);
   private static final LogSelection FOLLOW = new LogSelection(true, true, true, 0, 5);
-  private static final String FULL = "x".repeat(LogPiece.TEXT_BYTES);
+  private static final String FULL = "x".repeat(LogFrame.TEXT_BYTES);
 
   private final Map<NodeId, Played> called = new HashMap<>();
   private final Set<NodeId> absent = new HashSet<>();
@@ -49,9 +49,9 @@ class LogMergeTest implements Calls, LogMerge.Output {
   @Test
   void lines_of_all_nodes_are_frames_and_the_last_end_completes_the_answer() {
     turn(0);
-    says("n1", line("a", "one\n", 0), LogPiece.end(taskId("a"), ""));
+    says("n1", line("a", "one\n", 0), LogFrame.end(taskId("a"), ""));
     assertThat(turn(1)).isFalse();
-    says("n2", piece(Kind.STDERR, "b", "\0\377\n", 0), LogPiece.end(taskId("b"), "no\nengine"));
+    says("n2", logFrame(Kind.STDERR, "b", "\0\377\n", 0), LogFrame.end(taskId("b"), "no\nengine"));
     assertThat(turn(2)).isTrue();
     assertThat(frames())
         .containsExactly("1 one\n", "2 \0\377\n", "2 warning: incomplete logs: no engine\n");
@@ -69,13 +69,13 @@ class LogMergeTest implements Calls, LogMerge.Output {
             task("web", 4).named("d").on("n1"));
     turn(0);
     says(
-        "n1", at(2, "a"), at(5, "d"), LogPiece.end(taskId("a"), ""), LogPiece.end(taskId("d"), ""));
+        "n1", at(2, "a"), at(5, "d"), LogFrame.end(taskId("a"), ""), LogFrame.end(taskId("d"), ""));
     says("n2", at(1, "b"), at(3, "b"));
     turn(1);
     assertThat(written.position()).isZero();
     assertThat(to("n2").reading).as("no more than its next line is read").isFalse();
     assertThat(turn(NodeLogs.READ_TIMEOUT_MILLIS)).isFalse();
-    says("n2", at(4, "b"), LogPiece.end(taskId("b"), ""));
+    says("n2", at(4, "b"), LogFrame.end(taskId("b"), ""));
     assertThat(turn(60_000)).isTrue();
 
     assertThat(frames())
@@ -105,7 +105,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
     merge = merge(FOLLOW, true, true);
     turn(0);
     String details = "z=a+b,com.docker.swarm.task.id=x,co%6D.docker.swarm.task.id=x,a b=c,A=1";
-    says("n1", new LogPiece(Kind.STDOUT, taskId("a"), 70, 0, details, ISO_8859_1.encode("hi\r\n")));
+    says("n1", new LogFrame(Kind.STDOUT, taskId("a"), 70, 0, details, ISO_8859_1.encode("hi\r\n")));
     turn(1);
     assertThat(ISO_8859_1.decode(written.flip()).toString())
         .isEqualTo(
@@ -118,7 +118,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
   void a_node_that_is_down_and_a_task_without_node_cost_a_warning_and_no_time() {
     state = swarm(1, node("n2").down(), task("web", 3).observed(TaskState.PENDING));
     turn(0);
-    says("n1", LogPiece.end(taskId("a"), ""));
+    says("n1", LogFrame.end(taskId("a"), ""));
     assertThat(turn(0)).isTrue();
     assertThat(frames())
         .containsExactly(
@@ -148,7 +148,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
     says("n1", line("a", FULL, 2));
     says("n2", at(8, "b"));
     turn(1);
-    says("n1", piece(Kind.MORE, "a", "y\n", 0), LogPiece.end(taskId("a"), ""));
+    says("n1", logFrame(Kind.MORE, "a", "y\n", 0), LogFrame.end(taskId("a"), ""));
     turn(2);
     turn(3);
     assertThat(frames()).containsExactly("1 " + FULL + "y\n", "1 8");
@@ -158,7 +158,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
   void the_client_reads_on_when_a_node_falls_silent_within_a_line() {
     turn(0);
     says("n1", line("a", FULL, 3));
-    says("n2", at(8, "b"), LogPiece.end(taskId("b"), ""));
+    says("n2", at(8, "b"), LogFrame.end(taskId("b"), ""));
     turn(1);
     turn(1 + NodeLogs.READ_TIMEOUT_MILLIS);
     assertThat(frames())
@@ -170,7 +170,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
   void a_node_cannot_speak_for_the_task_of_another() {
     turn(0);
     says("n1", line("b", "forged\n", 0));
-    says("n2", LogPiece.end(taskId("b"), ""));
+    says("n2", LogFrame.end(taskId("b"), ""));
     turn(1);
     assertThat(frames()).singleElement().asString().contains("node n1 sent unreadable data");
     assertThat(to("n1").hungUp).isTrue();
@@ -180,7 +180,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
   void a_node_that_comes_back_goes_on_behind_its_last_line_after_one_warning() {
     merge = merge(FOLLOW, false, false);
     turn(0);
-    says("n2", LogPiece.end(taskId("b"), ""));
+    says("n2", LogFrame.end(taskId("b"), ""));
     says("n1", line("a", "one\n", 0));
     to("n1").hearer.onClosed();
     absent.add(nodeId("n1"));
@@ -197,12 +197,12 @@ class LogMergeTest implements Calls, LogMerge.Output {
   void a_task_that_could_not_be_read_is_followed_again_after_one_warning() {
     merge = merge(FOLLOW, false, false);
     turn(0);
-    says("n2", LogPiece.end(taskId("b"), ""));
-    says("n1", line("a", "one\n", 0), LogPiece.end(taskId("a"), "no engine"));
+    says("n2", LogFrame.end(taskId("b"), ""));
+    says("n1", line("a", "one\n", 0), LogFrame.end(taskId("a"), "no engine"));
     turn(1);
     assertThat(to("n1").asked).hasSize(1);
     turn(2_000);
-    says("n1", LogPiece.end(taskId("a"), "no engine"));
+    says("n1", LogFrame.end(taskId("a"), "no engine"));
     turn(2_001);
     turn(5_000);
     says("n1", line("a", "two\n", 0));
@@ -218,8 +218,8 @@ class LogMergeTest implements Calls, LogMerge.Output {
   void a_task_that_cannot_be_read_does_not_keep_the_follower_of_a_removed_service() {
     merge = merge(FOLLOW, false, false);
     turn(0);
-    says("n2", LogPiece.end(taskId("b"), ""));
-    says("n1", LogPiece.end(taskId("a"), "no reading"));
+    says("n2", LogFrame.end(taskId("b"), ""));
+    says("n1", LogFrame.end(taskId("a"), "no reading"));
     assertThat(turn(1)).isFalse();
     state =
         ClusterState.of(
@@ -287,25 +287,25 @@ class LogMergeTest implements Calls, LogMerge.Output {
     return merge.pump(state, millis);
   }
 
-  private static LogPiece line(String task, String text, int rest) {
-    return piece(Kind.STDOUT, task, text, rest);
+  private static LogFrame line(String task, String text, int rest) {
+    return logFrame(Kind.STDOUT, task, text, rest);
   }
 
-  private static LogPiece at(long nanos, String task) {
-    return new LogPiece(Kind.STDOUT, taskId(task), nanos, 0, "", ISO_8859_1.encode("" + nanos));
+  private static LogFrame at(long nanos, String task) {
+    return new LogFrame(Kind.STDOUT, taskId(task), nanos, 0, "", ISO_8859_1.encode("" + nanos));
   }
 
-  private static LogPiece piece(Kind kind, String task, String text, int rest) {
-    return new LogPiece(kind, taskId(task), 7, rest, "", ISO_8859_1.encode(text));
+  private static LogFrame logFrame(Kind kind, String task, String text, int rest) {
+    return new LogFrame(kind, taskId(task), 7, rest, "", ISO_8859_1.encode(text));
   }
 
   private Played to(String node) {
     return Objects.requireNonNull(called.get(nodeId(node)));
   }
 
-  private void says(String node, LogPiece... pieces) {
+  private void says(String node, LogFrame... logFrames) {
     to(node).reading = false;
-    List.of(pieces).forEach(piece -> to(node).hearer.onData(piece.encoded()));
+    List.of(logFrames).forEach(logFrame -> to(node).hearer.onData(logFrame.encoded()));
   }
 
   private List<String> frames() {

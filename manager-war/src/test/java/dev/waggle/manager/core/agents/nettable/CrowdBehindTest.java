@@ -26,32 +26,32 @@ class CrowdBehindTest {
   }
 
   @Test
-  void a_tenth_is_sealed_as_in_a_small_swarm() {
+  void a_tenth_is_suspended_as_in_a_small_swarm() {
     fallBehind(7);
     swarm.pass(20);
 
-    assertThat(sealed()).isEqualTo(7);
+    assertThat(suspended()).isEqualTo(7);
   }
 
   @Test
-  void more_are_sealed_after_five_minutes() {
+  void more_are_suspended_after_five_minutes() {
     fallBehind(8);
     swarm.pass(290);
-    assertThat(sealed()).isZero();
+    assertThat(suspended()).isZero();
 
     swarm.pass(20);
-    assertThat(sealed()).isEqualTo(8);
+    assertThat(suspended()).isEqualTo(8);
   }
 
   @Test
-  void they_are_sealed_as_soon_as_something_is_freed_that_their_tables_have() {
+  void they_are_suspended_as_soon_as_something_is_freed_that_their_tables_have() {
     fallBehind(8);
     swarm.pass(100);
 
     swarm.done(ServiceCommands.remove("web"));
     swarm.pass(1);
 
-    assertThat(sealed()).isEqualTo(8);
+    assertThat(suspended()).isEqualTo(8);
   }
 
   /** Makes the given number of db's nodes miss the table update for a new service. */
@@ -63,7 +63,7 @@ class CrowdBehindTest {
     swarm.create(on("web", 0, "app"));
   }
 
-  private long sealed() {
-    return swarm.state().nodes().stream().filter(Impairments::isSealed).count();
+  private long suspended() {
+    return swarm.state().nodes().stream().filter(Impairments::isSuspended).count();
   }
 }

@@ -63,7 +63,7 @@ class ImpairmentsTest {
   private List<String> fill() {
     swarm.done(swarm.updateTo(away(on("db", 8, "app"))));
     swarm.work();
-    swarm.beat();
+    swarm.sendHeartbeats();
     return addresses("db");
   }
 
@@ -78,10 +78,10 @@ class ImpairmentsTest {
   }
 
   @Test
-  void a_crashed_engine_is_doubted_at_once_and_down_after_grace_whoever_leads() {
+  void a_crashed_engine_is_suspect_at_once_and_down_after_grace_whoever_leads() {
     n3.faults = CRASHED;
-    swarm.beat();
-    assertThat(row().doubted()).isTrue();
+    swarm.sendHeartbeats();
+    assertThat(row().suspect()).isTrue();
     swarm.pass(29);
     assertThat(status().state()).isEqualTo(NodeState.READY);
     swarm.pass(1);
@@ -96,65 +96,66 @@ class ImpairmentsTest {
     n3.faults = NodeFaults.NONE;
     swarm.pass(1);
     assertThat(status().state()).isEqualTo(NodeState.READY);
-    assertThat(row().doubted()).isFalse();
+    assertThat(row().suspect()).isFalse();
   }
 
   @Test
   void containers_that_may_run_on_are_kept_ten_times_as_long() {
     n3.faults = MAY_RUN_ON;
     swarm.pass(299);
-    assertThat(row().doubted()).isTrue();
+    assertThat(row().suspect()).isTrue();
     assertThat(swarm.tasks("web")).hasSize(3);
     swarm.pass(2);
     assertThat(status().state()).isEqualTo(NodeState.DOWN);
   }
 
   @Test
-  void an_absent_node_is_doubted_until_it_has_applied_a_new_table_and_an_election_doubts_nobody() {
+  void
+      an_absent_node_is_suspect_until_it_has_applied_a_new_table_and_an_election_suspects_nobody() {
     swarm.newLeader();
     swarm.pass(1);
     assertThat(swarm.agent("n1").tableMessages)
         .flatMap(news -> news.put().nodes())
-        .noneMatch(NodeRow::doubted);
+        .noneMatch(NodeRow::suspect);
 
     lock();
-    assertThat(row().doubted()).isTrue();
+    assertThat(row().suspect()).isTrue();
     swarm.newLeader();
-    swarm.beat();
-    assertThat(row().doubted()).isTrue();
+    swarm.sendHeartbeats();
+    assertThat(row().suspect()).isTrue();
 
     n3.runs = true;
     n3.applies = false;
     swarm.pass(2);
-    assertThat(row().doubted()).isTrue();
+    assertThat(row().suspect()).isTrue();
     n3.applies = true;
     swarm.pass(1);
-    assertThat(row().doubted()).isFalse();
+    assertThat(row().suspect()).isFalse();
   }
 
   @Test
-  void a_node_that_applies_no_table_is_doubted_in_spite_of_its_heartbeats() {
+  void a_node_that_applies_no_table_is_suspect_in_spite_of_its_heartbeats() {
     n3.applies = false;
     scale("db", 1);
     swarm.pass(16);
-    assertThat(row().doubted()).isTrue();
+    assertThat(row().suspect()).isTrue();
 
     n3.applies = true;
     swarm.pass(1);
-    assertThat(row().doubted()).isFalse();
+    assertThat(row().suspect()).isFalse();
   }
 
   @Test
-  void a_node_that_hangs_is_doubted_once_nodes_have_settled_and_stays_so_through_short_terms() {
+  void a_node_that_hangs_is_suspect_once_nodes_have_settled_and_stays_so_through_short_terms() {
     n3.runs = false;
     swarm.newLeader();
     swarm.pass(6);
     for (int term = 0; term < 3; term++) {
-      assertThat(row().doubted()).isTrue();
+      assertThat(row().suspect()).isTrue();
       swarm.newLeader();
       swarm.pass(2);
     }
-    assertThat(row().doubted()).isTrue();
+    assertThat(row().suspect()).isTrue();
   }
 
   @Test
@@ -167,10 +168,10 @@ class ImpairmentsTest {
     swarm.pass(10);
     n3.close();
     swarm.pass(4);
-    assertThat(row().doubted()).isFalse();
+    assertThat(row().suspect()).isFalse();
 
     swarm.pass(3);
-    assertThat(row().doubted()).isTrue();
+    assertThat(row().suspect()).isTrue();
   }
 
   @Test
@@ -251,10 +252,10 @@ class ImpairmentsTest {
   @Test
   void a_network_that_is_broken_on_a_node_is_told_to_the_others() {
     n3.faults = new NodeFaults(false, false, List.of(app));
-    swarm.beat();
+    swarm.sendHeartbeats();
 
     assertThat(row().broken()).containsExactly(app);
-    assertThat(row().doubted()).isFalse();
+    assertThat(row().suspect()).isFalse();
   }
 
   @Test

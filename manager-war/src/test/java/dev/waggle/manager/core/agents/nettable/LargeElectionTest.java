@@ -3,7 +3,7 @@ package dev.waggle.manager.core.agents.nettable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.NetworkedSwarm;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,21 +14,21 @@ class LargeElectionTest {
   private final NetworkedSwarm swarm = new NetworkedSwarm().with("n1");
 
   @Test
-  void no_node_is_doubted_while_it_may_still_look_for_the_leader() {
+  void no_node_is_suspect_while_it_may_still_look_for_the_leader() {
     swarm.joinAtOnce(IntStream.rangeClosed(2, 900).mapToObj(n -> "n" + n + "x").toList());
     swarm.pass(3);
     swarm.agent("n2x").runs = false;
     swarm.agent("n3x").runs = false;
     swarm.newLeader();
     swarm.pass(16);
-    assertThat(doubted()).isZero();
+    assertThat(suspect()).isZero();
 
     swarm.agent("n2x").runs = true;
     swarm.pass(4);
-    assertThat(doubted()).as("the one that stays away").isOne();
+    assertThat(suspect()).as("the one that stays away").isOne();
   }
 
-  private long doubted() {
-    return swarm.state().nodes().stream().filter(NodeStanding::isDoubted).count();
+  private long suspect() {
+    return swarm.state().nodes().stream().filter(NodeConditions::isSuspect).count();
   }
 }

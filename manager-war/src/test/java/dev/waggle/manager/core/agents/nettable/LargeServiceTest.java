@@ -19,7 +19,7 @@ import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.ManagerMessage.Networks;
 import dev.waggle.protocol.NodeFaults;
-import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.compact.TableBase;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.testing.NetworkFixtures;
@@ -79,7 +79,7 @@ class LargeServiceTest {
         (Networks table, TableBase base) ->
             bytes.addAndGet(
                 EngineJson.log()
-                    .toJsonBytes(Packing.lean(table, base).orElse(table), ManagerMessage.class)
+                    .toJsonBytes(Packing.compact(table, base).orElse(table), ManagerMessage.class)
                     .length);
 
     deploy();
@@ -90,7 +90,8 @@ class LargeServiceTest {
 
     assertThat(swarm.agent("n2").table.members())
         .hasSize(TASKS)
-        .allMatch(row -> row.duty() == MemberRow.Duty.SERVING && row.names().size() == 2);
+        .allMatch(
+            row -> row.trafficState() == MemberRow.TrafficState.SERVING && row.names().size() == 2);
     assertThat(bytes.get() / TASKS).isBetween(22L, 33L);
   }
 
@@ -124,7 +125,7 @@ class LargeServiceTest {
     swarm.newLeader();
     swarm.agent("n1").tableMessages.clear();
 
-    swarm.beat("n1");
+    swarm.sendHeartbeat("n1");
     assertThat(swarm.agent("n1").tableMessages).isEmpty();
     swarm.passQuietly(5);
 

@@ -13,7 +13,7 @@ import dev.waggle.manager.core.state.Snapshot;
 import dev.waggle.model.object.Task;
 import dev.waggle.protocol.ManagerMessage.Networks;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.ServiceRow;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -54,13 +54,13 @@ class PacedTablesTest {
     swarm.work();
     swarm.pass(1);
     swarm.done(ServiceCommands.remove("web"));
-    swarm.beat();
+    swarm.sendHeartbeats();
     swarm.passQuietly(200);
-    assertThat(duties()).containsOnly(Duty.LEAVING);
+    assertThat(trafficStates()).containsOnly(TrafficState.LEAVING);
 
-    swarm.beat();
+    swarm.sendHeartbeats();
     swarm.passQuietly(200);
-    assertThat(duties()).containsOnlyOnce(Duty.DRAINED);
+    assertThat(trafficStates()).containsOnlyOnce(TrafficState.DRAINED);
   }
 
   @Test
@@ -77,10 +77,10 @@ class PacedTablesTest {
         .isSameAs(tasks.get(1).attachmentsOrEmpty().get(0).network());
   }
 
-  private List<Duty> duties() {
+  private List<TrafficState> trafficStates() {
     return agents.stream()
         .flatMap(one -> one.table.members().stream())
-        .map(MemberRow::duty)
+        .map(MemberRow::trafficState)
         .toList();
   }
 
@@ -89,6 +89,7 @@ class PacedTablesTest {
     swarm.pass(1);
     long visit = swarm.costOf(() -> swarm.pass(1));
 
-    assertThat(swarm.costOf(() -> NAMES.forEach(swarm::beat)) / NAMES.size()).isLessThan(visit / 8);
+    assertThat(swarm.costOf(() -> NAMES.forEach(swarm::sendHeartbeat)) / NAMES.size())
+        .isLessThan(visit / 8);
   }
 }

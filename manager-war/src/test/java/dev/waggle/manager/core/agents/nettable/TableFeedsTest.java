@@ -32,9 +32,9 @@ import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.network.MemberRow;
-import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.MeshPort;
-import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkMode;
 import dev.waggle.protocol.network.NetworkReport;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
@@ -57,8 +57,8 @@ class TableFeedsTest {
     return swarm.agent(node).table;
   }
 
-  private Duty duty(String node) {
-    return table(node).members().get(0).duty();
+  private TrafficState trafficState(String node) {
+    return table(node).members().get(0).trafficState();
   }
 
   private boolean isReachable() {
@@ -67,10 +67,10 @@ class TableFeedsTest {
 
   private void serve() {
     swarm.create(publishing(on("web", 1), 8080, 80));
-    assertThat(duty("n2")).isEqualTo(Duty.COMING);
+    assertThat(trafficState("n2")).isEqualTo(TrafficState.NOT_YET_SERVING);
     swarm.work();
-    swarm.beat();
-    assertThat(duty("n2")).isEqualTo(Duty.SERVING);
+    swarm.sendHeartbeats();
+    assertThat(trafficState("n2")).isEqualTo(TrafficState.SERVING);
   }
 
   @Test
@@ -206,12 +206,13 @@ class TableFeedsTest {
     serve();
     swarm.agent("n3").applies = false;
     swarm.done(ServiceCommands.remove("web"));
-    swarm.beat();
-    assertThat(duty("n1")).isEqualTo(Duty.LEAVING);
+    swarm.sendHeartbeats();
+    assertThat(trafficState("n1")).isEqualTo(TrafficState.LEAVING);
 
     swarm.agent("n3").applies = true;
-    swarm.beat();
-    assertThat(List.of(duty("n1"), duty("n2"))).containsExactly(Duty.DRAINED, Duty.LEAVING);
+    swarm.sendHeartbeats();
+    assertThat(List.of(trafficState("n1"), trafficState("n2")))
+        .containsExactly(TrafficState.DRAINED, TrafficState.LEAVING);
   }
 
   @Test
@@ -219,7 +220,7 @@ class TableFeedsTest {
     serve();
     String member = table("n1").members().get(0).id();
     swarm.reports("n1", said -> said.withStopping(List.of(member)));
-    swarm.beat();
+    swarm.sendHeartbeats();
     swarm.agent("n1").tableMessages.clear();
     swarm.done(swarm.updateTo(publishing(on("web", 1), 8081, 80)));
 
@@ -227,8 +228,8 @@ class TableFeedsTest {
             swarm.agent("n1").tableMessages.stream()
                 .flatMap(message -> message.put().members().stream()))
         .filteredOn(row -> row.id().equals(member))
-        .map(MemberRow::duty)
-        .containsExactly(Duty.DRAINED);
+        .map(MemberRow::trafficState)
+        .containsExactly(TrafficState.DRAINED);
   }
 
   @Test
@@ -246,7 +247,7 @@ class TableFeedsTest {
     swarm.agent("n2").tableMessages.clear();
     swarm.agent("n2").keepsTable = true;
     swarm.agent("n2").runs = true;
-    swarm.beat();
+    swarm.sendHeartbeats();
 
     assertThat(swarm.agent("n2").tableMessages.get(0).put().members()).hasSizeLessThan(10);
     assertThat(WholeTables.undrained(table("n2")))
@@ -261,10 +262,10 @@ class TableFeedsTest {
     swarm.done(ServiceCommands.remove("web"));
     swarm.newLeader();
     swarm.pass(2);
-    assertThat(duty("n1")).isEqualTo(Duty.LEAVING);
+    assertThat(trafficState("n1")).isEqualTo(TrafficState.LEAVING);
 
     swarm.pass(4);
-    assertThat(duty("n1")).isEqualTo(Duty.DRAINED);
+    assertThat(trafficState("n1")).isEqualTo(TrafficState.DRAINED);
   }
 
   @Test
@@ -272,12 +273,12 @@ class TableFeedsTest {
     serve();
     List<String> task = List.of(table("n1").members().get(0).id());
     swarm.reports("n2", report -> report.withStopping(task));
-    assertThat(duty("n1")).isEqualTo(Duty.SERVING);
+    assertThat(trafficState("n1")).isEqualTo(TrafficState.SERVING);
 
     swarm.reports("n1", report -> report.withStopping(task));
-    assertThat(duty("n1")).isEqualTo(Duty.LEAVING);
-    swarm.beat();
-    assertThat(duty("n1")).isEqualTo(Duty.DRAINED);
+    assertThat(trafficState("n1")).isEqualTo(TrafficState.LEAVING);
+    swarm.sendHeartbeats();
+    assertThat(trafficState("n1")).isEqualTo(TrafficState.DRAINED);
   }
 
   @Test
@@ -315,12 +316,12 @@ class TableFeedsTest {
         report ->
             report
                 .withTunnelKey(Optional.of("k".repeat(43) + "="))
-                .withGuests(List.of(standalone(1, ov, "10.0.7.232"))));
+                .withStandaloneContainers(List.of(standalone(1, ov, "10.0.7.232"))));
     NetworkTable before = table("n1");
     swarm.agent("n1").table = NetworkTable.EMPTY;
     swarm.agent("n3").runs = false;
     swarm.newLeader();
-    swarm.beat();
+    swarm.sendHeartbeats();
 
     assertThat(table("n1")).isEqualTo(before);
     assertThat(before.members()).map(MemberRow::node).containsExactly(Clusters.nodeId("n3"));
@@ -346,7 +347,7 @@ class TableFeedsTest {
                         "127.0.0.1",
                         "224.0.0.1",
                         "255.255.255.255"))
-                .withGuests(
+                .withStandaloneContainers(
                     List.of(
                         standalone(1, ov, "10.0.4.3").withNames(List.of("two words", "one")),
                         standalone(2, ov, "10.0.4.2"),
@@ -374,7 +375,7 @@ class TableFeedsTest {
             .withTroubles(many)
             .withStopping(many)
             .withOtherAddresses(many)
-            .withGuests(Collections.nCopies(5_000, standalone(1, ov, "10.0.4.9")));
+            .withStandaloneContainers(Collections.nCopies(5_000, standalone(1, ov, "10.0.4.9")));
     assertThat(EngineJson.log().toJson(ReportLimits.network(whole)).length()).isLessThan(200_000);
 
     swarm.reports("n1", report -> whole);
@@ -391,7 +392,7 @@ class TableFeedsTest {
                 .withContainerSpec(ContainerSpec.of("alpine").withHostname("pg-{{.Task.Slot}}"))));
 
     assertThat(table("n1").members())
-        .allMatch(row -> row.duty() == Duty.COMING)
+        .allMatch(row -> row.trafficState() == TrafficState.NOT_YET_SERVING)
         .flatMap(MemberRow::names)
         .contains("pg-1", "pg-2", "pg-3");
   }
@@ -422,10 +423,10 @@ class TableFeedsTest {
     swarm.agent("n3").close();
     swarm.done(ServiceCommands.remove("web"));
     swarm.pass(2);
-    assertThat(duty("n1")).isEqualTo(Duty.LEAVING);
+    assertThat(trafficState("n1")).isEqualTo(TrafficState.LEAVING);
 
     swarm.pass(10);
-    assertThat(duty("n1")).isEqualTo(Duty.DRAINED);
+    assertThat(trafficState("n1")).isEqualTo(TrafficState.DRAINED);
   }
 
   @Test
@@ -435,11 +436,12 @@ class TableFeedsTest {
             node ->
                 swarm.reports(
                     node,
-                    report -> report.withForm(Optional.empty()).withLack(Optional.of("no nft"))));
+                    report ->
+                        report.withMode(Optional.empty()).withWhyNotReady(Optional.of("no nft"))));
     assertThat(swarm.remark("n1")).isEmpty();
     swarm.create(publishing(on("web", 1), 80, 80));
     assertThat(swarm.remark("n1")).isEqualTo("no nft");
-    swarm.reports("n1", report -> report.withLack(Optional.of("no dnsmasq")));
+    swarm.reports("n1", report -> report.withWhyNotReady(Optional.of("no dnsmasq")));
     assertThat(swarm.tasks("web").get(0).status().err())
         .contains("no dnsmasq (n1): no suitable node (missing plugin on 3 nodes)");
 
@@ -447,7 +449,7 @@ class TableFeedsTest {
         "n1",
         old ->
             report("n1")
-                .withForm(Optional.of(NetworkForm.LOCAL))
+                .withMode(Optional.of(NetworkMode.LOCAL))
                 .withTroubles(List.of("port 80 is used")));
     assertThat(swarm.remark("n1")).startsWith("port 80 is used; networks are in local mode");
   }
@@ -459,14 +461,14 @@ class TableFeedsTest {
         open.portsOrEmpty().get(0).withName(Optional.of(PortConfig.HOST_IP + "127.0.0.1"));
     swarm.create(open.withEndpointSpec(Optional.of(EndpointSpec.EMPTY.withPorts(List.of(port)))));
     swarm.work();
-    swarm.beat();
+    swarm.sendHeartbeats();
     MemberRow first = table("n2").members().get(0);
     assertThat(Features.isEnabled(swarm.state(), Feature.LOOPBACK_PORTS)).isTrue();
     assertThat(table("n2").services().get(0).ports()).isEmpty();
     assertThat(first.ports()).hasSize(1).isEqualTo(table("n2").services().get(0).allPorts());
 
     swarm.done(swarm.updateTo(open));
-    swarm.beat();
+    swarm.sendHeartbeats();
     assertThat(table("n2").members())
         .filteredOn(row -> row.id().equals(first.id()))
         .singleElement()

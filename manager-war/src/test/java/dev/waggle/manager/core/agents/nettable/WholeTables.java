@@ -23,8 +23,8 @@ public final class WholeTables {
         told.members().stream()
             .map(
                 row ->
-                    row.duty() == MemberRow.Duty.DRAINED
-                        ? row.withDuty(MemberRow.Duty.LEAVING)
+                    row.trafficState() == MemberRow.TrafficState.DRAINED
+                        ? row.withTrafficState(MemberRow.TrafficState.LEAVING)
                         : row)
             .toList());
   }

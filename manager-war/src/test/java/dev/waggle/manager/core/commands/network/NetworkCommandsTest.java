@@ -176,7 +176,9 @@ class NetworkCommandsTest {
     NetworkId id = swarm.create(attachable(overlay("a", "10.9.0.0/24")));
     swarm.reports(
         "n2",
-        report -> report.withGuests(List.of(NetworkFixtures.standalone(1, id, "10.9.0.250"))));
+        report ->
+            report.withStandaloneContainers(
+                List.of(NetworkFixtures.standalone(1, id, "10.9.0.250"))));
 
     assertThat(stays("a")).endsWith("is in use by container 000000000000 on node n2");
   }
@@ -191,7 +193,7 @@ class NetworkCommandsTest {
     swarm.done(ServiceCommands.remove("web"));
     swarm.removeNetwork("ingress");
     swarm.newLeader();
-    swarm.beat();
+    swarm.sendHeartbeats();
     swarm.create(other);
     swarm.create(publishing(on("web", 1), 8080, 80));
 

@@ -27,11 +27,11 @@ class MixedAddressesTest {
     Node node = node(name).build();
     NodeNetwork.Reported said =
         NodeNetworkReportedBuilder.builder()
-            .carries(true)
+            .overlayReady(true)
             .address(dataPath)
             .used(List.of())
             .shared(List.of())
-            .guests(List.of())
+            .standaloneContainers(List.of())
             .otherAddresses(List.of())
             .stopping(List.of())
             .build();

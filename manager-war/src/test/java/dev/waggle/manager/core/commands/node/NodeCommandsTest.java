@@ -134,7 +134,7 @@ class NodeCommandsTest {
   }
 
   @Test
-  void a_demoted_manager_loses_its_claim_on_a_seat_with_the_same_entry() {
+  void a_demoted_manager_loses_its_raft_id_with_the_same_entry() {
     CommandRunner runner =
         new CommandRunner(manager(node("m1")), manager(node("m2")), manager(node("m3")));
     runner.done(role(runner, "m2", "worker", THREE));

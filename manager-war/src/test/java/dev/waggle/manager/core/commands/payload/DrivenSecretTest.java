@@ -17,7 +17,7 @@ import dev.waggle.manager.core.TaskFixture;
 import dev.waggle.manager.core.agents.dispatch.AssignmentFeed;
 import dev.waggle.manager.core.agents.dispatch.DriverRequest;
 import dev.waggle.manager.core.deciders.schedule.PlacementReport;
-import dev.waggle.manager.core.deciders.update.SpecProof;
+import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Secret;
@@ -96,7 +96,7 @@ class DrivenSecretTest {
               Driven.starting(1),
               task("web", 2).named("new").observed(TaskState.PENDING));
       assertThat(
-              new AssignmentFeed(nodeId("n1"), 1, new SpecProof())
+              new AssignmentFeed(nodeId("n1"), 1, new EarlyCheckRule())
                   .completeSet(state)
                   .set()
                   .secrets())

@@ -21,7 +21,7 @@ import dev.waggle.manager.core.state.PayloadIds;
 import dev.waggle.manager.core.state.decision.AllOrNone;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Decider;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.id.ConfigId;
@@ -359,7 +359,7 @@ class PayloadReplacerTest {
 
     Task task = runner.state().tasksOf(service("web").id()).get(0);
     TaskStatus ended = TaskStatus.of(Instant.EPOCH, TaskState.SHUTDOWN, "");
-    decide((draft, context) -> draft.put(TaskStamps.observed(task, ended, context)));
+    decide((draft, context) -> draft.put(TaskTransitions.observed(task, ended, context)));
     decide(new PayloadReaper());
     assertThat(runner.state().secrets().contains(third)).isFalse();
   }

@@ -43,7 +43,7 @@ class SessionCommandsTest {
     return new ConsoleSessionId(Clusters.id(name));
   }
 
-  private static Requester asker(String name) {
+  private static Requester requester(String name) {
     return new Requester(name + " @ host1", Optional.of(id(name)));
   }
 
@@ -54,10 +54,10 @@ class SessionCommandsTest {
     return draft.toTransaction(1, context.clusterMillis());
   }
 
-  private Transaction link(String name, ConsoleRole role, Duration lifetime, Requester asker) {
+  private Transaction link(String name, ConsoleRole role, Duration lifetime, Requester requester) {
     return store(
         new SessionChange.Link(
-            id(name), new LinkTerms(name, role, lifetime), "code of " + name, asker));
+            id(name), new LinkTerms(name, role, lifetime), "code of " + name, requester));
   }
 
   private Transaction open(String name, String proof) {
@@ -119,9 +119,9 @@ class SessionCommandsTest {
   void an_administrator_cannot_renew_itself_and_only_a_viewers_link_outlasts_it() {
     session("anna", ConsoleRole.ADMINISTRATOR);
     context.advanceTo(1_000_000);
-    link("again", ConsoleRole.ADMINISTRATOR, Duration.ofHours(24), asker("anna"));
-    link("wall", ConsoleRole.VIEWER, Duration.ofDays(30), asker("anna"));
-    link("bob", ConsoleRole.OPERATOR, Duration.ofDays(30), asker("anna"));
+    link("again", ConsoleRole.ADMINISTRATOR, Duration.ofHours(24), requester("anna"));
+    link("wall", ConsoleRole.VIEWER, Duration.ofDays(30), requester("anna"));
+    link("bob", ConsoleRole.OPERATOR, Duration.ofDays(30), requester("anna"));
     assertThat(state.consoleSessions().get(id("bob")).orElseThrow().lifetime())
         .isEqualTo(Duration.ofSeconds(2_600));
 
@@ -137,16 +137,17 @@ class SessionCommandsTest {
     session("bob", ConsoleRole.OPERATOR);
     link("unopened", ConsoleRole.ADMINISTRATOR, HOUR, ROOT);
     for (String who : List.of("bob", "unopened", "gone")) {
-      assertThatThrownBy(() -> link("x", ConsoleRole.VIEWER, HOUR, asker(who)))
+      assertThatThrownBy(() -> link("x", ConsoleRole.VIEWER, HOUR, requester(who)))
           .hasMessageContaining("no valid session");
-      assertThatThrownBy(() -> store(new SessionChange.End(Optional.of(id("anna")), asker(who))))
+      assertThatThrownBy(
+              () -> store(new SessionChange.End(Optional.of(id("anna")), requester(who))))
           .hasMessageContaining("no valid session");
-      assertThatThrownBy(() -> store(new SessionChange.End(Optional.empty(), asker(who))))
+      assertThatThrownBy(() -> store(new SessionChange.End(Optional.empty(), requester(who))))
           .hasMessageContaining("no valid session");
     }
-    store(new SessionChange.End(Optional.of(id("bob")), asker("bob")));
+    store(new SessionChange.End(Optional.of(id("bob")), requester("bob")));
     assertThat(names()).containsExactly("anna", "unopened");
-    store(new SessionChange.End(Optional.empty(), asker("anna")));
+    store(new SessionChange.End(Optional.empty(), requester("anna")));
     assertThat(names()).isEmpty();
   }
 

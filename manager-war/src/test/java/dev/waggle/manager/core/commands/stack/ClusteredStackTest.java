@@ -149,7 +149,7 @@ class ClusteredStackTest {
         """
             .formatted(LIMIT);
     deploy(file);
-    setBlind(nodeOf(3), true);
+    setEngineUnreachable(nodeOf(3), true);
     world.hang(task -> task.serviceId().orElseThrow().equals(world.stored(PG).id()));
     shop.deploy(file.replace(":1", ":2"));
     world.pass(30);
@@ -193,7 +193,7 @@ class ClusteredStackTest {
   void a_node_in_doubt_is_drained_of_more_replicas_than_the_limit_one_at_a_time() {
     deploy("services: {pg: {image: 'pg:1', deploy: {%s replicas: 6}}}".formatted(LIMIT));
     String sick = nodeOf(1);
-    setBlind(sick, true);
+    setEngineUnreachable(sick, true);
     world.set(sick, Availability.DRAIN);
     assertThat(pass(120)).isEqualTo(5);
     assertThat(world.nodesOf(PG)).hasSize(6).doesNotContain(sick);
@@ -291,9 +291,10 @@ class ClusteredStackTest {
         .endsWith("It stops 3 replicas together: raise the label, or stop the service");
   }
 
-  private void setBlind(String name, boolean isBlind) {
+  private void setEngineUnreachable(String name, boolean isEngineUnreachable) {
     Node node = world.node(name);
-    Optional<Impairment> fault = Optional.of(Impairment.NONE.withBlind(isBlind));
+    Optional<Impairment> fault =
+        Optional.of(Impairment.NONE.withEngineUnreachable(isEngineUnreachable));
     world.change(
         draft -> draft.put(node.withBookkeeping(node.bookkeeping().withImpairment(fault))));
   }
@@ -301,15 +302,15 @@ class ClusteredStackTest {
   @Test
   void a_drain_waits_for_a_replica_whose_engine_does_not_answer() {
     deploy(FILE);
-    String blind = nodeOf(1);
+    String engineUnreachable = nodeOf(1);
     String drained = nodeOf(2);
-    setBlind(blind, true);
+    setEngineUnreachable(engineUnreachable, true);
     world.set(drained, Availability.DRAIN);
     assertThat(pass(60)).isEqualTo(3);
     assertThat(world.warnings())
         .anyMatch(text -> text.contains("the drain of " + drained + " waits, because shop_pg.1"));
 
-    setBlind(blind, false);
+    setEngineUnreachable(engineUnreachable, false);
     assertThat(serving()).isEqualTo(2);
   }
 
@@ -342,11 +343,11 @@ class ClusteredStackTest {
         TaskState.FAILED);
     world.pass(30);
     List<String> nodes = List.of("n1", "n2", "n3");
-    nodes.forEach(node -> setBlind(node, true));
+    nodes.forEach(node -> setEngineUnreachable(node, true));
     world.hang(task -> false);
     world.pass(10);
     assertThat(serving()).isEqualTo(4);
-    nodes.forEach(node -> setBlind(node, false));
+    nodes.forEach(node -> setEngineUnreachable(node, false));
     assertThat(serving()).isEqualTo(3);
   }
 

@@ -168,7 +168,7 @@ class FileRunTest {
   }
 
   @Test
-  void unpinned_data_that_may_be_on_a_silent_node_gets_no_empty_twin() {
+  void unpinned_data_that_may_be_on_a_silent_node_gets_no_empty_copy() {
     shop.rules = Optional.of(1);
     deploy(file(WEB.replace("]}", "], scale: 0}")));
     shop.disks.silent.add("n3");

@@ -155,7 +155,7 @@ class ReleasedStacksTest {
     shop.files.put("empty.json", "");
     shop.files.put("proxy.conf", "listen 80\n");
     String file = text(project.file() + ".yaml");
-    // Up to 0.4, both dialects of a file could start on the same data. They are twins now.
+    // Up to 0.4, both dialects of a file could start on the same data. They are duplicates now.
     if (!snapshot.matches("1ff6247|2d70465.*") && project.dialect() == Dialect.DOCKER) {
       file =
           file.replaceAll("/srv/db|/srv/uploads|\\.\\./backups", "$0-2")

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.deciders.stack.RevisionDifference;
-import dev.waggle.manager.core.reading.history.SpecWords;
+import dev.waggle.manager.core.reading.history.SpecChanges;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.RevisionChanges;
 import java.util.List;
@@ -76,6 +76,6 @@ class RevisionDifferenceTest {
     ServiceSpec before = web.withLabels(Map.of("a", "1", "same", "1"));
     ServiceSpec after =
         web.withLabels(Map.of("b, image x to y", "", "c:secret", "", "d", "", "same", "1"));
-    assertThat(SpecWords.service(before, after)).isEqualTo("labels (a b… c… +1)");
+    assertThat(SpecChanges.service(before, after)).isEqualTo("labels (a b… c… +1)");
   }
 }

@@ -154,7 +154,7 @@ public final class Shop {
   }
 
   public Shop() {
-    NodeNetwork carries =
+    NodeNetwork ready =
         EngineJson.log().fromJson("{\"Reported\":{\"Carries\":true}}", NodeNetwork.class);
     world.change(
         draft ->
@@ -165,7 +165,7 @@ public final class Shop {
                     node ->
                         draft.put(
                             node.withBookkeeping(
-                                node.bookkeeping().withNetwork(Optional.of(carries))))));
+                                node.bookkeeping().withNetwork(Optional.of(ready))))));
   }
 
   public Stack stack() {

@@ -7,8 +7,8 @@ import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.manager.core.reading.monitor.Metric;
 import dev.waggle.manager.core.reading.site.Answer;
 import dev.waggle.manager.core.reading.site.Answer.Kind;
-import dev.waggle.manager.core.reading.site.SiteBoard;
 import dev.waggle.manager.core.reading.site.SiteMetrics;
+import dev.waggle.manager.core.reading.site.SiteTracker;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.site.SiteCheck.Outcome;
 import dev.waggle.model.site.SiteStatus;
@@ -69,7 +69,7 @@ class SiteCheckTest {
   /** The hosts that do not give {@link #answer}. */
   private final Map<String, Answer> fixed = new HashMap<>();
 
-  private SiteBoard board = new SiteBoard();
+  private SiteTracker tracker = new SiteTracker();
   private long now;
   private long took;
   private int checks;
@@ -97,8 +97,8 @@ class SiteCheckTest {
 
   private void watch(int seconds) {
     for (int i = 0; i < seconds; i++, now += 1_000) {
-      board.update(shop.world.state(), now);
-      board.due(now).forEach(this::record);
+      tracker.update(shop.world.state(), now);
+      tracker.due(now).forEach(this::record);
     }
   }
 
@@ -118,18 +118,18 @@ class SiteCheckTest {
   }
 
   private void ask(SiteCheck.Request request) {
-    board.update(shop.world.state(), now);
-    for (long revision : board.replacedWhileDown("shop")) {
+    tracker.update(shop.world.state(), now);
+    for (long revision : tracker.replacedWhileDown("shop")) {
       store(new SiteVerdict("shop", revision, Rollout.FAILED));
     }
-    board.update(shop.world.state(), now);
-    board.due("shop", request, now).forEach(this::record);
-    last = board.check("shop", request, now);
+    tracker.update(shop.world.state(), now);
+    tracker.due("shop", request, now).forEach(this::record);
+    last = tracker.check("shop", request, now);
     watch(1);
   }
 
-  private void record(SiteBoard.Probe probe) {
-    board.record(probe, now, fixed.getOrDefault(probe.site().host(), answer));
+  private void record(SiteTracker.Probe probe) {
+    tracker.record(probe, now, fixed.getOrDefault(probe.site().host(), answer));
   }
 
   private void store(SiteVerdict verdict) {
@@ -193,7 +193,7 @@ class SiteCheckTest {
     String wrong = PLAIN.replace("8000", "8080");
     assertThat(deploy(wrong, http(502))).isEqualTo(Outcome.FAILED);
     assertThat(cause()).contains("does not answer on port 8080");
-    board = new SiteBoard(); // the manager restarts
+    tracker = new SiteTracker(); // the manager restarts
     assertThat(deploy(wrong, http(502))).isEqualTo(Outcome.FAILED);
 
     assertThat(deploy(wrong, http(200))).isEqualTo(Outcome.PASSED);
@@ -299,8 +299,8 @@ class SiteCheckTest {
       deploy(yaml, http(502));
       assertThat(last.sites()).as(yaml).isEmpty();
     }
-    assertThat(board.statuses()).extracting(SiteStatus::answer).containsExactly("stopped");
-    assertThat(SiteMetrics.of(board.statuses())).allMatch(metric -> metric.samples().isEmpty());
+    assertThat(tracker.statuses()).extracting(SiteStatus::answer).containsExactly("stopped");
+    assertThat(SiteMetrics.of(tracker.statuses())).allMatch(metric -> metric.samples().isEmpty());
   }
 
   @Test
@@ -308,15 +308,15 @@ class SiteCheckTest {
     shop.rollOut(DECLARED);
     answer = answer(Kind.NO_ROUTE, 404);
     watch(10);
-    assertThat(board.statuses().get(0).state()).isEqualTo(SiteStatus.State.UNKNOWN);
+    assertThat(tracker.statuses().get(0).state()).isEqualTo(SiteStatus.State.UNKNOWN);
     answer = http(200);
     watch(1);
-    assertThat(board.statuses().get(0).state()).isEqualTo(SiteStatus.State.UP);
+    assertThat(tracker.statuses().get(0).state()).isEqualTo(SiteStatus.State.UP);
 
     answer = http(503);
     watch(31);
-    assertThat(board.statuses().get(0).state()).isEqualTo(SiteStatus.State.DOWN);
-    assertThat(SiteMetrics.of(board.statuses()).get(0).samples())
+    assertThat(tracker.statuses().get(0).state()).isEqualTo(SiteStatus.State.DOWN);
+    assertThat(SiteMetrics.of(tracker.statuses()).get(0).samples())
         .extracting(Metric.Sample::value)
         .containsExactly(0.0);
   }
@@ -403,12 +403,12 @@ class SiteCheckTest {
     deploy(DECLARED, http(200));
     now += 60_000;
     long sent = now++;
-    SiteBoard.Probe hanging = board.due(sent).get(0);
+    SiteTracker.Probe hanging = tracker.due(sent).get(0);
 
     assertThat(deploy(DECLARED.replace("web:1", "web:2"), http(200))).isEqualTo(Outcome.PASSED);
     assertThat(took).isZero();
-    board.record(hanging, sent, answer(Kind.TIMEOUT, 0));
-    assertThat(board.statuses().get(0).state()).isEqualTo(SiteStatus.State.UP);
+    tracker.record(hanging, sent, answer(Kind.TIMEOUT, 0));
+    assertThat(tracker.statuses().get(0).state()).isEqualTo(SiteStatus.State.UP);
   }
 
   /** Traefik drops the routers of a service without a task, and each certificate restarts certs. */

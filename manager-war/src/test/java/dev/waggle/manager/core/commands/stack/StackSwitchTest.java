@@ -14,8 +14,8 @@ import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.StackFields;
 import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.manager.core.reading.health.Authors;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
@@ -274,10 +274,10 @@ class StackSwitchTest {
     world.pass(2);
     shop.crash(DB);
     type(STOP);
-    HealthSurvey survey =
-        new HealthSurvey(world.state(), new RuntimeFacts(Optional.empty(), Map.of(), Authors.NONE));
-    assertThat(survey.services()).allMatch(one -> one.health() == Health.IDLE);
-    assertThat(survey.stacks().get(0).text()).isEqualTo("2 of 2 services are stopped");
+    SwarmHealth swarmHealth =
+        new SwarmHealth(world.state(), new RuntimeFacts(Optional.empty(), Map.of(), Authors.NONE));
+    assertThat(swarmHealth.services()).allMatch(one -> one.health() == Health.IDLE);
+    assertThat(swarmHealth.stacks().get(0).text()).isEqualTo("2 of 2 services are stopped");
     assertThat(world.warnings()).isEmpty();
   }
 

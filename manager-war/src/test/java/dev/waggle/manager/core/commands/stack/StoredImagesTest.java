@@ -17,8 +17,8 @@ import dev.waggle.manager.core.deciders.policy.Specs;
 import dev.waggle.manager.core.deciders.update.ImagePulls;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.reading.lists.ImageList;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Features;
@@ -384,7 +384,7 @@ class StoredImagesTest {
     demote("n1", "n2", "n3");
 
     assertThat(ImageCopies.warning(world.state()).orElseThrow()).contains(image(1));
-    assertThat(new HealthSurvey(world.state(), RuntimeFacts.NONE).service("shop_web").why())
+    assertThat(new SwarmHealth(world.state(), RuntimeFacts.NONE).service("shop_web").why())
         .contains("No manager has a copy of its image.");
     assertThat(ImageList.of(world.state()))
         .containsExactly(

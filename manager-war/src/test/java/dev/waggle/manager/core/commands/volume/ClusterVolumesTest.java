@@ -11,12 +11,12 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.deciders.csi.VolumeOrders;
 import dev.waggle.manager.core.deciders.csi.VolumeOutcomes;
 import dev.waggle.manager.core.deciders.csi.VolumeTroubles;
-import dev.waggle.manager.core.deciders.policy.Mobility;
+import dev.waggle.manager.core.deciders.policy.MoveEligibility;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.reading.console.ViewQuery;
 import dev.waggle.manager.core.reading.console.Views;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.reading.lists.VolumeList;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.lookup.References;
@@ -173,7 +173,7 @@ class ClusterVolumesTest {
                 "{'Name':'data','Driver':'p','ClusterVolumeSpec':{'AccessMode':{'MountVolume':{}},'Secrets':[{'Key':'k','Secret':'token'}]}}",
                 VolumeCreateRequest.class)));
 
-    assertThat(new HealthSurvey(world.state(), RuntimeFacts.NONE).secrets().get(0).text())
+    assertThat(new SwarmHealth(world.state(), RuntimeFacts.NONE).secrets().get(0).text())
         .isEqualTo("Used by a volume");
     run(SecretCommands.remove("token"));
     SecretSpec driven = json("{'Name':'token','Driver':{'Name':'vault'}}", SecretSpec.class);
@@ -225,7 +225,7 @@ class ClusterVolumesTest {
   @Test
   void the_rebalancer_does_not_part_a_task_from_its_volume() {
     service("db", 2, "group:g");
-    assertThat(Mobility.risk(world.state().serviceNamed("db").orElseThrow()))
+    assertThat(MoveEligibility.risk(world.state().serviceNamed("db").orElseThrow()))
         .contains("it has a cluster volume");
   }
 

@@ -67,12 +67,12 @@ class AllocatorPropertyTest {
       step(swarm, random);
       if (loses) {
         swarm.newLeader();
-        swarm.beat();
+        swarm.sendHeartbeats();
       }
       long index;
       do { // freed addresses wait for the nodes' confirmations
         index = swarm.state().appliedIndex();
-        swarm.beat();
+        swarm.sendHeartbeats();
       } while (index != swarm.state().appliedIndex());
       TestContext now = Clusters.at(swarm.state().clusterMillis());
       assertThat(
@@ -141,8 +141,8 @@ class AllocatorPropertyTest {
           swarm.reports(
               node,
               old ->
-                  old.withGuests(
-                      swarm.state().holdings().onAllNodes().stream()
+                  old.withStandaloneContainers(
+                      swarm.state().allocations().overlaysOnAllNodes().stream()
                           .filter(overlay -> random.nextBoolean())
                           .map(
                               overlay ->
@@ -172,7 +172,7 @@ class AllocatorPropertyTest {
             .toList();
     List<LeaseClaims.Request> requests = new ArrayList<>();
     List<NetworkId> returned = new ArrayList<>();
-    for (Overlay overlay : state.holdings().onAllNodes()) {
+    for (Overlay overlay : state.allocations().overlaysOnAllNodes()) {
       for (int i = random.nextInt(8); i > 0; i--) {
         Optional<String> ip =
             Optional.of(Ipv4.text(overlay.subnet().first() + random.nextInt(34)))

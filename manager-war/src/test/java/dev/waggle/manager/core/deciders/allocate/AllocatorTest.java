@@ -118,7 +118,7 @@ class AllocatorTest {
     swarm.done(ServiceCommands.remove("web"));
     assertThat(swarm.tasks("late").get(0).nodeId()).isEmpty();
     swarm.work();
-    swarm.beat();
+    swarm.sendHeartbeats();
     swarm.work();
     assertThat(swarm.tasks("late").get(0).state()).isEqualTo(TaskState.RUNNING);
   }
@@ -130,7 +130,7 @@ class AllocatorTest {
     swarm.create(on("db", 4, "back"));
     swarm.create(on("late", 0, "app", "back"));
     swarm.done(ServiceCommands.remove("db"));
-    swarm.beat();
+    swarm.sendHeartbeats();
     assertThat(swarm.service("late").endpoint().vipOn(back)).isPresent();
   }
 
@@ -182,7 +182,7 @@ class AllocatorTest {
     assertThat(swarm.tasks("web")).filteredOn(Allocator::awaitsAllocation).hasSize(2);
 
     swarm.agent("n2").runs = true;
-    swarm.beat();
+    swarm.sendHeartbeats();
     swarm.work();
     assertThat(swarm.tasks("web")).noneMatch(Allocator::awaitsAllocation);
   }

@@ -33,7 +33,7 @@ class IngressTest {
     swarm.create(publishing(on("web", 2), 8080, 80));
     swarm.work();
     swarm.with("n3");
-    swarm.beat();
+    swarm.sendHeartbeats();
   }
 
   private List<Task> running() {
@@ -99,10 +99,10 @@ class IngressTest {
   void extensions_go_with_the_first_network() {
     enlarge(Optional.empty());
     enlarge(Optional.empty());
-    assertThat(swarm.state().holdings().ingressOverlays()).hasSize(3);
+    assertThat(swarm.state().allocations().ingressOverlays()).hasSize(3);
 
     swarm.removeNetwork("ingress");
-    assertThat(swarm.state().holdings().ingress()).isEmpty();
+    assertThat(swarm.state().allocations().ingress()).isEmpty();
     assertThatThrownBy(() -> enlarge(Optional.empty())).hasMessageContaining("no ingress network");
   }
 

@@ -42,7 +42,7 @@ class LeasesTest {
     LeaseClaims claims =
         new LeaseClaims(List.of(new LeaseClaims.Kept(ov, kept)), asked, List.of(returned));
     swarm.reports(node, report -> report.withLeases(Optional.of(claims)));
-    swarm.beat();
+    swarm.sendHeartbeats();
   }
 
   private List<Request> any(String prefix, int count) {
@@ -127,7 +127,7 @@ class LeasesTest {
     List<String> first = leased("n2");
     swarm.reports("n2", report -> report.withLeases(Optional.empty()));
     swarm.newLeader();
-    swarm.beat();
+    swarm.sendHeartbeats();
     assertThat(leased("n2")).isEqualTo(first).hasSize(5);
 
     claims("n1", List.of(), any("s", 5));
@@ -149,7 +149,8 @@ class LeasesTest {
     claims("n2", List.of(), any("r", 5));
     List<String> all = leased("n2");
     claims("n2", all, List.of());
-    swarm.reports("n2", report -> report.withGuests(List.of(standalone(1, ov, all.get(0)))));
+    swarm.reports(
+        "n2", report -> report.withStandaloneContainers(List.of(standalone(1, ov, all.get(0)))));
     assertThat(row().leasing().orElseThrow().wanted()).isEmpty();
 
     claims("n1", List.of(), any("s", 1));
@@ -169,7 +170,7 @@ class LeasesTest {
         "n2",
         report ->
             report
-                .withGuests(List.of(standalone(1, ov, "10.5.0.51")))
+                .withStandaloneContainers(List.of(standalone(1, ov, "10.5.0.51")))
                 .withOtherAddresses(List.of("10.5.0.52")));
     for (int last : List.of(0, 1, 2, 3, 50, 51, 52, 185, 255)) {
       claims("n1", List.of(), at("r", "10.5.0." + last));
@@ -189,18 +190,24 @@ class LeasesTest {
     swarm.agent("n2").applies = false;
     claims("n1", List.of(), at("again", "10.5.0.50"));
     assertThat(rows("n1")).singleElement().matches(row -> row.isLeaseFor("again"));
-    assertThat(rows("n1")).map(MemberRow::duty).containsExactly(MemberRow.Duty.LEAVING);
+    assertThat(rows("n1"))
+        .map(MemberRow::trafficState)
+        .containsExactly(MemberRow.TrafficState.LEAVING);
     swarm.agent("n2").applies = true;
-    swarm.beat();
-    assertThat(rows("n1")).map(MemberRow::duty).containsExactly(MemberRow.Duty.DRAINED);
+    swarm.sendHeartbeats();
+    assertThat(rows("n1"))
+        .map(MemberRow::trafficState)
+        .containsExactly(MemberRow.TrafficState.DRAINED);
   }
 
   @Test
   void a_container_is_a_member_at_an_address_of_its_own_machine_only() {
     begin("10.5.0.0/24", 2);
     claims("n2", List.of("10.5.0.50"), List.of());
-    swarm.reports("n1", report -> report.withGuests(List.of(standalone(1, ov, "10.5.0.50"))));
-    swarm.reports("n2", report -> report.withGuests(List.of(standalone(2, ov, "10.5.0.50"))));
+    swarm.reports(
+        "n1", report -> report.withStandaloneContainers(List.of(standalone(1, ov, "10.5.0.50"))));
+    swarm.reports(
+        "n2", report -> report.withStandaloneContainers(List.of(standalone(2, ov, "10.5.0.50"))));
     assertThat(swarm.agent("n1").table.members())
         .map(MemberRow::node)
         .containsExactly(Clusters.nodeId("n2"), Clusters.nodeId("n2"));

@@ -15,7 +15,7 @@ import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.membership.cluster.NewCluster;
-import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Extra;
@@ -179,7 +179,7 @@ class SubnetsTest {
     swarm.create(overlay("app", "10.5.0.0/24"));
     swarm.create(on("web", 1, "app"));
     swarm.newLeader();
-    swarm.beat();
+    swarm.sendHeartbeats();
     assertThat(row("app")).isEqualTo(before);
     assertThat(err("web")).contains("overlaps 10.5.0.0/24");
 
@@ -202,7 +202,7 @@ class SubnetsTest {
 
     swarm.pass(40);
     assertThat(swarm.tasks("web").get(0).nodeId()).isPresent();
-    assertThat(swarm.state().holdings().isHeld(Holding.VNIS, vni)).isTrue();
+    assertThat(swarm.state().allocations().isHeld(AllocatedNumber.VNIS, vni)).isTrue();
   }
 
   @Test
@@ -210,7 +210,9 @@ class SubnetsTest {
     NetworkId ov = swarm.create(attachable(overlay("ov", "10.5.0.0/24")));
     swarm.reports(
         "n1",
-        report -> report.withGuests(List.of(NetworkFixtures.standalone(1, ov, "10.5.0.187"))));
+        report ->
+            report.withStandaloneContainers(
+                List.of(NetworkFixtures.standalone(1, ov, "10.5.0.187"))));
     swarm.with("n2");
     assertThat(row("ov").slices()).containsEntry(Clusters.id("n2"), "10.5.0.176/29");
   }
@@ -222,7 +224,7 @@ class SubnetsTest {
       swarm.create(on("web", 1, "ov"));
       swarm.done(ServiceCommands.remove("web"));
       swarm.work();
-      swarm.beat();
+      swarm.sendHeartbeats();
     }
     swarm.create(on("web", 12, "ov"));
     swarm.with("n2", "n3");

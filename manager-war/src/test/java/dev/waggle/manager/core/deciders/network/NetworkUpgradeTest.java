@@ -69,7 +69,7 @@ class NetworkUpgradeTest {
     swarm.removeNetwork("ingress");
     swarm.newLeader();
     swarm.pass(6);
-    assertThat(swarm.state().holdings().ingress()).isEmpty();
+    assertThat(swarm.state().allocations().ingress()).isEmpty();
   }
 
   @Test

@@ -311,10 +311,10 @@ class GlobalOrchestratorTest {
     assertThat(UpdatableSlots.of(state, state.services().get(serviceId("mon")).orElseThrow(), NOW))
         .hasSize(2)
         .hasEntrySatisfying(
-            dev.waggle.manager.core.state.slot.Place.onNode(nodeId("n1")),
+            dev.waggle.manager.core.state.slot.TaskSlot.onNode(nodeId("n1")),
             tasks -> assertThat(tasks).extracting(Task::id).containsExactly(taskId("monxn1x")))
         .hasEntrySatisfying(
-            dev.waggle.manager.core.state.slot.Place.onNode(nodeId("n3")),
+            dev.waggle.manager.core.state.slot.TaskSlot.onNode(nodeId("n3")),
             tasks -> assertThat(tasks).extracting(Task::id).containsExactly(taskId("monxn3x")));
   }
 

@@ -22,7 +22,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.object.service.MonitorPeriod;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.task.TaskState;
@@ -395,7 +395,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void the_successor_of_a_task_on_trial_whose_node_is_lost_is_on_trial() {
+  void the_successor_of_a_monitored_task_whose_node_is_lost_is_monitored() {
     Draft draft =
         decide(
             clusterWith(
@@ -405,9 +405,9 @@ class ReplicatedOrchestratorTest {
                 task("web", 2).on("n1").inRun(4, 17),
                 task("web", 3).on("n1").observed(TaskState.FAILED).inRun(4)));
     assertThat(created(draft, "web"))
-        .extracting(Task::slot, task -> task.bookkeeping().trial())
+        .extracting(Task::slot, task -> task.bookkeeping().monitorPeriod())
         .containsExactly(
-            tuple(1L, Optional.of(Trial.of(4))),
+            tuple(1L, Optional.of(MonitorPeriod.of(4))),
             tuple(2L, Optional.empty()),
             tuple(3L, Optional.empty()));
   }

@@ -78,7 +78,7 @@ class StrandedTasksTest {
     swarm.work();
     Task old = newest();
     swarm.done(swarm.updateTo(spec("{\"Replicated\":{}}", "\"ContainerSpec\":{\"Image\":\"b\"}")));
-    swarm.beat(); // reports the pull
+    swarm.sendHeartbeats(); // reports the pull
     swarm.observes(newest(), TaskState.READY);
     swarm.observes(old, TaskState.SHUTDOWN);
     Task stranded = newest();
@@ -177,7 +177,7 @@ class StrandedTasksTest {
     swarm.work();
     Task old = newest();
     swarm.done(swarm.updateTo(spec("{\"Replicated\":{}}", "\"ContainerSpec\":{\"Image\":\"b\"}")));
-    swarm.beat(); // reports the pull
+    swarm.sendHeartbeats(); // reports the pull
     swarm.observes(old, TaskState.SHUTDOWN);
     Task stranded = newest();
     swarm.agent(nodeOf(stranded)).notReady = Optional.of("cannot save the state of tasks");
@@ -220,7 +220,7 @@ class StrandedTasksTest {
     swarm.work();
 
     swarm.agent(nodeOf(first)).notReady = Optional.of("cannot save the state of tasks");
-    swarm.beat();
+    swarm.sendHeartbeats();
     swarm.observes(first, TaskState.FAILED);
     swarm.pass(10);
     assertThat(newest().status().err().orElseThrow()).endsWith("and lacks disk space");
@@ -232,7 +232,7 @@ class StrandedTasksTest {
 
   private void lacksRoom(Task task) {
     swarm.agent(nodeOf(task)).faults = NodeFaults.NONE.withDisk(Optional.of(DiskShortage.FULL));
-    swarm.beat();
+    swarm.sendHeartbeats();
     tells(task, TaskState.PREPARING, FrozenText.DISK_WAIT.text("free some"));
   }
 
@@ -251,7 +251,7 @@ class StrandedTasksTest {
 
   private void breaks(Task task) {
     swarm.agent(nodeOf(task)).faults = new NodeFaults(false, false, List.of(app));
-    swarm.beat();
+    swarm.sendHeartbeats();
   }
 
   private void waits(Task task) {

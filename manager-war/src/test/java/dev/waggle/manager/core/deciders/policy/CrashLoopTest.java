@@ -13,7 +13,7 @@ import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
@@ -84,7 +84,7 @@ class CrashLoopTest {
     world.change(
         draft ->
             draft.put(
-                TaskStamps.observed(
+                TaskTransitions.observed(
                     task,
                     TaskStatus.of(Instant.EPOCH, state, "started").withErr(error),
                     world.now())));

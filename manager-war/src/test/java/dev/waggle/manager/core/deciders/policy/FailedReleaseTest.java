@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.ServiceFixture;
-import dev.waggle.manager.core.deciders.update.SpecProof;
+import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
@@ -162,7 +162,7 @@ class FailedReleaseTest {
     failBadTasks();
     assertThat(world.tasks("web"))
         .filteredOn(DesiredState::isWanted)
-        .map(task -> new SpecProof().earlyChecks(world.state(), task))
+        .map(task -> new EarlyCheckRule().earlyChecks(world.state(), task))
         .containsExactly(Optional.empty());
   }
 
@@ -234,7 +234,8 @@ class FailedReleaseTest {
         world.tasks("web").stream()
             .filter(
                 task ->
-                    task.state() == TaskState.ASSIGNED && task.bookkeeping().trial().isPresent())
+                    task.state() == TaskState.ASSIGNED
+                        && task.bookkeeping().monitorPeriod().isPresent())
             .toList(),
         TaskState.FAILED);
     hangBadImages();

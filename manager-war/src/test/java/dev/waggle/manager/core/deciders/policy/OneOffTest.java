@@ -10,8 +10,8 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.commands.service.OneOffCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.reading.health.Authors;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.object.Node;
@@ -145,7 +145,7 @@ class OneOffTest {
     world.pass(4_000);
     world.end(world.running("once"), TaskState.FAILED);
     assertThat(
-            new HealthSurvey(
+            new SwarmHealth(
                     world.state(), new RuntimeFacts(Optional.empty(), Map.of(), Authors.NONE))
                 .service("once")
                 .health()

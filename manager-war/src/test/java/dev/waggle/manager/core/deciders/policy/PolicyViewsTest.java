@@ -14,8 +14,8 @@ import dev.waggle.manager.core.reading.console.ServicesView;
 import dev.waggle.manager.core.reading.console.TasksView;
 import dev.waggle.manager.core.reading.console.ViewQuery;
 import dev.waggle.manager.core.reading.console.Views;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.reading.history.timeline.Stories;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.spec.Availability;
@@ -97,7 +97,7 @@ class PolicyViewsTest {
     assertThat(explain("report").help())
         .contains("Run it again: docker service update --force report");
     assertThat(
-            new HealthSurvey(world.state(), RuntimeFacts.NONE)
+            new SwarmHealth(world.state(), RuntimeFacts.NONE)
                 .service("report")
                 .diagnosis()
                 .isUpdatePaused())

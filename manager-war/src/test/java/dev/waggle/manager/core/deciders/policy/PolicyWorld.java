@@ -12,10 +12,10 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.commands.service.ServiceRollback;
 import dev.waggle.manager.core.commands.service.ServiceUpdate;
 import dev.waggle.manager.core.deciders.allocate.Allocator;
-import dev.waggle.manager.core.deciders.image.ImageKeeper;
+import dev.waggle.manager.core.deciders.image.ImageReaper;
 import dev.waggle.manager.core.deciders.reap.OneOffReaper;
 import dev.waggle.manager.core.deciders.reap.PayloadReaper;
-import dev.waggle.manager.core.deciders.stack.StackKeeper;
+import dev.waggle.manager.core.deciders.stack.RevisionReconciler;
 import dev.waggle.manager.core.deciders.update.ImagePulls;
 import dev.waggle.manager.core.deciders.update.RollingUpdater;
 import dev.waggle.manager.core.leader.ControlLimits;
@@ -42,10 +42,10 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Features;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.usage.UsageBook;
+import dev.waggle.manager.core.state.slot.NodeConditions;
+import dev.waggle.manager.core.state.usage.UsageCollector;
 import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -86,7 +86,7 @@ public final class PolicyWorld {
   private final List<ClusterEvent> unseen = new ArrayList<>();
   private final List<Task> started = new ArrayList<>();
   private final List<Applied> entries = new ArrayList<>();
-  private UsageBook usage = new UsageBook();
+  private UsageCollector usage = new UsageCollector();
   private Optional<Function<Task, Use>> load = Optional.empty();
   private Optional<ImagePulls> pulls = Optional.empty();
   private List<Decider> deciders = newDeciders(usage);
@@ -128,9 +128,9 @@ public final class PolicyWorld {
     return new Skewed(context, context.wallClock().plus(skew));
   }
 
-  private List<Decider> newDeciders(UsageBook figures) {
+  private List<Decider> newDeciders(UsageCollector figures) {
     return Stream.of(
-            Stream.of(new Autoscaler(figures), new RunsByHand(), new OneOffReaper()),
+            Stream.of(new Autoscaler(figures), new ManualRuns(), new OneOffReaper()),
             Deciders.taskDeciders(
                 new CronClock(true),
                 pulls.map(RollingUpdater::new).orElseGet(RollingUpdater::new),
@@ -139,15 +139,15 @@ public final class PolicyWorld {
                 any -> true)
                 .stream(),
             Stream.of(
-                new StackKeeper(),
+                new RevisionReconciler(),
                 new PayloadReaper(),
-                new ImageKeeper(() -> pulls.map(ImagePulls::imagesOfMoves).orElse(List.of()))))
+                new ImageReaper(() -> pulls.map(ImagePulls::imagesOfMoves).orElse(List.of()))))
         .<Decider>flatMap(some -> some)
         .toList();
   }
 
   boolean answers(NodeId node) {
-    return !NodeStanding.isLost(state, node);
+    return !NodeConditions.isLost(state, node);
   }
 
   public ClusterState state() {
@@ -162,7 +162,7 @@ public final class PolicyWorld {
   public void newLeader(Duration ahead) {
     skew = ahead;
     pulls.ifPresent(ImagePulls::clear);
-    usage = new UsageBook();
+    usage = new UsageCollector();
     deciders = newDeciders(usage);
     change(Draft::requestFullCheck);
   }
@@ -195,7 +195,7 @@ public final class PolicyWorld {
       round(draft -> {});
     }
     Draft again = Clusters.draftOf(state);
-    newDeciders(new UsageBook()).forEach(decider -> decider.decide(again, now()));
+    newDeciders(new UsageCollector()).forEach(decider -> decider.decide(again, now()));
     assertThat(again.toTransaction(1, 1).changes())
         .as("second thoughts")
         .allMatch(
@@ -304,7 +304,7 @@ public final class PolicyWorld {
 
   private Task reported(Task task, TaskState observed) {
     TaskStatus status = TaskStatus.of(context.wallClock(), observed, observed.apiName());
-    return TaskStamps.observed(
+    return TaskTransitions.observed(
         task,
         observed == TaskState.FAILED ? status.withErr("task: non-zero exit (1)") : status,
         context);

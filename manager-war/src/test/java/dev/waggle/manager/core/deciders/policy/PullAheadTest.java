@@ -13,8 +13,8 @@ import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.commands.service.StackService;
 import dev.waggle.manager.core.deciders.stack.ServiceRollout;
 import dev.waggle.manager.core.deciders.update.ImagePulls;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
@@ -143,7 +143,7 @@ class PullAheadTest {
     assertThat(world.status("web")).startsWith(state).endsWith(": No such image");
     assertThat(world.running("web")).hasSize(3);
     assertThat(world.starts()).hasSize(3);
-    assertThat(new HealthSurvey(world.state(), RuntimeFacts.NONE).service("web").why().orElse(""))
+    assertThat(new SwarmHealth(world.state(), RuntimeFacts.NONE).service("web").why().orElse(""))
         .doesNotContain("not restarted");
   }
 

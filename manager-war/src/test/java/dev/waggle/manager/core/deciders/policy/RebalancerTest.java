@@ -104,9 +104,9 @@ class RebalancerTest {
         withDriver("plugin", "{\"Name\":\"lvm\"}"),
         withDriver("nfs", "{\"Name\":\"local\",\"Options\":{\"type\":\"nfs\"}}"));
 
-    assertThat(new Mobility(world.state(), world.stored("plugin")).whyForbidden())
+    assertThat(new MoveEligibility(world.state(), world.stored("plugin")).whyForbidden())
         .contains("it has a plugin's volume, which may stay with its node");
-    assertThat(new Mobility(world.state(), world.stored("nfs")).whyForbidden()).isEmpty();
+    assertThat(new MoveEligibility(world.state(), world.stored("nfs")).whyForbidden()).isEmpty();
   }
 
   private static ServiceSpec withDriver(String name, String driver) {

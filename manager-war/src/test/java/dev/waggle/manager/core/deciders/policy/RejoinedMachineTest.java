@@ -13,9 +13,9 @@ import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.reading.health.Authors;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.Problem;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.state.data.LostData;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.model.meta.FrozenText;
@@ -290,7 +290,7 @@ class RejoinedMachineTest {
         .asString()
         .contains("volume data started empty on n2, because n1", PIN + "=accepted");
     RuntimeFacts facts = new RuntimeFacts(Optional.empty(), Map.of(), Authors.NONE);
-    assertThat(Problem.all(new HealthSurvey(world.state(), facts)))
+    assertThat(Problem.all(new SwarmHealth(world.state(), facts)))
         .extracting(found -> found.problem().get().kind())
         .containsExactly("volume");
 

@@ -9,7 +9,7 @@ import dev.waggle.manager.core.NodeFixture;
 import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.agents.dispatch.AssignmentFeed;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
-import dev.waggle.manager.core.deciders.update.SpecProof;
+import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -111,7 +111,7 @@ class RunOptionsTest {
     world.pass(30);
     Task task = world.running("one").get(0);
     assertThat(
-            new AssignmentFeed(task.nodeId().orElseThrow(), 1, new SpecProof())
+            new AssignmentFeed(task.nodeId().orElseThrow(), 1, new EarlyCheckRule())
                 .completeSet(world.state())
                 .set()
                 .tasks())
@@ -166,8 +166,8 @@ class RunOptionsTest {
     deploy(
         spec(service("a").replicas(2), "run=--device /dev/hush"),
         spec(service("b").replicas(2), "run=--shm-size 1g"));
-    assertThat(Mobility.risk(world.stored("a"))).isPresent();
-    assertThat(Mobility.risk(world.stored("b"))).isEmpty();
+    assertThat(MoveEligibility.risk(world.stored("a"))).isPresent();
+    assertThat(MoveEligibility.risk(world.stored("b"))).isEmpty();
     assertThat(world.explain("a").toString()).contains("0 of 3 nodes").doesNotContain("hush");
   }
 }

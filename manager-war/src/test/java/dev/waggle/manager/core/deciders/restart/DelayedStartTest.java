@@ -16,7 +16,7 @@ import dev.waggle.manager.core.NodeFixture;
 import dev.waggle.manager.core.TaskFixture;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.container.ContainerSpec;
@@ -170,7 +170,7 @@ class DelayedStartTest {
       new DelayedStart().decide(draft, at(START + 30_000));
       assertThat(desired(draft))
           .isEqualTo(
-              NodeStanding.isLost(draft.state(), old.nodeId().orElseThrow())
+              NodeConditions.isLost(draft.state(), old.nodeId().orElseThrow())
                   ? TaskState.RUNNING
                   : TaskState.READY);
       new DelayedStart().decide(draft, at(LIMIT));

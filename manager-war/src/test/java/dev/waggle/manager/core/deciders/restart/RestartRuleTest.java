@@ -12,7 +12,7 @@ import dev.waggle.manager.core.Clusters.Part;
 import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.TaskFixture;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
@@ -139,7 +139,7 @@ class RestartRuleTest {
 
   private static List<String> losing(ClusterState state) {
     return java.util.stream.Stream.of("n1", "n2", "n3", "n4")
-        .filter(n -> NodeStanding.losesTasks(state, dev.waggle.manager.core.Clusters.nodeId(n)))
+        .filter(n -> NodeConditions.losesTasks(state, dev.waggle.manager.core.Clusters.nodeId(n)))
         .toList();
   }
 }

@@ -38,7 +38,7 @@ class RefusalMemoryTest {
   /** Runs a scheduling round in which both nodes reject the task group. */
   private RefusalMemory.Group round() {
     memory.begin(state, sessions::contains);
-    RefusalMemory.Group group = memory.of(SPEC, demand());
+    RefusalMemory.Group group = memory.of(SPEC, requirements());
     for (NodeId id : state.nodes().keys().toList()) {
       group.check(new NodeView(state, state.nodes().get(id).orElseThrow(), sessions.contains(id)));
     }
@@ -46,15 +46,15 @@ class RefusalMemoryTest {
     return group;
   }
 
-  private Demand demand() {
+  private Requirements requirements() {
     RetainedSpec spec = state.retainedSpecs().values().iterator().next();
-    return Demand.of(state, spec);
+    return Requirements.of(state, spec);
   }
 
   /** Which nodes would be asked again in the next round. */
   private List<NodeId> forgotten() {
     memory.begin(state, sessions::contains);
-    RefusalMemory.Group group = memory.of(SPEC, demand());
+    RefusalMemory.Group group = memory.of(SPEC, requirements());
     return state.nodes().keys().filter(id -> !group.isRefusedBy(id)).toList();
   }
 
@@ -102,7 +102,7 @@ class RefusalMemoryTest {
     draft.remove(state.nodes().get(nodeId("n2")).orElseThrow());
     state = committed(draft, at(1));
     memory.begin(state, sessions::contains);
-    assertThat(memory.of(SPEC, demand()).explanation())
+    assertThat(memory.of(SPEC, requirements()).explanation())
         .isEqualTo("no suitable node (insufficient resources on 1 node)");
   }
 
@@ -110,17 +110,17 @@ class RefusalMemoryTest {
   void a_group_that_asks_for_something_else_is_asked_for_anew() {
     round();
     memory.begin(state, sessions::contains);
-    Demand less =
-        new Demand(
-            demand().service(),
+    Requirements less =
+        new Requirements(
+            requirements().service(),
             9,
-            demand().reservations(),
+            requirements().reservations(),
             Set.of(),
             List.of(),
             Set.of(),
             List.of(),
             List.of(),
-            demand().placement(),
+            requirements().placement(),
             Optional.empty(),
             false,
             false,
@@ -141,9 +141,9 @@ class RefusalMemoryTest {
   void beyond_a_limit_nothing_is_remembered() {
     RefusalMemory small = new RefusalMemory(1);
     small.begin(state, sessions::contains);
-    RefusalMemory.Group group = small.of(SPEC, demand());
+    RefusalMemory.Group group = small.of(SPEC, requirements());
     state.nodes().stream().forEach(node -> group.check(new NodeView(state, node, true)));
     small.end(Optional.empty(), List.of(SPEC), true);
-    assertThat(small.of(SPEC, demand()).isRefusedBy(nodeId("n1"))).isFalse();
+    assertThat(small.of(SPEC, requirements()).isRefusedBy(nodeId("n1"))).isFalse();
   }
 }

@@ -29,7 +29,7 @@ import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.object.service.MonitorPeriod;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
@@ -132,7 +132,7 @@ class RollingUpdaterTest {
     assertThat(created.bookkeeping().awaits()).contains(taskId("old1"));
     assertThat(created.bookkeeping().startAtMillis()).hasValue(NOW);
     assertThat(created.bookkeeping().specVersion()).isEqualTo(5);
-    assertThat(created.bookkeeping().trial()).contains(Trial.of(RUN));
+    assertThat(created.bookkeeping().monitorPeriod()).contains(MonitorPeriod.of(RUN));
   }
 
   @Test
@@ -253,8 +253,8 @@ class RollingUpdaterTest {
   void a_new_task_that_runs_makes_way_for_the_next_slot() {
     Draft draft = decide(state(underWay(2, 2), fresh(1).inRun(RUN), task("web", 2).on("n1")));
 
-    assertThat(find(draft.state(), "new1").bookkeeping().trial())
-        .contains(Trial.of(RUN).withRanAtMillis(NOW));
+    assertThat(find(draft.state(), "new1").bookkeeping().monitorPeriod())
+        .contains(MonitorPeriod.of(RUN).withRanAtMillis(NOW));
     assertThat(replacedSlots(draft)).containsExactly(2L);
   }
 
@@ -706,7 +706,8 @@ class RollingUpdaterTest {
                 task("web", 3).on("n1")));
     assertThat(created(draft, "web")).isEmpty();
     assertThat(run(draft)).contains(UpdateRun.pending(RUN).begin(3, NOW));
-    assertThat(find(draft.state(), "new1").bookkeeping().trial()).contains(Trial.of(RUN));
+    assertThat(find(draft.state(), "new1").bookkeeping().monitorPeriod())
+        .contains(MonitorPeriod.of(RUN));
   }
 
   @Test

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.membership.cluster.Autolock;
@@ -31,7 +31,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.Epoch;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import dev.waggle.protocol.RefusedRestores;
 import dev.waggle.testing.NetworkFixtures;
 import dev.waggle.testing.TestImages;
@@ -160,7 +160,7 @@ class RestoredSwarmTest {
   @Test
   void a_node_that_rejoins_at_once_has_the_time_to_say_that_it_stops_containers() {
     swarm.restore(backup);
-    swarm.beat();
+    swarm.sendHeartbeats();
     swarm.pass(1);
     n3.notReady = Optional.of("stopping containers");
     swarm.pass(10);
@@ -219,7 +219,7 @@ class RestoredSwarmTest {
   }
 
   @Test
-  void a_swarm_that_is_forced_days_after_a_restore_has_neither_its_age_nor_its_rival() {
+  void a_swarm_that_is_forced_days_after_a_restore_has_neither_its_age_nor_its_original_manager() {
     n3.runs = false;
     swarm.restore(backup);
     swarm.pass(320);
@@ -231,8 +231,9 @@ class RestoredSwarmTest {
         });
     Node self = swarm.state().nodes().get(Clusters.nodeId("n1")).orElseThrow();
     long epoch = swarm.state().cluster().orElseThrow().bookkeeping().epoch() + 1;
-    RaftSeat.Voter seat = new RaftSeat.Voter(self.bookkeeping().raftId().orElseThrow(), "n1:2");
-    swarm.done(RoleCommands.forceNewEpoch(self.id(), epoch, "n1:1", seat));
+    RaftMembership.Voter voter =
+        new RaftMembership.Voter(self.bookkeeping().raftId().orElseThrow(), "n1:2");
+    swarm.done(RoleCommands.forceNewEpoch(self.id(), epoch, "n1:1", voter));
 
     assertThat(CallList.restoration(swarm.state()).orElseThrow().restoredAt().orElseThrow())
         .isAfterOrEqualTo(Clusters.WALL_CLOCK);
@@ -281,7 +282,7 @@ class RestoredSwarmTest {
     n3.remark = refused.remark(Clusters.WALL_CLOCK).map(said -> said + "; its disk is 95% full");
     swarm.pass(6);
 
-    ShownStatus shown = new ShownStatus(NodeState.READY, swarm.remark("n3"));
+    LiveStatus shown = new LiveStatus(NodeState.READY, swarm.remark("n3"));
     assertThat(RefusedCalls.firstWarning(Map.of(id, shown)).orElseThrow())
         .contains(id.value(), "[fd00::9]:2377")
         .doesNotContain("disk");

@@ -17,20 +17,20 @@ class EpochRuleTest {
   private static final Epoch MINE = new Epoch(2, "aa");
   private static final Epoch EARLIER = new Epoch(1, "bb");
   private static final Epoch LATER = new Epoch(3, "bb");
-  private static final Epoch TWIN = new Epoch(2, "bb");
+  private static final Epoch SAME_COUNT = new Epoch(2, "bb");
   private static final EpochRule LED = new EpochRule(MINE, List.of(), EpochRule.Leader.KNOWN);
   private static final EpochRule LEADERLESS = new EpochRule(MINE, List.of(), EpochRule.Leader.NONE);
 
-  private static PeerStatus told(Epoch epoch, boolean led, Epoch... notOurs) {
+  private static PeerStatus told(Epoch epoch, boolean knowsLeader, Epoch... foreignEpochs) {
     return new PeerStatus(
         "m2:2377",
         new EpochStatus(
             epoch.count(),
             epoch.nonce(),
-            Optional.of(led),
+            Optional.of(knowsLeader),
             5,
             100,
-            List.of(notOurs),
+            List.of(foreignEpochs),
             false,
             Optional.empty()));
   }
@@ -59,11 +59,11 @@ class EpochRuleTest {
   }
 
   @Test
-  void who_has_no_leader_gives_way_to_a_later_life_only() {
+  void who_has_no_leader_gives_way_to_a_later_epoch_only() {
     assertThat(LEADERLESS.supersededReason(List.of(told(LATER, true))).orElseThrow())
         .contains("m2:2377", "recreated with --force-new-cluster without this manager");
     assertThat(LEADERLESS.supersededReason(List.of(told(EARLIER, true)))).isEmpty();
-    assertThat(LEADERLESS.supersededReason(List.of(told(TWIN, true))))
+    assertThat(LEADERLESS.supersededReason(List.of(told(SAME_COUNT, true))))
         .as("neither gives way")
         .isEmpty();
     assertThat(LEADERLESS.foreignEpochs(List.of(told(LATER, true)))).isEmpty();
@@ -71,7 +71,7 @@ class EpochRuleTest {
 
   /** The writes acknowledged by that leader exist in no other epoch. */
   @Test
-  void who_has_a_leader_goes_on_and_remembers_that_the_other_life_is_not_its_own() {
+  void who_has_a_leader_goes_on_and_remembers_that_the_other_epoch_is_not_its_own() {
     assertThat(LED.supersededReason(List.of(told(LATER, true)))).isEmpty();
     List<Epoch> apart = LED.foreignEpochs(List.of(told(LATER, true), told(EARLIER, true)));
     assertThat(apart).containsExactly(LATER);
@@ -100,12 +100,14 @@ class EpochRuleTest {
             "newer data that you need, stop the managers of the new swarm");
   }
 
-  /** The manager was off when the partition healed, or when its peers recorded the rival epoch. */
+  /**
+   * The manager was off when the partition healed, or when its peers recorded the foreign epoch.
+   */
   @Test
-  void who_comes_back_believes_the_managers_of_its_own_life() {
-    List<PeerStatus> led = List.of(told(LATER, true), told(MINE, true));
+  void who_comes_back_believes_the_managers_of_its_own_epoch() {
+    List<PeerStatus> knowsLeader = List.of(told(LATER, true), told(MINE, true));
     List<PeerStatus> warned = List.of(told(LATER, true), told(MINE, false, LATER));
-    for (List<PeerStatus> told : List.of(led, warned)) {
+    for (List<PeerStatus> told : List.of(knowsLeader, warned)) {
       assertThat(LEADERLESS.supersededReason(told)).isEmpty();
       assertThat(LEADERLESS.foreignEpochs(told)).containsExactly(LATER);
     }
@@ -127,7 +129,7 @@ class EpochRuleTest {
 
   @Test
   void both_sides_say_that_there_are_two_swarms() {
-    for (Epoch other : List.of(EARLIER, TWIN, LATER)) {
+    for (Epoch other : List.of(EARLIER, SAME_COUNT, LATER)) {
       assertThat(LED.splitBrainWarning(List.of(told(other, true))).orElseThrow())
           .contains("split in two", "m2:2377", "docker swarm leave --force");
     }

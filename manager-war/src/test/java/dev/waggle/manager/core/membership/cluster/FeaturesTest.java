@@ -166,7 +166,7 @@ class FeaturesTest {
     }
     runner.done(STORE);
     assertThat(format(runner)).isEqualTo(3);
-    assertThat(runner.state().holdings().ingress()).isPresent();
+    assertThat(runner.state().allocations().ingress()).isPresent();
     assertThat(Features.isEnabled(runner.state(), Feature.OVERLAY_NETWORKS)).isTrue();
   }
 

@@ -54,7 +54,7 @@ class FormerManagersTest {
   }
 
   @Test
-  void a_manager_is_none_from_before_it_has_its_seat_until_its_voter_is_gone() {
+  void a_manager_is_none_from_before_it_is_a_voter_until_its_voter_is_gone() {
     for (ClusterState state :
         List.of(
             withM2(Role.MANAGER, Role.MANAGER, Optional.of(M2)),

@@ -95,7 +95,8 @@ class NoLeaderAdviceTest {
 
   @Test
   void the_damaged_entry_of_an_older_version_counts() {
-    assertThat(advice(whole("m1", 9), answered(EPOCH, Optional.of(false), 9).withCut("k7q2")))
+    assertThat(
+            advice(whole("m1", 9), answered(EPOCH, Optional.of(false), 9).withLostRecord("k7q2")))
         .contains("restart m2 once with --accept-cut=k7q2");
   }
 }

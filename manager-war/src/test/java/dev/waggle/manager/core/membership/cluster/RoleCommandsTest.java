@@ -18,7 +18,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the state changes of {@code swarm init --force-new-cluster}. */
 class RoleCommandsTest {
-  private static final String SEAT = id("m1") + ".1";
+  private static final String RAFT_ID = id("m1") + ".1";
 
   private static Clusters.Part manager(
       String name, Role wanted, Role observed, Optional<String> raftId) {
@@ -39,12 +39,12 @@ class RoleCommandsTest {
                 .withBookkeeping(
                     made.bookkeeping()
                         .withObservedRole(observed)
-                        .withRaft(raftId, raftId.map(seat -> "a:1"))));
+                        .withRaft(raftId, raftId.map(any -> "a:1"))));
   }
 
   private static Command<NodeId> forced() {
     return RoleCommands.forceNewEpoch(
-        nodeId("m1"), 2, "m1:2377", new RaftSeat.Voter(SEAT, "m1:2378"));
+        nodeId("m1"), 2, "m1:2377", new RaftMembership.Voter(RAFT_ID, "m1:2378"));
   }
 
   private static Node stored(CommandRunner runner, String name) {
@@ -66,10 +66,12 @@ class RoleCommandsTest {
       Node self = stored(runner, "m1");
       assertThat(self.spec().wantedRole()).isEqualTo(Role.MANAGER);
       assertThat(self.role()).isEqualTo(Role.MANAGER);
-      assertThat(self.bookkeeping().raftId()).contains(SEAT);
+      assertThat(self.bookkeeping().raftId()).contains(RAFT_ID);
       assertThat(stored(runner, "m2").bookkeeping().raftId()).isEmpty();
-      assertThat(RoleStep.next(runner.state(), new LogMembers(List.of(SEAT), Set.of(SEAT)), SEAT))
-          .as("nothing takes its seat")
+      assertThat(
+              RoleStep.next(
+                  runner.state(), new LogMembers(List.of(RAFT_ID), Set.of(RAFT_ID)), RAFT_ID))
+          .as("nothing removes it from the voters")
           .isEmpty();
     }
   }
@@ -96,18 +98,18 @@ class RoleCommandsTest {
   }
 
   @Test
-  void a_moved_manager_keeps_its_seat_and_a_worker_has_none() {
+  void a_moved_manager_keeps_its_raft_id_and_a_worker_has_none() {
     CommandRunner runner =
         new CommandRunner(
             cluster(),
-            manager("m1", Role.MANAGER, Role.MANAGER, Optional.of(SEAT)),
+            manager("m1", Role.MANAGER, Role.MANAGER, Optional.of(RAFT_ID)),
             manager("w1", Role.WORKER, Role.WORKER, Optional.empty()));
 
     runner.done(
         RoleCommands.updateAddresses(nodeId("m1"), "10.0.0.9", "10.0.0.9:2377", "10.0.0.9:2378"));
 
     Node self = stored(runner, "m1");
-    assertThat(self.bookkeeping().raftId()).contains(SEAT);
+    assertThat(self.bookkeeping().raftId()).contains(RAFT_ID);
     assertThat(self.bookkeeping().raftAddr()).contains("10.0.0.9:2378");
     assertThat(self.bookkeeping().clusterAddr()).contains("10.0.0.9:2377");
     assertThat(self.status().addr()).contains("10.0.0.9");

@@ -48,7 +48,7 @@ class RoleStepTest {
                         .withRaft(raftId, raftId.map(id -> "a:1"))));
   }
 
-  private static Clusters.Part seated(String name, String raftId) {
+  private static Clusters.Part voter(String name, String raftId) {
     return as(node(name), Role.MANAGER, Role.MANAGER, Optional.of(raftId));
   }
 
@@ -61,9 +61,9 @@ class RoleStepTest {
   }
 
   @Test
-  void nothing_is_to_do_when_the_voters_are_those_that_the_state_seats() {
+  void nothing_is_to_do_when_the_voters_are_those_that_the_state_lists() {
     ClusterState state =
-        clusterWith(cluster(), seated("m1", M1), seated("m2", M2), seated("m3", M3), node("w1"));
+        clusterWith(cluster(), voter("m1", M1), voter("m2", M2), voter("m3", M3), node("w1"));
 
     assertThat(next(state, THREE)).isEmpty();
     assertThat(next(state, log(M1, M2))).as("m3 joins or has left").isEmpty();
@@ -71,7 +71,7 @@ class RoleStepTest {
 
   @Test
   void a_demoted_manager_is_evicted_first_and_then_observed_as_a_worker() {
-    ClusterState state = clusterWith(cluster(), seated("m1", M1), demoted("m2"), seated("m3", M3));
+    ClusterState state = clusterWith(cluster(), voter("m1", M1), demoted("m2"), voter("m3", M3));
 
     assertThat(next(state, THREE)).contains(new Evict(M2));
     assertThat(next(state, log(M1, M3))).contains(new Demoted(nodeId("m2")));
@@ -80,7 +80,7 @@ class RoleStepTest {
   @Test
   void the_voter_of_a_removed_node_and_of_a_lost_log_is_evicted() {
     String again = id("m3") + ".4";
-    ClusterState state = clusterWith(cluster(), seated("m1", M1), seated("m3", again));
+    ClusterState state = clusterWith(cluster(), voter("m1", M1), voter("m3", again));
 
     assertThat(next(state, log(M1, M2, again))).contains(new Evict(M2));
     assertThat(next(state, log(M1, M3, again))).contains(new Evict(M3));
@@ -88,7 +88,7 @@ class RoleStepTest {
 
   @Test
   void those_that_do_not_answer_go_first_and_nobody_if_that_would_cost_the_majority() {
-    ClusterState state = clusterWith(cluster(), seated("m1", M1), demoted("m2"), demoted("m3"));
+    ClusterState state = clusterWith(cluster(), voter("m1", M1), demoted("m2"), demoted("m3"));
     LogMembers thirdIsDown = new LogMembers(List.of(M1, M2, M3), Set.of(M1, M2));
     LogMembers alone = new LogMembers(List.of(M1, M2, M3), Set.of(M1));
 
@@ -98,8 +98,8 @@ class RoleStepTest {
 
   @Test
   void a_leader_that_is_to_go_lets_another_one_lead_when_nobody_else_is_to_go() {
-    ClusterState both = clusterWith(cluster(), demoted("m1"), demoted("m2"), seated("m3", M3));
-    ClusterState self = clusterWith(cluster(), demoted("m1"), seated("m2", M2), seated("m3", M3));
+    ClusterState both = clusterWith(cluster(), demoted("m1"), demoted("m2"), voter("m3", M3));
+    ClusterState self = clusterWith(cluster(), demoted("m1"), voter("m2", M2), voter("m3", M3));
     LogMembers alone = new LogMembers(List.of(M1, M2, M3), Set.of(M1));
 
     assertThat(next(both, THREE)).contains(new Evict(M2));
@@ -108,11 +108,11 @@ class RoleStepTest {
   }
 
   @Test
-  void a_manager_of_an_earlier_life_waits_for_the_operator() {
+  void a_manager_of_an_earlier_epoch_waits_for_the_operator() {
     ClusterState state =
         clusterWith(
             cluster(),
-            seated("m1", M1),
+            voter("m1", M1),
             as(node("m2"), Role.MANAGER, Role.MANAGER, Optional.empty()));
 
     assertThat(next(state, log(M1))).isEmpty();
@@ -128,7 +128,7 @@ class RoleStepTest {
   void a_worker_is_promoted_when_it_is_ready_with_a_number_of_its_own() {
     Clusters.Part wanted = as(node("w1"), Role.MANAGER, Role.WORKER, Optional.empty());
     Clusters.Part down = as(node("w2").down(), Role.MANAGER, Role.WORKER, Optional.empty());
-    ClusterState state = clusterWith(cluster(), seated("m1", M1), wanted, down, node("w3"));
+    ClusterState state = clusterWith(cluster(), voter("m1", M1), wanted, down, node("w3"));
     long number = state.cluster().orElseThrow().bookkeeping().nextRaftNumber();
     Draft draft = decided(new Promotion(), state, at(1));
 

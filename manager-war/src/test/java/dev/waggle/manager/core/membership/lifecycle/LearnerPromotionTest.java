@@ -6,10 +6,10 @@ import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Learner;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Worker;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Issued;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.JoinVoters;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextKey;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.Epoch;
 import dev.waggle.protocol.ManagerAddress;
@@ -27,7 +27,7 @@ class LearnerPromotionTest {
   @BeforeEach
   void no_leader_gives_it_a_vote() {
     node.facts.elected = false;
-    node.on(TakeSeat.class, ask -> false);
+    node.on(JoinVoters.class, ask -> false);
     node.start();
   }
 

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.membership.lifecycle;
 import static dev.waggle.manager.core.membership.lifecycle.Members.ALONE;
 import static dev.waggle.manager.core.membership.lifecycle.Members.LEARNER;
 import static dev.waggle.manager.core.membership.lifecycle.Members.MANAGER;
-import static dev.waggle.manager.core.membership.lifecycle.Members.NEW_SEAT;
+import static dev.waggle.manager.core.membership.lifecycle.Members.NEW_MEMBERSHIP;
 import static dev.waggle.manager.core.membership.lifecycle.Members.OTHER;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,9 +13,9 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.LogStart;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.SetLogAside;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.StartLog;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewSeat;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.JoinVoters;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewRaftId;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.PollManagers;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Stage;
 import java.lang.System.Logger.Level;
@@ -36,7 +36,7 @@ class LogRecoveryTest {
   private static String othersAre(NodeHarness node, NoLeaderAdvice.Condition condition) {
     List<NoLeaderAdvice.Voter> found =
         List.of(NoLeaderAdvice.Voter.of(OTHER.nodeId(), "b", condition));
-    node.on(SurveyManagers.class, ask -> found);
+    node.on(PollManagers.class, ask -> found);
     return NoLeaderAdvice.advice(found, MANAGER.nodeId());
   }
 
@@ -51,10 +51,10 @@ class LogRecoveryTest {
   }
 
   @Test
-  void a_new_seat_that_nobody_answers_yet_is_still_to_be_taken() {
+  void a_new_raft_id_that_nobody_answers_yet_is_still_to_be_taken() {
     NodeHarness node = damaged(MANAGER);
     node.start();
-    node.on(NewSeat.class, ask -> Optional.of(NEW_SEAT));
+    node.on(NewRaftId.class, ask -> Optional.of(NEW_MEMBERSHIP));
     node.fail(StartLog.class::isInstance);
     node.pass(2);
     assertThat(node.state()).isEqualTo(new Learner("broken"));
@@ -71,8 +71,8 @@ class LogRecoveryTest {
     String first = othersAre(node, NoLeaderAdvice.Condition.OFF);
     node.start();
     String second = othersAre(node, NoLeaderAdvice.Condition.HAS_LEADER);
-    node.on(NewSeat.class, ask -> Optional.of(NEW_SEAT));
-    node.hold(TakeSeat.class);
+    node.on(NewRaftId.class, ask -> Optional.of(NEW_MEMBERSHIP));
+    node.hold(JoinVoters.class);
     node.pass(1);
 
     NodeIdentity next = LEARNER.withStage(Stage.SEATING);

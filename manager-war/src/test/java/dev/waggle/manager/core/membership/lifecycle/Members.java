@@ -12,8 +12,8 @@ import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Stage;
-import dev.waggle.protocol.RaftSeat;
-import dev.waggle.protocol.RaftSeat.Voter;
+import dev.waggle.protocol.RaftMembership;
+import dev.waggle.protocol.RaftMembership.Voter;
 import dev.waggle.protocol.RenewGrant;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,17 +32,17 @@ final class Members {
   private static final Voter SECOND = new Voter("b.2", "192.0.2.2:2378");
   private static final Voter THIRD = new Voter("c.3", "192.0.2.3:2378");
 
-  static final RaftSeat NEW_SEAT = new RaftSeat("a.4", List.of(SECOND, THIRD));
+  static final RaftMembership NEW_MEMBERSHIP = new RaftMembership("a.4", List.of(SECOND, THIRD));
   static final NodeIdentity WORKER = Identities.WORKER.withManagers(List.of(OTHER));
   static final NodeIdentity ALONE =
       Identities.MANAGER
           .withManagers(List.of(OWN))
-          .withRaftMember(new RaftSeat("a.1", List.of(ME)));
+          .withRaftMember(new RaftMembership("a.1", List.of(ME)));
   static final NodeIdentity MANAGER =
       ALONE
           .withManagers(List.of(OWN, OTHER))
-          .withRaftMember(new RaftSeat("a.1", List.of(ME, SECOND, THIRD)));
-  static final NodeIdentity LEARNER = MANAGER.withRaftMember(NEW_SEAT);
+          .withRaftMember(new RaftMembership("a.1", List.of(ME, SECOND, THIRD)));
+  static final NodeIdentity LEARNER = MANAGER.withRaftMember(NEW_MEMBERSHIP);
 
   static final NodeRequest LEAVE = new NodeRequest.Leave(true);
   static final NodeRequest FORCE = new NodeRequest.Force(Optional.empty(), Optional.empty());

@@ -3,18 +3,18 @@ package dev.waggle.manager.core.membership.lifecycle;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RaftMembership;
 import java.util.Optional;
 import java.util.Set;
 
 /** A log without entries. Only a lone voter leads it. */
 final class MemoryLog implements OpenLog {
-  private final RaftSeat seat;
+  private final RaftMembership raftMembership;
   private final MemoryNode node;
 
-  MemoryLog(MemoryNode node, RaftSeat seat) {
+  MemoryLog(MemoryNode node, RaftMembership raftMembership) {
     this.node = node;
-    this.seat = seat;
+    this.raftMembership = raftMembership;
   }
 
   @Override
@@ -24,7 +24,7 @@ final class MemoryLog implements OpenLog {
 
   @Override
   public boolean leads() {
-    return node.elected && seat.isAlone();
+    return node.elected && raftMembership.isAlone();
   }
 
   @Override
@@ -39,7 +39,8 @@ final class MemoryLog implements OpenLog {
 
   @Override
   public LogMembers members() {
-    return new LogMembers(seat.voters().stream().map(RaftSeat.Voter::raftId).toList(), Set.of());
+    return new LogMembers(
+        raftMembership.voters().stream().map(RaftMembership.Voter::raftId).toList(), Set.of());
   }
 
   @Override

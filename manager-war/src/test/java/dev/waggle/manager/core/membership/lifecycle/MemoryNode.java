@@ -22,17 +22,17 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AskToJoin;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.CheckDisk;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Epochs;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveSeat;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.JoinVoters;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveVoters;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LockedManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.MachineAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextKey;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.PollManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReportAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SigningRequest;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Submit;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
 import dev.waggle.manager.core.membership.raft.DamagedLogException;
 import dev.waggle.manager.core.state.ClusterState;
@@ -129,14 +129,14 @@ public final class MemoryNode implements NodeFacts {
           Optional.empty(), List.of(), Optional.empty(), List.of(), false, false);
     } else if (query instanceof Epochs || query instanceof LockedManagers) {
       return Map.of();
-    } else if (query instanceof SurveyManagers) {
+    } else if (query instanceof PollManagers) {
       return List.of();
     } else if (query instanceof CheckDisk || query instanceof AgentHoldsAnything) {
       return false;
     }
     boolean agreed =
-        query instanceof TakeSeat
-            || query instanceof LeaveSeat
+        query instanceof JoinVoters
+            || query instanceof LeaveVoters
             || query instanceof Submit
             || query instanceof ReportAddresses
             || query instanceof TryCertificate;

@@ -6,7 +6,7 @@ import static dev.waggle.manager.core.membership.lifecycle.Members.JOIN;
 import static dev.waggle.manager.core.membership.lifecycle.Members.LEARNER;
 import static dev.waggle.manager.core.membership.lifecycle.Members.LEAVE;
 import static dev.waggle.manager.core.membership.lifecycle.Members.MANAGER;
-import static dev.waggle.manager.core.membership.lifecycle.Members.NEW_SEAT;
+import static dev.waggle.manager.core.membership.lifecycle.Members.NEW_MEMBERSHIP;
 import static dev.waggle.manager.core.membership.lifecycle.Members.OTHER;
 import static dev.waggle.manager.core.membership.lifecycle.Members.WORKER;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,11 +18,11 @@ import dev.waggle.manager.core.membership.lifecycle.NodeHarness.Client;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentRole;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AskToJoin;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveSeat;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.JoinVoters;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveVoters;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LockedManagers;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewSeat;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewRaftId;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.Epoch;
@@ -95,14 +95,14 @@ class NodeStepperTest {
   @Test
   void in_a_transient_state_only_the_owner_runs() {
     start(MANAGER);
-    node.hold(LeaveSeat.class);
+    node.hold(LeaveVoters.class);
     Client leave = node.request(LEAVE);
     node.forget();
     Client join = joinAs(WORKER);
     node.pass(10);
     assertThat(node.effects(NodeEffect.class)).isEmpty();
 
-    node.release(LeaveSeat.class);
+    node.release(LeaveVoters.class);
     leave.assertSucceeded();
     join.assertSucceeded();
   }
@@ -111,7 +111,7 @@ class NodeStepperTest {
   void the_watches_start_over_when_node_id_epoch_or_raft_id_change() {
     assertThat(startsOverAs(MANAGER.withNodeId(new NodeId("n".repeat(25))))).isTrue();
     assertThat(startsOverAs(MANAGER.withEpoch(new Epoch(2, "def")))).isTrue();
-    assertThat(startsOverAs(MANAGER.withRaftMember(NEW_SEAT))).isTrue();
+    assertThat(startsOverAs(MANAGER.withRaftMember(NEW_MEMBERSHIP))).isTrue();
     assertThat(startsOverAs(MANAGER.withManagers(List.of(OTHER)))).isFalse();
   }
 
@@ -172,32 +172,32 @@ class NodeStepperTest {
   void a_leave_during_a_recovery_drops_the_new_raft_id() {
     node = new NodeHarness(MANAGER);
     node.facts.logDamaged = true;
-    node.on(NewSeat.class, ask -> Optional.of(NEW_SEAT));
-    node.hold(NewSeat.class);
+    node.on(NewRaftId.class, ask -> Optional.of(NEW_MEMBERSHIP));
+    node.hold(NewRaftId.class);
     node.start();
     node.request(LEAVE).assertSucceeded();
-    node.release(NewSeat.class);
+    node.release(NewRaftId.class);
 
-    assertThat(node.wasCancelled(NewSeat.class)).isTrue();
+    assertThat(node.wasCancelled(NewRaftId.class)).isTrue();
     assertOutside();
   }
 
   @Test
-  void a_leave_waits_for_a_seat_in_flight_and_then_gives_it_up() {
+  void a_leave_waits_for_a_join_of_the_voters_in_flight_and_then_leaves_them() {
     for (boolean taken : List.of(true, false)) {
       node = new NodeHarness();
-      node.on(TakeSeat.class, ask -> taken);
-      node.hold(TakeSeat.class);
+      node.on(JoinVoters.class, ask -> taken);
+      node.hold(JoinVoters.class);
       Client join = joinAs(LEARNER);
       Client leave = node.request(LEAVE);
       node.pass(10);
       leave.assertWaits();
-      assertThat(node.jobs(LeaveSeat.class)).isEmpty();
+      assertThat(node.jobs(LeaveVoters.class)).isEmpty();
 
-      node.release(TakeSeat.class);
+      node.release(JoinVoters.class);
       leave.assertSucceeded();
       assertOutside();
-      assertThat(node.jobs(LeaveSeat.class)).hasSize(1);
+      assertThat(node.jobs(LeaveVoters.class)).hasSize(1);
       assertThat(join.replies()).hasSize(1);
     }
   }

@@ -98,7 +98,7 @@ class RenewalTimingTest {
   }
 
   @Test
-  void who_hears_of_another_life_only_waits_a_minute_for_its_own() {
+  void who_hears_of_another_epoch_only_waits_a_minute_for_its_own() {
     timing.onCertificate(START, Duration.ZERO);
     assertThat(timing.onlyOtherEpochAnswers(START)).isFalse();
     assertThat(timing.onlyOtherEpochAnswers(START + 59 * SECOND)).isFalse();

@@ -43,7 +43,8 @@ class AdviceScenarioTest {
   private static final Pattern START = Pattern.compile("that are missing: " + NAMES);
   private static final Pattern UNLOCK = Pattern.compile("swarm unlock\" on " + NAMES);
   private static final Pattern FORCE = Pattern.compile("--force-new-cluster\" on " + NAMES);
-  private static final Pattern CUT = Pattern.compile(NAMES + " once with --accept-cut=(\\w+)");
+  private static final Pattern LOST_RECORD =
+      Pattern.compile(NAMES + " once with --accept-cut=(\\w+)");
 
   private enum Fault {
     WHOLE,
@@ -208,9 +209,9 @@ class AdviceScenarioTest {
           .as("the last resort has its condition: %s", story)
           .isEqualTo(closed.containsValue(Condition.OFF));
       warned |= advice.contains("can lose acknowledged writes");
-      named(CUT, advice).forEach(id -> acceptCut(id, advice));
+      named(LOST_RECORD, advice).forEach(id -> acceptLostRecord(id, advice));
       named(FORCE, advice).forEach(this::force);
-      return CUT.matcher(advice).find() || FORCE.matcher(advice).find();
+      return LOST_RECORD.matcher(advice).find() || FORCE.matcher(advice).find();
     }
 
     private static List<String> named(Pattern step, String advice) {
@@ -220,7 +221,7 @@ class AdviceScenarioTest {
           : List.of();
     }
 
-    private void acceptCut(String id, String advice) {
+    private void acceptLostRecord(String id, String advice) {
       SimulatedGroup.Member member = group.members.get(id);
       group.crash(member);
       RaftLog log = ChecksummedLog.open(member.disk, SimulatedDisk.CIPHER);

@@ -38,7 +38,7 @@ class FewMessagesTest {
   }
 
   @Test
-  void an_idle_group_beats_and_ticks_seldom() {
+  void an_idle_group_sends_heartbeats_and_ticks_seldom() {
     group.all().forEach(member -> member.ticks = 0);
     pass(30_000);
 

@@ -116,13 +116,13 @@ class RaftNodeTest {
   void a_heartbeat_that_has_waited_out_a_stall_informs_nobody() {
     holds(1);
     RaftNode node = node();
-    RaftMessage beat = new RaftMessage.Append(1, 2, 1, List.of(), 2, 0);
+    RaftMessage heartbeat = new RaftMessage.Append(1, 2, 1, List.of(), 2, 0);
     now += 60_000;
-    node.receive(now, "b.1", beat);
+    node.receive(now, "b.1", heartbeat);
     node.tick(now);
-    node.receive(now + 10, "b.1", beat);
+    node.receive(now + 10, "b.1", heartbeat);
     assertThat(node.status(Duration.ZERO, Optional.empty()).caughtUpAt()).isEmpty();
-    node.receive(now + 1_000, "b.1", beat);
+    node.receive(now + 1_000, "b.1", heartbeat);
     assertThat(node.status(Duration.ZERO, Optional.empty()).caughtUpAt()).hasValue(now + 1_000);
   }
 
@@ -215,13 +215,13 @@ class RaftNodeTest {
 
   /** The library counts the leader's own ack before it appends the new voter list. */
   @Test
-  void the_only_voter_does_not_seat_a_second_one_alone() {
+  void the_only_voter_does_not_add_a_second_one_alone() {
     RaftNode node = leadingWith(List.of("a.1"));
-    FutureCallback<CommittedEntry> seat = new FutureCallback<>();
-    node.changeVoter(now, "b.1", true, seat);
-    assertThat(seat).isNotDone();
+    FutureCallback<CommittedEntry> added = new FutureCallback<>();
+    node.changeVoter(now, "b.1", true, added);
+    assertThat(added).isNotDone();
     holdsAll(node, "b.1");
-    assertThat(seat).isCompleted();
+    assertThat(added).isCompleted();
   }
 
   @Test
@@ -252,7 +252,7 @@ class RaftNodeTest {
 
   /** An operator who checks the quorum before stopping a manager must see only committed voters. */
   @Test
-  void a_new_voter_stands_for_the_others_only_when_its_seat_is_committed() {
+  void a_new_voter_stands_for_the_others_only_when_its_addition_is_committed() {
     holds();
     RaftNode node = leading();
     node.onView(now, Set.of("b.1", "c.1", "d.1"), false);

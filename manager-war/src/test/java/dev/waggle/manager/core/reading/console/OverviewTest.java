@@ -12,7 +12,7 @@ import static dev.waggle.manager.core.reading.console.Viewing.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Authors;
 import dev.waggle.manager.core.reading.health.Frame;
@@ -132,7 +132,7 @@ class OverviewTest {
     RuntimeFacts facts =
         new RuntimeFacts(
             Optional.empty(),
-            Map.of(nodeId("host2"), new ShownStatus(NodeState.UNKNOWN, "no engine")),
+            Map.of(nodeId("host2"), new LiveStatus(NodeState.UNKNOWN, "no engine")),
             Authors.NONE);
 
     assertThat(view(QUIET, facts, "overview", OverviewView.class).problems())
@@ -142,7 +142,7 @@ class OverviewTest {
 
   @Test
   void local_mode_is_a_choice_and_no_problem() {
-    ShownStatus local = new ShownStatus(NodeState.READY, FrozenText.LOCAL_MODE.text());
+    LiveStatus local = new LiveStatus(NodeState.READY, FrozenText.LOCAL_MODE.text());
     RuntimeFacts facts =
         new RuntimeFacts(Optional.empty(), Map.of(nodeId("host2"), local), Authors.NONE);
 

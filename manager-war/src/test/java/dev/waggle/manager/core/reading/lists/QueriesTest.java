@@ -99,14 +99,14 @@ class QueriesTest {
 
   @Test
   void hostnames_may_be_shared_and_are_ambiguous_then() {
-    ClusterState twins =
-        clusterWith(node("a"), () -> Stream.of(twin(node("b").build(), node("a").build())));
+    ClusterState duplicates =
+        clusterWith(node("a"), () -> Stream.of(duplicate(node("b").build(), node("a").build())));
 
-    assertThat(message(References.node(twins, "a")))
+    assertThat(message(References.node(duplicates, "a")))
         .isEqualTo("node a is ambiguous (2 matches found)");
   }
 
-  private static Node twin(Node node, Node of) {
+  private static Node duplicate(Node node, Node of) {
     return node.withDescription(of.description());
   }
 

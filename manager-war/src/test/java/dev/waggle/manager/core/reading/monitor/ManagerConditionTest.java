@@ -7,7 +7,7 @@ import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.Clusters.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm.State;
 import dev.waggle.manager.core.membership.raft.RaftStatus;
@@ -34,9 +34,9 @@ class ManagerConditionTest {
           task("web", 2).on("n1").observed(TaskState.RUNNING),
           task("web", 3).on("n1").observed(TaskState.FAILED));
 
-  private final List<String> seated = List.of("a", "b", "c");
-  private List<String> voters = seated;
-  private Set<String> reachable = Set.copyOf(seated);
+  private final List<String> admitted = List.of("a", "b", "c");
+  private List<String> voters = admitted;
+  private Set<String> reachable = Set.copyOf(admitted);
   private Map<String, String> lost = Map.of();
   private Optional<String> failure = Optional.empty();
   private LogSpace space = LogSpace.ENOUGH;
@@ -68,7 +68,7 @@ class ManagerConditionTest {
             1,
             7,
             voters,
-            seated,
+            admitted,
             reachable,
             Map.of(),
             lost,
@@ -82,7 +82,7 @@ class ManagerConditionTest {
             new LogCondition(
                 log,
                 STATE,
-                Map.of(nodeId("n2"), new ShownStatus(NodeState.UNKNOWN, "")),
+                Map.of(nodeId("n2"), new LiveStatus(NodeState.UNKNOWN, "")),
                 stall,
                 Histogram.NONE.plus(5_000_000).plus(5_000_001).plus(60_000_000_000L),
                 0,
@@ -161,7 +161,7 @@ class ManagerConditionTest {
   }
 
   @Test
-  void neither_a_damaged_log_nor_a_manager_without_its_seat_adds_to_the_margin() {
+  void neither_a_damaged_log_nor_a_manager_that_is_no_voter_adds_to_the_margin() {
     assertThat(lines(as(Role.LEADER))).contains("waggle_quorum_margin 1");
     lost = Map.of("c", "k7q2");
     voters = List.of("a", "b", "c", "d");

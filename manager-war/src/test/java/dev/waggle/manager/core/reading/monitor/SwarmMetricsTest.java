@@ -18,7 +18,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.data.LostData;
 import dev.waggle.manager.core.state.data.NodePins;
-import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -162,7 +162,8 @@ class SwarmMetricsTest {
         TaskStatus.of(Instant.ofEpochSecond(77), TaskState.FAILED, "started")
             .withErr(FrozenText.EXIT.text(255) + ": " + reason);
     world.change(
-        draft -> draft.put(TaskStamps.observed(world.running("web").get(0), failed, world.now())));
+        draft ->
+            draft.put(TaskTransitions.observed(world.running("web").get(0), failed, world.now())));
 
     assertThat(lines(world.state()))
         .contains("waggle_service_last_failure_timestamp_seconds{service=\"web\"} " + seconds);

@@ -9,7 +9,7 @@ import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.commands.service.OneOffCommands;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
-import dev.waggle.manager.core.deciders.policy.Mobility;
+import dev.waggle.manager.core.deciders.policy.MoveEligibility;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.policy.Specs;
 import dev.waggle.manager.core.state.ClusterState;
@@ -116,7 +116,9 @@ class DataAnswersTest {
             words(
                 data.mounted().isEmpty() ? "" : "pin",
                 data.staysThroughShutdown() ? "shutdown" : "",
-                Mobility.risk(db.build()).filter(why -> !why.contains(".Task.Slot")).isPresent()
+                MoveEligibility.risk(db.build())
+                        .filter(why -> !why.contains(".Task.Slot"))
+                        .isPresent()
                     ? "rebalance"
                     : "",
                 refusesSecondServer(world) ? "run" : "",

@@ -24,8 +24,8 @@ public record DataMove(
   }
 
   /** Such as {@code volume shop_data to host3}. */
-  public String shown() {
-    return LocalData.named(items.get(0)).shown() + " to " + toName;
+  public String dataAndTarget() {
+    return LocalData.named(items.get(0)).kindAndName() + " to " + toName;
   }
 
   /** Whether the data is an item, contains one, or lies within one. */

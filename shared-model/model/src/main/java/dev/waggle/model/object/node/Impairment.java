@@ -12,13 +12,14 @@ import java.util.Optional;
  * The faults of a node that other nodes, the allocator and the scheduler must account for. An older
  * manager drops this record, and the next leader of this version detects the faults again.
  *
- * @param blind whether the node's engine does not answer, so that task exits go unnoticed
+ * @param engineUnreachable whether the node's engine does not answer, so that task exits go
+ *     unnoticed
  * @param broken the networks that the node reports as not working
  * @param lastTable present while the node has not applied the leader's latest network table
  */
 @RecordBuilder
 public record Impairment(
-    boolean blind,
+    boolean engineUnreachable,
     List<NetworkId> broken,
     Optional<LastTable> lastTable,
     Optional<DiskShortage> disk)
@@ -35,11 +36,12 @@ public record Impairment(
    *
    * @param index the log index at which the node was found to lag
    * @param sinceMillis cluster time at which the node was last known to be up to date
-   * @param sealed false once the node is sent tables again, and so may learn more addresses
+   * @param suspended false once the node is sent tables again, and so may learn more addresses
    * @param numbers ranges of addresses and VNIs, by the pool that they were allocated from
    */
   @RecordBuilder
-  public record LastTable(long index, long sinceMillis, boolean sealed, Map<String, String> numbers)
+  public record LastTable(
+      long index, long sinceMillis, boolean suspended, Map<String, String> numbers)
       implements ImpairmentLastTableBuilder.With {
     public LastTable {
       numbers = Copies.of(numbers);

@@ -41,27 +41,27 @@ public record NodeNetwork(
   /**
    * The node's last network report, stored so that a new leader has it before the next heartbeat.
    *
-   * @param carries whether the node can run tasks on overlay networks now
-   * @param lack why it cannot, and the command that fixes it
+   * @param overlayReady whether the node can run tasks on overlay networks now
+   * @param whyNotReady why it cannot, and the command that fixes it
    * @param local whether overlay networks are plain bridges there, with no link to other nodes
    * @param address its data path address
    * @param mtu the MTU of that link, in bytes
    * @param used subnets that the host uses for other purposes
-   * @param guests its standalone containers
+   * @param standaloneContainers its standalone containers
    * @param stopping tasks that the node itself is stopping
    * @param leases empty if the node's version does not support leases
    * @param shared the subnets of {@code used} that an overlay network may still overlap
    */
   @RecordBuilder
   public record Reported(
-      boolean carries,
-      Optional<String> lack,
+      boolean overlayReady,
+      Optional<String> whyNotReady,
       boolean local,
       String address,
       int mtu,
       List<String> used,
       Optional<String> tunnelKey,
-      List<StandaloneContainer> guests,
+      List<StandaloneContainer> standaloneContainers,
       List<String> otherAddresses,
       List<TaskId> stopping,
       Optional<LeaseClaims> leases,
@@ -72,7 +72,7 @@ public record NodeNetwork(
       shared = Copies.of(shared);
       otherAddresses = Copies.of(otherAddresses);
       stopping = Copies.of(stopping);
-      guests = Copies.of(guests);
+      standaloneContainers = Copies.of(standaloneContainers);
     }
 
     /** Whether tasks on encrypted networks can run there. A local network needs no tunnel. */

@@ -38,7 +38,7 @@ public final class SharedPulls implements AutoCloseable {
   private final Duration tick;
   private final LongSupplier nanos;
   private final Map<WantedImage, Pull> pulls = new HashMap<>();
-  private final Map<WantedImage, Demand> demands = new HashMap<>();
+  private final Map<WantedImage, SharedPull> byImage = new HashMap<>();
   private ImageRelay.Opener relays =
       image -> {
         throw EngineFailure.unclear("this node is not connected to the managers");
@@ -71,11 +71,11 @@ public final class SharedPulls implements AutoCloseable {
   public Optional<String> await(
       WantedImage image, BooleanSupplier hasImage, Consumer<Progress> progress)
       throws InterruptedException {
-    Demand demand = join(image);
+    SharedPull shared = join(image);
     try {
-      return new Waiter(image, demand, progress).await(hasImage);
+      return new Waiter(image, shared, progress).await(hasImage);
     } finally {
-      leave(image, demand);
+      leave(image, shared);
     }
   }
 
@@ -89,22 +89,22 @@ public final class SharedPulls implements AutoCloseable {
     pulls.clear();
   }
 
-  private synchronized Demand join(WantedImage image) {
-    Demand demand = demands.computeIfAbsent(image, key -> new Demand());
-    demand.tasks++;
-    return demand;
+  private synchronized SharedPull join(WantedImage image) {
+    SharedPull shared = byImage.computeIfAbsent(image, key -> new SharedPull());
+    shared.tasks++;
+    return shared;
   }
 
-  private synchronized void leave(WantedImage image, Demand demand) {
+  private synchronized void leave(WantedImage image, SharedPull shared) {
     Pull pull = pulls.get(image);
     boolean idle = pull != null && pull.idleTime().compareTo(tick) > 0;
-    if (--demand.tasks > 0) {
-      if (pull != null && idle && demand.stalls > 0) {
+    if (--shared.tasks > 0) {
+      if (pull != null && idle && shared.stalls > 0) {
         pull.cancel(); // so that update --force need not wait for the doubled stall timeout
       }
       return;
     }
-    demands.remove(image);
+    byImage.remove(image);
     if (pull == null) {
       return;
     }
@@ -117,7 +117,7 @@ public final class SharedPulls implements AutoCloseable {
   }
 
   private synchronized void cancelUnwanted(WantedImage image, Pull pull) {
-    if (!demands.containsKey(image) && pulls.remove(image, pull)) {
+    if (!byImage.containsKey(image) && pulls.remove(image, pull)) {
       pull.cancel();
     }
   }
@@ -132,12 +132,12 @@ public final class SharedPulls implements AutoCloseable {
   }
 
   /** Also cancels idle pulls that share a layer: they would keep its stalled download alive. */
-  private synchronized void cancelStalled(Pull stalled, Demand demand) {
+  private synchronized void cancelStalled(Pull stalled, SharedPull shared) {
     if (stalled.error().isDone()) {
       return; // another task was first
     }
-    demand.stalls++;
-    demand.stalledAt = Optional.of(stalled.layers().summary());
+    shared.stalls++;
+    shared.stalledAt = Optional.of(stalled.layers().summary());
     Set<String> missing = stalled.layers().missing();
     stalled.cancel();
     pulls.values().stream()
@@ -147,7 +147,7 @@ public final class SharedPulls implements AutoCloseable {
   }
 
   /** The state shared by all tasks that wait for one image. It outlasts restarts of the pull. */
-  private static final class Demand {
+  private static final class SharedPull {
     private int tasks;
     private volatile int stalls;
 
@@ -160,15 +160,15 @@ public final class SharedPulls implements AutoCloseable {
 
   private final class Waiter {
     private final WantedImage image;
-    private final Demand demand;
+    private final SharedPull shared;
     private final Consumer<Progress> progress;
     private Optional<Progress> reported = Optional.empty();
     private long ticks;
     private long reportAt = 1;
 
-    Waiter(WantedImage image, Demand demand, Consumer<Progress> progress) {
+    Waiter(WantedImage image, SharedPull shared, Consumer<Progress> progress) {
       this.image = image;
-      this.demand = demand;
+      this.shared = shared;
       this.progress = progress;
     }
 
@@ -187,15 +187,15 @@ public final class SharedPulls implements AutoCloseable {
           pull = getOrStart(image);
         } catch (TimeoutException e) {
           if (pull.layers().hasNew()) {
-            demand.outdated = true;
+            shared.outdated = true;
           }
-          Duration limit = tick.multipliedBy((long) TICKS_TO_STALL << demand.stalls);
+          Duration limit = tick.multipliedBy((long) TICKS_TO_STALL << shared.stalls);
           if (pull.idleTime().compareTo(limit) < 0) {
             reportIfDue(pull);
-          } else if (!demand.outdated && hasImage.getAsBoolean()) {
+          } else if (!shared.outdated && hasImage.getAsBoolean()) {
             return Optional.of(image.source() + " does not answer");
           } else {
-            cancelStalled(pull, demand);
+            cancelStalled(pull, shared);
           }
         }
       }
@@ -203,7 +203,7 @@ public final class SharedPulls implements AutoCloseable {
 
     private void reportIfDue(Pull pull) {
       if (pull.idleTime().compareTo(tick) <= 0) {
-        demand.stalledAt = demand.stalledAt.filter(pull.layers().summary()::equals);
+        shared.stalledAt = shared.stalledAt.filter(pull.layers().summary()::equals);
       }
       if (++ticks >= reportAt) {
         reportAt = ticks + Math.min(ticks, TICKS_BETWEEN_REPORTS);
@@ -219,7 +219,7 @@ public final class SharedPulls implements AutoCloseable {
       Progress now =
           new Progress(
               pull.layers().summary(),
-              pull.trouble().or(() -> demand.stalledAt.map(any -> stalled)));
+              pull.trouble().or(() -> shared.stalledAt.map(any -> stalled)));
       if (!reported.equals(Optional.of(now))) {
         reported = Optional.of(now);
         progress.accept(now);

@@ -12,7 +12,7 @@ import com.github.dockerjava.api.model.Ports.Binding;
 import com.github.dockerjava.api.model.Ulimit;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.StopRule;
-import dev.waggle.agent.core.content.FilePlaces;
+import dev.waggle.agent.core.content.FileTargets;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.policy.OneOff;
@@ -83,7 +83,7 @@ public final class ContainerSpecTranslator {
 
   /** Where the container sees the files of its secrets and configs. */
   public List<String> fileTargets() {
-    return FilePlaces.of(container);
+    return FileTargets.of(container);
   }
 
   /**

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
-import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.data.DataClaims;
@@ -22,7 +22,7 @@ import java.util.Optional;
 /** Checks the source of each bind mount against what exists on the nodes. */
 record BindChecks(
     Stack stack,
-    DataSurvey survey,
+    DataScan dataScan,
     Map<String, ClientDirectory> found,
     boolean pinsData,
     List<Note> notes) {
@@ -32,7 +32,7 @@ record BindChecks(
     if (data == null) {
       return spec;
     }
-    DataCopies copies = survey.of(stack.state(), data);
+    DataCopies copies = dataScan.of(stack.state(), data);
     Optional<Mount> deployed =
         stack
             .service(spec.nameOrEmpty())
@@ -43,7 +43,7 @@ record BindChecks(
     if (bind.relative().isPresent()) {
       ClientDirectory ofClient = found.get(bind.relative().get());
       if (pinsData && ofClient != null && deployed.isEmpty()) {
-        new MissingFiles(stack.state(), survey, bind, ofClient).refuse(spec, data, pinned);
+        new MissingFiles(stack.state(), dataScan, bind, ofClient).refuse(spec, data, pinned);
       }
       if (pinsData
           && (pinned || copies.shared())

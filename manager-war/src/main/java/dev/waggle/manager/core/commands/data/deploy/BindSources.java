@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
-import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.data.DataGroup;
 import dev.waggle.model.meta.Printable;
@@ -88,7 +88,7 @@ public final class BindSources {
    * Switches a path to the new directory if it is read-only and exists there on a node that its
    * services may use, or if its old source is unused and gone.
    */
-  void rebase(DataSurvey survey, List<ServiceSpec> specs) {
+  void rebase(DataScan dataScan, List<ServiceSpec> specs) {
     Set<String> writableSources = Specs.writableSources(specs);
     Set<String> mountedSources =
         stack.services().stream()
@@ -100,17 +100,17 @@ public final class BindSources {
           String old = ProjectPaths.resolve(baseDir, path);
           String next = ProjectPaths.resolve(directory, path);
           boolean replaced =
-              !Specs.overlaps(writableSources, next) && isOnAllowedNode(survey, specs, next);
+              !Specs.overlaps(writableSources, next) && isOnAllowedNode(dataScan, specs, next);
           boolean gone =
               !Specs.overlaps(mountedSources, old)
-                  && survey.of(stack.state(), LocalData.path(old)).isNowhere();
+                  && dataScan.of(stack.state(), LocalData.path(old)).isNowhere();
           return replaced || gone ? directory : baseDir;
         });
   }
 
-  private boolean isOnAllowedNode(DataSurvey survey, List<ServiceSpec> specs, String source) {
+  private boolean isOnAllowedNode(DataScan dataScan, List<ServiceSpec> specs, String source) {
     List<Node> holders =
-        survey.of(stack.state(), LocalData.path(source)).filled().keySet().stream()
+        dataScan.of(stack.state(), LocalData.path(source)).filled().keySet().stream()
             .flatMap(id -> stack.state().nodes().get(id).stream())
             .toList();
     return !holders.isEmpty()

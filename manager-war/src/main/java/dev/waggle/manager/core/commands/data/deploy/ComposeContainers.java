@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
-import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Locator;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -38,7 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Handles the containers and volumes that remain when a Compose project becomes a stack. */
-record ComposeContainers(Stack stack, DataSurvey survey) {
+record ComposeContainers(Stack stack, DataScan dataScan) {
   /**
    * Mounts the anonymous volumes of the service's former Compose container, by name.
    *
@@ -54,7 +54,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
       forgetMissing(prefix, adopted, notes);
       if (keepAnonymous.isPresent()
           && spec.isSingle()
-          && survey.keptVolumes(spec.nameOrEmpty(), 1).isEmpty()
+          && dataScan.keptVolumes(spec.nameOrEmpty(), 1).isEmpty()
           && adopted.keySet().stream().noneMatch(key -> key.startsWith(prefix))) {
         allowedMounts(spec).forEach(mount -> adopted.put(prefix + mount.target(), mount.source()));
       }
@@ -88,7 +88,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
         .forEach(
             (place, name) -> {
               if (place.startsWith(prefix)
-                  && survey.of(stack.state(), LocalData.volume(name)).isNowhere()) {
+                  && dataScan.of(stack.state(), LocalData.volume(name)).isNowhere()) {
                 adopted.remove(place);
                 notes.add(
                     Note.warning(
@@ -131,11 +131,11 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
   void checkSilentNodes(ServiceSpec spec, List<Note> notes) {
     List<String> silentNames =
         DataSearch.nodesOf(stack.state()).stream()
-            .filter(node -> survey.inventory().silent().containsKey(node.id()))
+            .filter(node -> dataScan.inventory().silent().containsKey(node.id()))
             .map(Node::displayName)
             .toList();
     if (silentNames.isEmpty()
-        || survey.isOneEngine()
+        || dataScan.isOneEngine()
         || !stack.isNew()
         || !spec.isReplicated()
         || !spec.isSingle()
@@ -143,7 +143,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
         || spec.labelsOrEmpty().containsKey(Label.VOLUMES_ANONYMOUS.key())) {
       return;
     }
-    Optional<List<String>> imageTargets = survey.imageVolumes(spec);
+    Optional<List<String>> imageTargets = dataScan.imageVolumes(spec);
     String text =
         "no answer from %s, where Compose may have left anonymous volumes of %s"
             .formatted(Words.names(silentNames), stack.shortName(spec.nameOrEmpty()));
@@ -174,7 +174,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
   private List<UsedMount> allowedMounts(ServiceSpec spec) {
     List<UsedMount> mounts = anonymousMounts(spec);
     List<NodeId> nodes =
-        survey.inventory().reports().entrySet().stream()
+        dataScan.inventory().reports().entrySet().stream()
             .filter(
                 node ->
                     node.getValue().containers().stream()
@@ -206,7 +206,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
   private Map<List<UsedMount>, String> containersByMounts(ServiceSpec spec) {
     String service = stack.shortName(spec.nameOrEmpty());
     Map<List<UsedMount>, String> found = new LinkedHashMap<>();
-    survey
+    dataScan
         .inventory()
         .reports()
         .forEach(
@@ -247,7 +247,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
     stack
         .service(spec.nameOrEmpty())
         .ifPresent(running -> newSources.removeAll(Specs.writableSources(List.of(running.spec()))));
-    survey
+    dataScan
         .inventory()
         .reports()
         .forEach(
@@ -259,7 +259,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
                       || !newSources.contains(LocalData.normalized(mount.source()))) {
                     continue;
                   }
-                  if (isFormerTwin(container, mount, spec) && isAllowed(node, spec)) {
+                  if (isFormerDuplicate(container, mount, spec) && isAllowed(node, spec)) {
                     throw refusal(
                         "the container %s of a former swarm or node still writes to %s, and a second writer can corrupt it. On %s run \"docker stop %1$s\", then deploy again"
                             .formatted(
@@ -295,8 +295,8 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
     return stack.state().nodes().get(node).filter(DataGroup.allowedFor(List.of(spec))).isPresent();
   }
 
-  /** A report has no images, so only the node's own guard finds a twin of another name. */
-  private boolean isFormerTwin(DataUser container, UsedMount mount, ServiceSpec spec) {
+  /** A report has no images, so only the node's own guard finds a duplicate of another name. */
+  private boolean isFormerDuplicate(DataUser container, UsedMount mount, ServiceSpec spec) {
     WriterIdentity other =
         new WriterIdentity(container.project(), container.service(), "", List.of(), mount.target());
     return Ids.isWellFormed(container.task())
@@ -309,7 +309,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
                 data ->
                     WriterIdentity.of(
                         spec.nameOrEmpty(), spec.labelsOrEmpty(), spec.taskTemplateOrEmpty(), data))
-            .anyMatch(other::isTwinOf);
+            .anyMatch(other::isDuplicateOf);
   }
 
   /** Suggests {@code stop} if {@code down} would remove the only link to anonymous volumes. */

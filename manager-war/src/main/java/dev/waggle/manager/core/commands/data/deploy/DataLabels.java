@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
-import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.data.DataClaims;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 /** Adds the labels that pin a service to the node with its data. A pinned service stays pinned. */
 final class DataLabels {
   private final Stack stack;
-  private final DataSurvey survey;
+  private final DataScan dataScan;
   private final VolumePins pins;
   private final Set<String> writableSources;
 
@@ -48,9 +48,9 @@ final class DataLabels {
     }
   }
 
-  DataLabels(Stack stack, DataSurvey survey, List<ServiceSpec> specs) {
+  DataLabels(Stack stack, DataScan dataScan, List<ServiceSpec> specs) {
     this.stack = stack;
-    this.survey = survey;
+    this.dataScan = dataScan;
     pins = VolumePins.of(stack.state());
     writableSources = Specs.writableSources(specs);
     Map<Writer, List<ServiceSpec>> writers = new HashMap<>();
@@ -69,7 +69,7 @@ final class DataLabels {
   }
 
   /** Adds the label that keeps anonymous volumes, unless several replicas update start-first. */
-  static ServiceSpec addAnonymousLabel(Stack stack, DataSurvey survey, ServiceSpec spec) {
+  static ServiceSpec addAnonymousLabel(Stack stack, DataScan dataScan, ServiceSpec spec) {
     Optional<String> oldValue =
         stack
             .service(spec.nameOrEmpty())
@@ -83,7 +83,7 @@ final class DataLabels {
         ? Specs.withLabel(
             spec,
             Label.VOLUMES_ANONYMOUS,
-            oldValue.orElse(survey.isOneEngine() ? VolumeRules.SHARED : VolumeRules.KEEP))
+            oldValue.orElse(dataScan.isOneEngine() ? VolumeRules.SHARED : VolumeRules.KEEP))
         : spec;
   }
 
@@ -128,11 +128,12 @@ final class DataLabels {
       return true;
     }
     DataCopies copies =
-        DataCopies.of(stack.state(), survey.inventory(), data, DataGroup.allowedFor(List.of(spec)));
+        DataCopies.of(
+            stack.state(), dataScan.inventory(), data, DataGroup.allowedFor(List.of(spec)));
     boolean decidedEarlier =
         running.filter(old -> DataPolicy.of(old.spec()).mayJoinPin()).isPresent()
             && stack.memory().keepsData();
-    if ((copies.shared() && copies.copies() <= 1) || survey.isOneEngine()) {
+    if ((copies.shared() && copies.copies() <= 1) || dataScan.isOneEngine()) {
       return false;
     }
     if (Specs.overlaps(writableSources, data.source())) {
@@ -193,7 +194,7 @@ final class DataLabels {
   private boolean mayStayWithOnlyCopy(ServiceSpec spec, LocalData data) {
     Placement placement = spec.taskTemplateOrEmpty().placementOrDefault();
     long limit = placement.maxReplicasOrZero();
-    Set<NodeId> filled = survey.of(stack.state(), data).filled().keySet();
+    Set<NodeId> filled = dataScan.of(stack.state(), data).filled().keySet();
     return filled.size() == 1
         && stack.state().nodes().get(filled.iterator().next()).stream()
             .allMatch(DataGroup.allowedFor(List.of(spec)))

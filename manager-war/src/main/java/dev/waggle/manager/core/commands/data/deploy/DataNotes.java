@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
-import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.Locator;
@@ -18,24 +18,24 @@ import java.util.List;
 record DataNotes(Stack after, DesiredStack wanted, List<Note> all) {
   /** Adds a note if a volume that the user probably expects to exist starts empty. */
   void noteMissing(LocalData data, Service user) {
-    DataSurvey survey = wanted.survey();
+    DataScan dataScan = wanted.dataScan();
     DataCopies composeVolume =
-        survey.of(
+        dataScan.of(
             after.state(),
-            LocalData.volume(survey.project() + "_" + after.shortName(data.source())));
+            LocalData.volume(dataScan.project() + "_" + after.shortName(data.source())));
     if (composeVolume.copies() > 0) {
       note(
           user,
           "%s starts empty, but %s is on %s. To use that one, call the stack %s, or give the volume that name"
               .formatted(
-                  data.shown(),
-                  composeVolume.data().shown(),
+                  data.kindAndName(),
+                  composeVolume.data().kindAndName(),
                   Locator.names(after.state(), composeVolume.filled().keySet()),
-                  survey.project()));
+                  dataScan.project()));
     } else if (Specs.mountAt(user.spec(), data.target())
         .filter(mount -> mount.volumeOptions().flatMap(VolumeOptions::labels).isEmpty())
         .isPresent()) {
-      note(user, "no node has the external " + data.shown() + ", so it starts empty");
+      note(user, "no node has the external " + data.kindAndName() + ", so it starts empty");
     }
   }
 

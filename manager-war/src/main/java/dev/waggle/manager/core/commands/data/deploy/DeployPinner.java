@@ -56,7 +56,8 @@ public record DeployPinner(
               });
     }
     new UnusedPins(draft.state())
-        .release(draft, context.wallClock(), wanted.survey().query(), wanted.survey().inventory());
+        .release(
+            draft, context.wallClock(), wanted.dataScan().query(), wanted.dataScan().inventory());
   }
 
   /** Pins the data. Returns why data stays unpinned, by its key. Throws if the user must act. */
@@ -64,7 +65,7 @@ public record DeployPinner(
     ClusterState state = draft.state();
     VolumePins pins = VolumePins.of(state);
     Function<DataGroup, Location> locator =
-        Locator.caching(state, pins, wanted.survey().inventory(), Successors::refusalOn);
+        Locator.caching(state, pins, wanted.dataScan().inventory(), Successors::refusalOn);
     Map<String, String> obstacles = new HashMap<>();
     Set<String> changed =
         changes.stream()
@@ -80,7 +81,7 @@ public record DeployPinner(
               .toList();
       if (groups.stream()
           .flatMap(group -> pins.withoutNode(group.data()).stream())
-          .allMatch(wanted.survey()::covers)) {
+          .allMatch(wanted.dataScan()::covers)) {
         for (DataGroup group : groups) {
           Location location = locator.apply(group);
           location
@@ -100,7 +101,7 @@ public record DeployPinner(
     owners.addFile(before.name(), file);
     for (Service service : new Stack(state, before.name()).services()) {
       if (changed.contains(service.name()) && service.spec().replicas() > 0) {
-        refuseTwin(pins, owners, file, service);
+        refuseDuplicate(pins, owners, file, service);
       }
     }
     return obstacles;
@@ -119,7 +120,7 @@ public record DeployPinner(
         for (LocalData data : DataClaims.mounted(other.spec())) {
           LocalData same = own.get(data.location());
           if (same != null && (same.writable() || data.writable())) {
-            others.computeIfAbsent(same.shown(), any -> new TreeSet<>()).add(other.name());
+            others.computeIfAbsent(same.kindAndName(), any -> new TreeSet<>()).add(other.name());
           }
         }
       }
@@ -148,20 +149,21 @@ public record DeployPinner(
     location.store(draft, context.wallClock(), pins);
   }
 
-  /** Refuses a service that would begin to write what its twin owns. */
-  private void refuseTwin(VolumePins pins, DataOwners owners, Set<String> file, Service service) {
+  /** Refuses a service that would begin to write what its duplicate owns. */
+  private void refuseDuplicate(
+      VolumePins pins, DataOwners owners, Set<String> file, Service service) {
     ServiceSpec spec = service.spec();
     boolean keepsData = wanted.memory().keepsData();
     // Nothing is pinned on one engine, but all its nodes see the same files.
     boolean isEverywhere =
-        keepsData && wanted.survey().isOneEngine() && service.dataPolicy().followsPins();
+        keepsData && wanted.dataScan().isOneEngine() && service.dataPolicy().followsPins();
     // A new service is refused beside any other program of its image, too.
     boolean isNew = keepsData && before.service(service.name()).isEmpty();
     for (LocalData data :
         isEverywhere
             ? DataClaims.mounted(spec)
             : DataClaims.slots(spec)
-                .flatMap(slot -> pins.tiedData(service, slot).stream())
+                .flatMap(slot -> pins.pinnedData(service, slot).stream())
                 .toList()) {
       Optional<NodeId> holder = pins.holder(data).map(Node::id);
       WriterIdentity own =
@@ -170,7 +172,7 @@ public record DeployPinner(
           owners.rivals(service, data, node -> isEverywhere || holder.equals(Optional.of(node)))) {
         if (!file.contains(other.name())
             && owners.staysUp(other.service())
-            && (owners.areTwins(service.name(), own, other)
+            && (owners.areDuplicates(service.name(), own, other)
                 || (isNew && holder.isPresent() && own.hasImageOf(other.identity())))) {
           refuse(
               service,
@@ -178,7 +180,7 @@ public record DeployPinner(
                   .formatted(
                       other.name(),
                       own.hasImageOf(other.identity()) ? "image" : "service",
-                      data.shown(),
+                      data.kindAndName(),
                       DataOwners.ADVICE));
         }
       }
@@ -194,14 +196,14 @@ public record DeployPinner(
         .groupOf(
             Optional.of(service),
             Stream.concat(
-                    pins.tiedData(service, slot).stream(), keptVolumes(service, slot).stream())
+                    pins.pinnedData(service, slot).stream(), keptVolumes(service, slot).stream())
                 .toList());
   }
 
   /** Returns the slot's kept anonymous volumes. A rejoin or restore may have lost their pins. */
   private List<LocalData> keptVolumes(Service service, long slot) {
     return service.dataPolicy().pinsAnonymous()
-        ? wanted.survey().keptVolumes(service.name(), slot)
+        ? wanted.dataScan().keptVolumes(service.name(), slot)
         : List.of();
   }
 
@@ -210,7 +212,7 @@ public record DeployPinner(
     List<NodeId> nodes =
         DataClaims.mounted(service.spec(), 1).stream()
             .filter(data -> data.writable() && service.spec().isSingle())
-            .flatMap(data -> wanted.survey().of(draft.state(), data).filled().keySet().stream())
+            .flatMap(data -> wanted.dataScan().of(draft.state(), data).filled().keySet().stream())
             .distinct()
             .toList();
     return nodes.size() == 1 ? Optional.of(nodes.get(0)) : Optional.empty();

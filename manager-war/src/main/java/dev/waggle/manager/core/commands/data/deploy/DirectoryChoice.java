@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
-import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.Locator;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 record DirectoryChoice(
     Stack stack,
-    DataSurvey survey,
+    DataScan dataScan,
     String path,
     String source,
     DirectoryUse use,
@@ -106,7 +106,7 @@ record DirectoryChoice(
   /** The client has files that tasks would lack. Only data may start without them. */
   private Outcome onNoNode(DataCopies copies, boolean wasBound) {
     boolean isReadOnly = use.role() == Role.READ_ONLY;
-    if (survey.cannotSee(copies) || (!copies.silent().isEmpty() && (wasBound || use.saysRw()))) {
+    if (dataScan.cannotSee(copies) || (!copies.silent().isEmpty() && (wasBound || use.saysRw()))) {
       return bind(Note.Level.INFO, "");
     }
     String why =
@@ -211,7 +211,7 @@ record DirectoryChoice(
   }
 
   private DataCopies copies(String absolute) {
-    return survey.of(stack.state(), LocalData.path(absolute));
+    return dataScan.of(stack.state(), LocalData.path(absolute));
   }
 
   /** Whether tasks of this stack may have written to it on a node, since it was last replaced. */
@@ -232,7 +232,7 @@ record DirectoryChoice(
   private boolean isClientsOwnCopy() {
     DataCopies copies = copies(source);
     return copies.copies() == 1
-        && survey.inventory().reports().values().stream()
+        && dataScan.inventory().reports().values().stream()
             .map(report -> DataCopies.lookUp(report, copies.data()))
             .anyMatch(this::isClientsOwn);
   }
@@ -254,7 +254,7 @@ record DirectoryChoice(
 
   /** The sources of the writable mounts of these projects' containers. */
   private Stream<String> writtenBy(Predicate<String> projects) {
-    return survey.inventory().reports().values().stream()
+    return dataScan.inventory().reports().values().stream()
         .flatMap(report -> report.containers().stream())
         .filter(container -> projects.test(container.project()))
         .flatMap(container -> container.mounts().stream())

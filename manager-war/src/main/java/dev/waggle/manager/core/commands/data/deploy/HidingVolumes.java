@@ -79,7 +79,7 @@ public record HidingVolumes(Stack stack, ImageFiles images, NodeDisks disks) {
             warnings.add(
                 "%s hides what the new image has in %s: %s. Tasks keep the volume's files. If it holds no data, remove the %s"
                     .formatted(
-                        volume.shown(),
+                        volume.kindAndName(),
                         target,
                         Words.names(hidden),
                         Specs.mountAt(spec, target).isPresent() ? "mount" : "image's VOLUME"));

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
-import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Locator;
@@ -9,7 +9,7 @@ import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.DataGroup;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
@@ -30,13 +30,13 @@ import java.util.function.Predicate;
  * would create an empty directory there, also in place of a file.
  */
 record MissingFiles(
-    ClusterState state, DataSurvey survey, WrittenBind bind, ClientDirectory found) {
+    ClusterState state, DataScan dataScan, WrittenBind bind, ClientDirectory found) {
   void refuse(ServiceSpec spec, LocalData data, boolean pinned) {
     if (!found.file() && (found.empty() || bind.use().filter(DirectoryUse::saysRw).isPresent())) {
       return;
     }
     Predicate<Node> allowed = DataGroup.allowedFor(List.of(spec));
-    DataCopies copies = DataCopies.of(state, survey.inventory(), data, allowed);
+    DataCopies copies = DataCopies.of(state, dataScan.inventory(), data, allowed);
     List<NodeId> nodes = DataSearch.nodesOf(state).stream().filter(allowed).map(Node::id).toList();
     Set<NodeId> holders = new HashSet<>(copies.filled().keySet());
     if (found.file() && (found.empty() || data.writable())) {
@@ -44,7 +44,7 @@ record MissingFiles(
     }
     if (holders.isEmpty()) {
       // DirectoryChoice has judged a directory that no node has.
-      if (found.file() && !survey.cannotSee(copies)) {
+      if (found.file() && !dataScan.cannotSee(copies)) {
         throw refusal(data, pinned ? "the service's node" : "each node", copies);
       }
       return;
@@ -52,8 +52,8 @@ record MissingFiles(
     List<NodeId> lacking =
         nodes.stream()
             .filter(node -> !holders.contains(node) && !copies.silent().containsKey(node))
-            .filter(node -> !NodeStanding.losesTasks(state, node))
-            .filter(besideItsData(state, survey, spec))
+            .filter(node -> !NodeConditions.losesTasks(state, node))
+            .filter(besideItsData(state, dataScan, spec))
             .toList();
     if (!pinned && !lacking.isEmpty()) {
       throw refusal(data, Locator.names(state, lacking) + ", where tasks may run", copies);
@@ -61,13 +61,13 @@ record MissingFiles(
   }
 
   /** The nodes on which the pinned data of some slot lets its task run. */
-  static Predicate<NodeId> besideItsData(ClusterState state, DataSurvey survey, ServiceSpec spec) {
+  static Predicate<NodeId> besideItsData(ClusterState state, DataScan dataScan, ServiceSpec spec) {
     VolumePins pins = VolumePins.of(state);
     Function<LocalData, Set<NodeId>> known =
         data ->
             pins.holder(data)
                 .map(holder -> Set.of(holder.id()))
-                .orElseGet(() -> survey.of(state, data).filled().keySet());
+                .orElseGet(() -> dataScan.of(state, data).filled().keySet());
     List<List<Set<NodeId>>> slots =
         DataClaims.slots(spec)
             .map(slot -> DataClaims.of(spec, Labels.policies(spec), slot))

@@ -113,8 +113,8 @@ public final class PlanDataSection {
 
   private void add(LocalData data, List<Service> users) {
     Optional<DataCopies> sightings =
-        wanted.survey().covers(data)
-            ? Optional.of(wanted.survey().of(after.state(), data))
+        wanted.dataScan().covers(data)
+            ? Optional.of(wanted.dataScan().of(after.state(), data))
             : Optional.empty();
     Optional<Node> holder = pins.holder(data);
     List<String> pinnedUsers =
@@ -240,7 +240,7 @@ public final class PlanDataSection {
     }
     boolean keeps = service.dataPolicy().keepsAnonymous(false);
     boolean pinned = service.dataPolicy().pinsAnonymous();
-    Optional<List<String>> imageTargets = wanted.survey().imageVolumes(spec);
+    Optional<List<String>> imageTargets = wanted.dataScan().imageVolumes(spec);
     List<String> targets =
         Stream.concat(
                 Specs.mounts(spec).stream()

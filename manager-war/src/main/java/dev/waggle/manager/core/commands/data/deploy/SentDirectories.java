@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
-import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Rejection;
@@ -73,7 +73,7 @@ final class SentDirectories {
   }
 
   /** Returns whether the bind is gone from the specs. */
-  boolean replace(WrittenBind bind, List<ServiceSpec> specs, DataSurvey survey) {
+  boolean replace(WrittenBind bind, List<ServiceSpec> specs, DataScan dataScan) {
     DirectoryUse use = bind.use().orElse(null);
     if (use == null) {
       return false;
@@ -82,7 +82,7 @@ final class SentDirectories {
     if (found.getOrDefault(path, ClientDirectory.UNREAD).file()) {
       return false;
     }
-    DirectoryChoice.Outcome outcome = choice(bind, use, survey).decide();
+    DirectoryChoice.Outcome outcome = choice(bind, use, dataScan).decide();
     if (outcome.replacement().isPresent() || outcome.level() == Note.Level.WARNING) {
       notes.remove(bind.notCopied());
     }
@@ -111,10 +111,10 @@ final class SentDirectories {
     return outcome.replacement().isPresent();
   }
 
-  DirectoryChoice choice(WrittenBind bind, DirectoryUse use, DataSurvey survey) {
+  DirectoryChoice choice(WrittenBind bind, DirectoryUse use, DataScan dataScan) {
     String path = bind.relative().orElseThrow();
     return new DirectoryChoice(
-        stack, survey, path, sources.sourceOf(path), use, Optional.ofNullable(found.get(path)));
+        stack, dataScan, path, sources.sourceOf(path), use, Optional.ofNullable(found.get(path)));
   }
 
   Collection<ConfigSpec> configs() {

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
-import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -46,22 +46,21 @@ public record StackData(
     SentDirectories sent =
         new SentDirectories(
             stack, sources, found, loaded.source().orElse(KeptSource.NONE).supplies(), notes);
-    DataSurvey firstSurvey =
-        DataSurvey.of(stack, loaded.services(), sent.paths(), directory, disks);
-    sources.rebase(firstSurvey, loaded.services());
+    DataScan firstScan = DataScan.of(stack, loaded.services(), sent.paths(), directory, disks);
+    sources.rebase(firstScan, loaded.services());
 
     List<ServiceSpec> specs = new ArrayList<>(loaded.services());
     boolean pinsData = loaded.memory().keepsData();
     List<WrittenBind> binds = new ArrayList<>(written);
-    binds.removeIf(bind -> pinsData && sent.replace(bind, specs, firstSurvey));
+    binds.removeIf(bind -> pinsData && sent.replace(bind, specs, firstScan));
     sources.retain(binds);
     specs.replaceAll(spec -> sources.applyTo(spec, notes));
 
     Map<String, String> adopted = new TreeMap<>(stack.memory().volumes());
-    ComposeContainers compose = new ComposeContainers(stack, firstSurvey);
+    ComposeContainers compose = new ComposeContainers(stack, firstScan);
     if (pinsData) {
       specs.forEach(spec -> compose.checkSilentNodes(spec, notes));
-      specs.replaceAll(spec -> DataLabels.addAnonymousLabel(stack, firstSurvey, spec));
+      specs.replaceAll(spec -> DataLabels.addAnonymousLabel(stack, firstScan, spec));
     }
     specs.replaceAll(spec -> compose.adopt(spec, adopted, notes));
     if (!pinsData && loaded.dialect() == Dialect.COMPOSE) {
@@ -79,13 +78,13 @@ public record StackData(
     boolean allSurveyed =
         specs.stream()
             .flatMap(spec -> DataClaims.mounted(spec).stream())
-            .allMatch(firstSurvey::covers);
-    DataSurvey survey =
-        allSurveyed ? firstSurvey : DataSurvey.of(stack, specs, List.of(), directory, disks);
+            .allMatch(firstScan::covers);
+    DataScan dataScan =
+        allSurveyed ? firstScan : DataScan.of(stack, specs, List.of(), directory, disks);
     if (pinsData) {
-      specs.replaceAll(new DataLabels(stack, survey, specs)::addPinLabels);
+      specs.replaceAll(new DataLabels(stack, dataScan, specs)::addPinLabels);
     }
-    BindChecks checks = new BindChecks(stack, survey, found, pinsData, notes);
+    BindChecks checks = new BindChecks(stack, dataScan, found, pinsData, notes);
     binds.forEach(
         bind ->
             specs.replaceAll(
@@ -93,7 +92,7 @@ public record StackData(
                     spec.nameOrEmpty().equals(bind.service()) ? checks.check(spec, bind) : spec));
     if (pinsData) {
       notes.addAll(
-          new StaleFiles(stack.state(), survey, sent, hasLooked).check(specs, binds, disks));
+          new StaleFiles(stack.state(), dataScan, sent, hasLooked).check(specs, binds, disks));
     }
     StackMemory memory =
         BindSources.merge(
@@ -111,7 +110,7 @@ public record StackData(
         .payloads(payloads)
         .notes(notes)
         .memory(memory)
-        .survey(survey)
+        .dataScan(dataScan)
         .build();
   }
 

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
-import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
@@ -9,7 +9,7 @@ import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.DataGroup;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
@@ -36,7 +36,7 @@ import java.util.TreeSet;
  * files' names, and the client only which of them differ.
  */
 record StaleFiles(
-    ClusterState state, DataSurvey survey, SentDirectories directories, boolean hasLooked) {
+    ClusterState state, DataScan dataScan, SentDirectories directories, boolean hasLooked) {
   /**
    * @param holders the nodes that have another copy than the client's own
    * @param doubts why the comparison may miss a difference
@@ -57,7 +57,7 @@ record StaleFiles(
     List<Comparison> comparisons = new ArrayList<>();
     for (WrittenBind bind : binds) {
       bind.use()
-          .map(use -> directories.choice(bind, use, survey))
+          .map(use -> directories.choice(bind, use, dataScan))
           .filter(choice -> (choice.found().isPresent() || !hasLooked) && choice.mustMatch())
           .flatMap(choice -> comparison(specs, bind, choice))
           .ifPresent(comparisons::add);
@@ -82,11 +82,11 @@ record StaleFiles(
   private Optional<Comparison> comparison(
       List<ServiceSpec> specs, WrittenBind bind, DirectoryChoice choice) {
     LocalData data = LocalData.path(choice.source());
-    DataCopies copies = survey.of(state, data);
+    DataCopies copies = dataScan.of(state, data);
     Optional<FileDigests> digests = choice.found().flatMap(ClientDirectory::digests);
     Map<String, String> files = digests.map(FileDigests::files).orElse(Map.of());
     boolean complete = digests.map(FileDigests::complete).orElse(false);
-    if (survey.cannotSee(copies) || (complete && files.isEmpty())) {
+    if (dataScan.cannotSee(copies) || (complete && files.isEmpty())) {
       return Optional.empty();
     }
     ServiceSpec spec =
@@ -94,7 +94,7 @@ record StaleFiles(
     Set<String> doubts = new TreeSet<>();
     List<Node> holders = new ArrayList<>();
     for (Node node : nodesOf(spec)) {
-      DataReport report = survey.inventory().reports().get(node.id());
+      DataReport report = dataScan.inventory().reports().get(node.id());
       Optional.ofNullable(copies.silent().get(node.id())).ifPresent(doubts::add);
       if (report != null
           && copies.isOn(node.id())
@@ -115,13 +115,13 @@ record StaleFiles(
 
   /** A node that is Down or drained counts only if the tasks wait for it. */
   private List<Node> nodesOf(ServiceSpec spec) {
-    var besideItsData = MissingFiles.besideItsData(state, survey, spec);
+    var besideItsData = MissingFiles.besideItsData(state, dataScan, spec);
     List<Node> nodes =
         DataSearch.nodesOf(state).stream()
             .filter(DataGroup.allowedFor(List.of(spec)).and(node -> besideItsData.test(node.id())))
             .toList();
     List<Node> usable =
-        nodes.stream().filter(node -> !NodeStanding.losesTasks(state, node.id())).toList();
+        nodes.stream().filter(node -> !NodeConditions.losesTasks(state, node.id())).toList();
     return usable.isEmpty() ? nodes : usable;
   }
 

@@ -16,7 +16,7 @@ import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -97,7 +97,7 @@ public record LeftBehind(MovePlan plan) {
     ClusterState state = plan.state();
     Service next = plan.release(new TaskData(state, task).service().orElseThrow(), task);
     VolumePins pins = VolumePins.of(state);
-    List<LocalData> unlocated = pins.withoutNode(pins.tiedData(next, task.slot()));
+    List<LocalData> unlocated = pins.withoutNode(pins.pinnedData(next, task.slot()));
     List<LocalData> binds =
         Successors.neededBinds(next.spec().taskTemplateOrEmpty()).stream()
             .map(LocalData::path)
@@ -125,7 +125,7 @@ public record LeftBehind(MovePlan plan) {
       if (!seen.silent().isEmpty() || seen.copies() > seen.copiesOn(List.of(plan.to().id()))) {
         throw refusal(
             "%s also mounts %s, which another node may have. Pin it first: \"%s\""
-                .formatted(next.name(), data.shown(), NodePins.command(List.of(data))));
+                .formatted(next.name(), data.kindAndName(), NodePins.command(List.of(data))));
       }
     }
   }
@@ -135,7 +135,7 @@ public record LeftBehind(MovePlan plan) {
     LocalData data =
         DataClaims.mounted(service.spec()).stream().filter(move::touches).findFirst().orElse(null);
     if (data == null
-        || Place.isGlobal(service)
+        || TaskSlot.isGlobal(service)
         || service.isOneOff()
         || service.dataPolicy().ignoresPins()) {
       return;
@@ -143,9 +143,10 @@ public record LeftBehind(MovePlan plan) {
     VolumePins pins = VolumePins.of(plan.state());
     if (DataGroup.allowedFor(List.of(service.spec())).test(plan.from())
         && DataClaims.slots(service.spec())
-            .anyMatch(slot -> pins.refusal(pins.tiedData(service, slot), plan.from()).isEmpty())) {
+            .anyMatch(
+                slot -> pins.refusal(pins.pinnedData(service, slot), plan.from()).isEmpty())) {
       throw refusal(
-          "%s mounts %s, and would keep the old copy".formatted(service.name(), data.shown())
+          "%s mounts %s, and would keep the old copy".formatted(service.name(), data.kindAndName())
               + howToPin(service, data)
               + (service.policies().pinned()
                   ? ""
@@ -176,7 +177,7 @@ public record LeftBehind(MovePlan plan) {
         .flatMap(
             slot ->
                 DataClaims.mounted(service.spec(), slot.number()).stream()
-                    .filter(data -> !slot.tied().contains(data)))
+                    .filter(data -> !slot.pinned().contains(data)))
         .filter(
             data -> moved.stream().noneMatch(outer -> LocalData.isWithin(data.location(), outer)))
         .distinct();
@@ -187,7 +188,7 @@ public record LeftBehind(MovePlan plan) {
     DataReport.HostPath old = DataCopies.lookUp(source, data);
     DataReport.HostPath onTarget = DataCopies.lookUp(target, data);
     DataReport.Content next = onTarget.content();
-    String text = service.name() + " also mounts " + data.shown() + ", which is not pinned";
+    String text = service.name() + " also mounts " + data.kindAndName() + ", which is not pinned";
     boolean hasFiles = old.content() == DataReport.Content.FILLED;
     if (hasFiles && data.writable() && !old.network() && !onTarget.network()) {
       throw refusal(text + " and not read-only" + howToPin(service, data));

@@ -5,7 +5,7 @@ import dev.waggle.manager.core.deciders.update.UpdateRetry;
 import dev.waggle.manager.core.membership.backup.RestoreHold;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.ImageWish;
+import dev.waggle.manager.core.state.ImagePullRequest;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.decision.Command;
@@ -73,7 +73,9 @@ public sealed interface MoveChange {
                 plan.needingImages().stream()
                     .filter(service -> service.spec().imageOrEmpty().equals(wanted.image()))
                     .findFirst()
-                    .ifPresent(service -> draft.wish(new ImageWish(service, wanted.to(), answer)));
+                    .ifPresent(
+                        service ->
+                            draft.requestPull(new ImagePullRequest(service, wanted.to(), answer)));
                 return Verdict.accepted("");
               });
     }

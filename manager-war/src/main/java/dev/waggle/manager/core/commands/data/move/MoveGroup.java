@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 public record MoveGroup(List<LocalData> data, List<Slot> followers) {
   private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,5}");
 
-  record Slot(Service service, long number, List<LocalData> tied) {}
+  record Slot(Service service, long number, List<LocalData> pinned) {}
 
   /**
    * @param named the pinned data to begin with
@@ -41,7 +41,7 @@ public record MoveGroup(List<LocalData> data, List<Slot> followers) {
     Map<String, LocalData> remaining = new TreeMap<>();
     Labels.pins(node.spec()).forEach(key -> remaining.put(key, NodePins.data(node, key)));
     // A pin that an operator has set does not know its path.
-    Stream.concat(named.stream(), slots.stream().flatMap(slot -> slot.tied.stream()))
+    Stream.concat(named.stream(), slots.stream().flatMap(slot -> slot.pinned.stream()))
         .filter(data -> data.path().isPresent())
         .forEach(data -> remaining.replace(data.key(), data));
 
@@ -59,10 +59,10 @@ public record MoveGroup(List<LocalData> data, List<Slot> followers) {
           .forEach(other -> queue.add(other.key()));
       for (Iterator<Slot> unvisited = slots.iterator(); unvisited.hasNext(); ) {
         Slot slot = unvisited.next();
-        if (slot.tied.stream().anyMatch(tied -> tied.key().equals(next.key()))) {
+        if (slot.pinned.stream().anyMatch(pinned -> pinned.key().equals(next.key()))) {
           unvisited.remove();
           followers.add(slot);
-          slot.tied.forEach(tied -> queue.add(tied.key()));
+          slot.pinned.forEach(pinned -> queue.add(pinned.key()));
         }
       }
     }
@@ -84,7 +84,8 @@ public record MoveGroup(List<LocalData> data, List<Slot> followers) {
               .map(found -> Long.valueOf(found.group()));
       Stream.concat(DataClaims.slots(service.spec()), inNames)
           .distinct()
-          .forEach(number -> slots.add(new Slot(service, number, pins.tiedData(service, number))));
+          .forEach(
+              number -> slots.add(new Slot(service, number, pins.pinnedData(service, number))));
     }
     Stream.concat(state.tasksOn(node.id()).stream(), state.unassignedTasks().stream())
         .filter(task -> DesiredState.isWanted(task) && !task.state().isTerminal())
@@ -93,8 +94,9 @@ public record MoveGroup(List<LocalData> data, List<Slot> followers) {
                 new TaskData(state, task)
                     .service()
                     .ifPresent(
-                        service -> slots.add(new Slot(service, task.slot(), pins.tiedData(task)))));
-    slots.removeIf(slot -> slot.tied.isEmpty());
+                        service ->
+                            slots.add(new Slot(service, task.slot(), pins.pinnedData(task)))));
+    slots.removeIf(slot -> slot.pinned.isEmpty());
     return slots;
   }
 

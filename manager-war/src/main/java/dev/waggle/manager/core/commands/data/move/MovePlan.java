@@ -11,7 +11,7 @@ import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
@@ -50,7 +50,7 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
       return Verdict.refused(
           Rejection.conflict(
               "%s is not pinned to a node. Check the name with \"waggle volume ls\", or first pin it where it is: \"%s\""
-                  .formatted(data.shown(), NodePins.command(List.of(data)))));
+                  .formatted(data.kindAndName(), NodePins.command(List.of(data)))));
     }
     return References.node(state, node)
         .then(
@@ -187,11 +187,11 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
         .map(
             other ->
                 "%s is moving %s: try again when that has ended"
-                    .formatted(other.from().displayName(), other.move().shown()));
+                    .formatted(other.from().displayName(), other.move().dataAndTarget()));
   }
 
   private Optional<String> unable(Node node) {
-    if (NodeStanding.isLost(state, node.id())) {
+    if (NodeConditions.isLost(state, node.id())) {
       return Optional.of(node.displayName() + " is Down: a move needs both nodes");
     }
     return node.supports(Feature.VOLUME_MOVES)

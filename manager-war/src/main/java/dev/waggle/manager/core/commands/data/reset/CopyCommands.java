@@ -68,7 +68,7 @@ public record CopyCommands(Proposals proposals, NodeDisks disks, DataCleaner cle
     if (!ages.isMarked(holder)) {
       throw KnownData.refusal(
           "%s is pinned to %s, which reports no old copy of it: see \"waggle volume ls\""
-              .formatted(data.shown(), holder.displayName()));
+              .formatted(data.kindAndName(), holder.displayName()));
     }
     cleaner.unmark(holder, data);
   }

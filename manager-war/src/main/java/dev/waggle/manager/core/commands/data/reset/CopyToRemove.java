@@ -61,7 +61,7 @@ final class CopyToRemove {
     if (!users.isEmpty()) {
       throw refusal(
           "%s on %s is in use by %s: remove the stack or the mount, and wait until the tasks have stopped"
-              .formatted(data.shown(), node.displayName(), Words.names(users)));
+              .formatted(data.kindAndName(), node.displayName(), Words.names(users)));
     }
   }
 
@@ -87,13 +87,15 @@ final class CopyToRemove {
       copies.removeIf(one -> !ages.isOld(one));
     }
     if (copies.isEmpty()) {
-      throw refusal("no node that answers has " + data.shown() + ": see \"waggle volume ls\"");
+      throw refusal(
+          "no node that answers has " + data.kindAndName() + ": see \"waggle volume ls\"");
     }
     if (copies.size() > 1) {
       throw refusal(
           "%s each have %s: name one with --node"
               .formatted(
-                  Locator.names(state, copies.stream().map(Node::id).toList()), data.shown()));
+                  Locator.names(state, copies.stream().map(Node::id).toList()),
+                  data.kindAndName()));
     }
     return copies.get(0);
   }
@@ -114,10 +116,12 @@ final class CopyToRemove {
       throw refusal(node.displayName() + " cannot remove data: upgrade Waggle there");
     }
     if (!ages.isOn(node)) {
-      throw refusal(node.displayName() + " has no " + data.shown() + ": see \"waggle volume ls\"");
+      throw refusal(
+          node.displayName() + " has no " + data.kindAndName() + ": see \"waggle volume ls\"");
     }
     if (report.remoteVolumes().contains(data.source())) {
-      throw refusal(data.shown() + " is not on a node's own disk: delete it where it is stored");
+      throw refusal(
+          data.kindAndName() + " is not on a node's own disk: delete it where it is stored");
     }
   }
 
@@ -134,7 +138,7 @@ final class CopyToRemove {
   }
 
   private String whyNotSpare() {
-    String copy = data.shown() + " on " + node.displayName();
+    String copy = data.kindAndName() + " on " + node.displayName();
     if (!ages.isOld(node)) {
       return copy + " is no old copy";
     }
@@ -142,7 +146,7 @@ final class CopyToRemove {
       return copy + " was given up or set aside, and may have data that no other copy has";
     }
     return pinnedWithin()
-        .map(pinned -> pinned.shown() + " is pinned to " + node.displayName())
+        .map(pinned -> pinned.kindAndName() + " is pinned to " + node.displayName())
         .orElse(copy + " is an old copy, but no node confirms that it has the current one");
   }
 

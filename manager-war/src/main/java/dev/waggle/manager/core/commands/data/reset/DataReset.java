@@ -14,7 +14,7 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
-import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.api.VolumeReset;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.FrozenText;
@@ -40,7 +40,7 @@ import java.util.Optional;
 public final class DataReset {
   private final LocalData data;
   private final Node node;
-  private final DataAudience audience;
+  private final DataDependents dependents;
   private final boolean isDown;
   private final boolean isOfMember;
   private final List<Task> tasks;
@@ -50,15 +50,15 @@ public final class DataReset {
     data = KnownData.named(state, name);
     node = KnownData.holder(state, data);
     KnownData.requireAtRest(state, data);
-    audience = new DataAudience(state, data);
-    isDown = NodeStanding.isLost(state, node.id());
+    dependents = new DataDependents(state, data);
+    isDown = NodeConditions.isLost(state, node.id());
     isOfMember = DataClaims.isOfMember(state.servicesWithPolicies().values(), data);
     oldCopies =
         state.nodes().stream()
             .filter(
                 one ->
                     NodePins.note(one, data.key()).movedAway()
-                        && !NodeStanding.isLost(state, one.id()))
+                        && !NodeConditions.isLost(state, one.id()))
             .map(Node::displayName)
             .toList();
     VolumePins pins = VolumePins.of(state);
@@ -68,18 +68,19 @@ public final class DataReset {
             .filter(
                 one ->
                     one.id().equals(node.id())
-                        || NodeStanding.mustRejoin(one)
-                        || NodeStanding.isLost(state, one.id()))
+                        || NodeConditions.mustRejoin(one)
+                        || NodeConditions.isLost(state, one.id()))
             .flatMap(one -> state.tasksOn(one.id()).stream())
             .filter(task -> VolumePins.boundTo(state, task).isPresent())
             .filter(
-                task -> pins.tiedData(task).stream().anyMatch(own -> own.key().equals(data.key())))
+                task ->
+                    pins.pinnedData(task).stream().anyMatch(own -> own.key().equals(data.key())))
             .toList();
     if (!tasks.stream().allMatch(this::missesTheData)) {
       throw KnownData.refusal(
           "%s on %s is in use by %s. If that node is lost, wait until it is Down. To leave it with the data: \"%s\""
               .formatted(
-                  data.shown(),
+                  data.kindAndName(),
                   node.displayName(),
                   Words.names(MovePlan.namesOf(state, tasks)),
                   NodePins.moveCommand(data)));
@@ -103,12 +104,12 @@ public final class DataReset {
     if (!node.key().equals(planned)) {
       throw KnownData.refusal(
           "%s is pinned to %s now, so nothing was reset"
-              .formatted(data.shown(), node.displayName()));
+              .formatted(data.kindAndName(), node.displayName()));
     }
-    for (Service service : audience.applications()) {
+    for (Service service : dependents.applications()) {
       write(draft, context, service, Stopped.stopForReset(service.spec()));
     }
-    audience.servers().forEach(service -> write(draft, context, service, service.spec()));
+    dependents.servers().forEach(service -> write(draft, context, service, service.spec()));
     LostData.giveUp(draft, context.wallClock(), data.key());
     if (!tasks.isEmpty()) {
       // No copy is left to set aside, and the waiting task may create the data where it is.
@@ -122,7 +123,7 @@ public final class DataReset {
     String error = task.status().err().orElse("");
     return DataAdvice.isBlockedByNode(task)
         && FrozenText.DATA_GONE.isIn(error)
-        && FrozenText.names(error, data.shown());
+        && FrozenText.names(error, data.kindAndName());
   }
 
   private void write(Draft draft, DecisionContext context, Service service, ServiceSpec wanted) {
@@ -158,9 +159,9 @@ public final class DataReset {
         node.key(),
         isDown,
         isOfMember,
-        affected(audience.applications()),
-        affected(audience.servers()),
-        affected(audience.jobs()),
+        affected(dependents.applications()),
+        affected(dependents.servers()),
+        affected(dependents.jobs()),
         oldCopies);
   }
 

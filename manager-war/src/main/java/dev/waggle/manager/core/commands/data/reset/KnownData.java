@@ -48,7 +48,7 @@ final class KnownData {
       if (moving.move().touches(data)) {
         throw refusal(
             "%s is moving %s: try again when that has ended"
-                .formatted(moving.from().displayName(), moving.move().shown()));
+                .formatted(moving.from().displayName(), moving.move().dataAndTarget()));
       }
     }
   }
@@ -59,7 +59,7 @@ final class KnownData {
         .filter(node -> NodePins.has(node, data.key()))
         .findFirst()
         .orElseThrow(
-            () -> refusal(data.shown() + " is pinned to no node: see \"waggle volume ls\""));
+            () -> refusal(data.kindAndName() + " is pinned to no node: see \"waggle volume ls\""));
   }
 
   static RejectedException refusal(String why) {

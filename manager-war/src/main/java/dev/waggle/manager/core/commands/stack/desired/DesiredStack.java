@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.stack.desired;
 
-import dev.waggle.manager.core.commands.data.DataSurvey;
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
@@ -42,7 +42,7 @@ public record DesiredStack(
     List<Note> notes,
     Optional<StackRevision> target,
     StackMemory memory,
-    DataSurvey survey,
+    DataScan dataScan,
     List<String> inactive,
     SentLogins logins)
     implements DesiredStackBuilder.With {

@@ -9,9 +9,9 @@ import dev.waggle.manager.core.deciders.data.AdoptedVolumes;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.reading.health.Authors;
-import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.model.api.VolumeReset;
@@ -110,7 +110,7 @@ class StackResetTest extends MovedProject {
 
   private List<String> problems() {
     RuntimeFacts facts = new RuntimeFacts(Optional.empty(), Map.of(), Authors.NONE);
-    return new HealthSurvey(world.state(), facts)
+    return new SwarmHealth(world.state(), facts)
         .services().stream()
             .filter(one -> one.health().isProblem())
             .map(ServiceHealth::name)

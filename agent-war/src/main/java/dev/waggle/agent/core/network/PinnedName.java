@@ -1,4 +1,0 @@
-package dev.waggle.agent.core.network;
-
-/** A line in a task's {@code /etc/hosts}, while the engine would answer that name wrongly. */
-public record PinnedName(String name, String ip) {}

@@ -1,7 +1,0 @@
-package dev.waggle.manager.core.agents.dispatch;
-
-import dev.waggle.model.id.NodeId;
-import java.util.Map;
-
-/** The leader's reply to a follower: the live node statuses that differ from the stored ones. */
-public record ShownAnswer(Map<NodeId, ShownStatus> nodes) {}

@@ -1,0 +1,101 @@
+package dev.waggle.manager.core.deciders.stack;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.stack.Rollout;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Marks a stack's newest revision as converged. Removes the revisions together with the stack's
+ * last service, because they may contain passwords.
+ */
+public final class RevisionReconciler implements Decider {
+  /** Minimum delay before a check. A check reads all of the stack's tasks, so it is batched. */
+  private static final long MIN_DELAY_MILLIS = 500;
+
+  private static final long TASKS_PER_MILLI = 10;
+
+  private final SortedMap<String, Long> dueMillis = new TreeMap<>();
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    RemovedStacks.addDeployedByDocker(draft);
+    if (draft.state().stackRevisions().isEmpty()) {
+      dueMillis.clear();
+      return;
+    }
+    long now = context.clusterMillis();
+    for (String name : changedStacks(draft)) {
+      List<StackRevision> revisions = draft.state().revisionsOf(name);
+      if (!draft.state().hasStack(name) && !revisions.isEmpty()) {
+        RemovedStacks.add(draft, new Stack(draft.state(), name));
+        revisions.forEach(draft::remove);
+      } else if (!revisions.isEmpty() && revisions.get(0).isRollingOut()) {
+        long tasks =
+            draft.state().servicesOfStack(name).stream()
+                .mapToLong(service -> draft.state().taskCountOf(service.id()))
+                .sum();
+        dueMillis.merge(name, now + Math.max(MIN_DELAY_MILLIS, tasks / TASKS_PER_MILLI), Math::min);
+      }
+    }
+    List<String> due =
+        dueMillis.entrySet().stream()
+            .filter(at -> at.getValue() <= now)
+            .map(Map.Entry::getKey)
+            .toList();
+    for (String name : due) {
+      dueMillis.remove(name);
+      Stack stack = new Stack(draft.state(), name);
+      stack
+          .newest()
+          .filter(StackRevision::isRollingOut)
+          .ifPresent(newest -> check(draft, stack, newest, now));
+    }
+  }
+
+  @Override
+  public long nextMillis() {
+    return dueMillis.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
+  }
+
+  private static Set<String> changedStacks(Draft draft) {
+    Set<String> names = new TreeSet<>();
+    if (draft.isFullCheck() || !draft.changedNodes().isEmpty()) {
+      draft.state().stackRevisions().forEach(revision -> names.add(revision.stack()));
+    }
+    Set<ServiceId> services = draft.dirtyServices();
+    services.addAll(draft.writtenServices());
+    for (ClusterState state : List.of(draft.base(), draft.state())) {
+      services.forEach(
+          id -> state.services().get(id).flatMap(Service::stack).ifPresent(names::add));
+    }
+    return names;
+  }
+
+  private void check(Draft draft, Stack stack, StackRevision newest, long nowMillis) {
+    List<ServiceRollout> services =
+        StackReport.awaitedServices(newest)
+            .flatMap(name -> stack.service(name).stream())
+            .map(service -> new ServiceRollout(stack.state(), service, newest.createdMillis()))
+            .toList();
+    if (services.stream().allMatch(one -> one.progress().state() == Rollout.CONVERGED)
+        && StackReport.status(stack).state() != Rollout.FAILED) {
+      long steadyAt = services.stream().mapToLong(ServiceRollout::steadyAtMillis).max().orElse(0);
+      if (steadyAt <= nowMillis) {
+        draft.put(newest.withState(Rollout.CONVERGED));
+      } else {
+        dueMillis.put(stack.name(), steadyAt);
+      }
+    }
+  }
+}

@@ -1,3 +1,0 @@
-/** The compact ("lean") encoding of network table messages. It is only sent, never stored. */
-@org.jspecify.annotations.NullMarked
-package dev.waggle.protocol.lean;

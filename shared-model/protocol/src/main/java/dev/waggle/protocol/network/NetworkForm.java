@@ -1,9 +1,0 @@
-package dev.waggle.protocol.network;
-
-/** How a node implements overlay networks. */
-public enum NetworkForm {
-  /** Bridges, VXLAN and nftables: networks span machines. */
-  MESH,
-  /** Local mode: ordinary networks of one engine that all nodes share, and no privilege. */
-  LOCAL
-}
