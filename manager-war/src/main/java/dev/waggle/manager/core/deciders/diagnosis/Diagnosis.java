@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 
 /**
  * How a service does in one state, and what it waits for. The deploy, {@code stack ps}, {@code
- * explain}, the console and the metrics all read this. It is derived, and never stored. Its larger
- * parts are computed when they are first read, because the leader needs only some in its rounds. So
- * it is confined to one thread at a time.
+ * explain}, the console and the metrics all read this. It is derived, and never stored. Each part
+ * is computed when it is first read, because the leader needs only some in its rounds. So it is
+ * confined to one thread at a time.
  */
 public final class Diagnosis {
   private final ClusterState state;
   private final Service service;
-  private final Optional<DependencyWait> dependency;
+  private final Memo<Optional<DependencyWait>> dependency;
   private final Memo<List<Wait>> waits;
   private final Memo<Replicas> replicas;
   private final Memo<SpecSlots> specSlots;
@@ -37,15 +37,14 @@ public final class Diagnosis {
   public Diagnosis(ClusterState state, Service service) {
     this.state = state;
     this.service = service;
-    this.dependency = DependencyWait.of(state, service);
-    boolean isBlocked = dependency.filter(DependencyWait::isBlocked).isPresent();
+    this.dependency = new Memo<>(() -> DependencyWait.of(state, service));
     this.waits = new Memo<>(() -> new Waits(this, state, service).all());
-    this.replicas = new Memo<>(() -> new Replicas(state, service, isBlocked));
+    this.replicas = new Memo<>(() -> new Replicas(state, service, dependency()));
     this.specSlots = new Memo<>(() -> new SpecSlots(state, service));
   }
 
   Optional<DependencyWait> dependency() {
-    return dependency;
+    return dependency.get();
   }
 
   public List<Wait> waits() {
@@ -77,13 +76,10 @@ public final class Diagnosis {
   /** Says what a rollout waits for, for the deploy and {@code stack ps}; "" if it cannot tell. */
   public String rolloutText() {
     Optional<String> ofTasks = specSlots().whyNotReady();
-    Optional<String> ofService =
-        waits().stream()
-            .filter(wait -> ofTasks.isEmpty() || wait.precedesTasks())
-            .flatMap(wait -> wait.rolloutText().stream())
-            .findFirst();
-    return Stream.concat(ofService.stream(), ofTasks.stream())
-        .reduce((wait, task) -> wait + ": " + task)
+    return waits().stream()
+        .flatMap(wait -> wait.rolloutLine(ofTasks).stream())
+        .findFirst()
+        .or(() -> ofTasks)
         .or(() -> service.hold().isEmpty() ? specSlots().stepOnNode() : Optional.empty())
         .orElseGet(() -> hasPendingSpec() ? updateMessage() : "");
   }
@@ -178,7 +174,7 @@ public final class Diagnosis {
     if (why.isPresent()
         || !service.spec().isJob()
         || !service.isUpdatePaused()
-        || dependency.isPresent()) {
+        || dependency().isPresent()) {
       return why;
     }
     return service

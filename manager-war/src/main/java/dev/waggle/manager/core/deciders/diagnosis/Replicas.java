@@ -27,10 +27,8 @@ public final class Replicas {
   private final Optional<Failing> failing;
   private final long wanted;
 
-  /**
-   * @param isBlocked whether the service's dependency needs an operator's action
-   */
-  Replicas(ClusterState state, Service service, boolean isBlocked) {
+  Replicas(ClusterState state, Service service, Optional<DependencyWait> dependency) {
+    boolean isBlocked = dependency.filter(DependencyWait::isBlocked).isPresent();
     this.service = service;
     Memo<Set<TaskSlot>> liveSlots =
         new Memo<>(() -> UpdatableSlots.of(state, service, state.clusterMillis()).keySet());

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.deciders.diagnosis;
 
+import dev.waggle.manager.core.deciders.text.Texts;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +24,28 @@ public record Wait(
     boolean precedesTasks,
     boolean failsRollout)
     implements WaitBuilder.With {
-  /** Returns a wait that every reader names. */
-  static Wait of(String sentence) {
-    Optional<String> text = Optional.of(sentence);
-    return new Wait(text, text, Optional.empty(), List.of(), false, false);
+  /**
+   * Returns a wait that every reader names.
+   *
+   * @param text in lower case and without a full stop, such as "the update waits for its window"
+   * @param remedies whole sentences
+   */
+  static Wait of(String text, String... remedies) {
+    Optional<String> sentence = Optional.of(Texts.capitalize(text));
+    return new Wait(sentence, Optional.of(text), Optional.of(text), List.of(remedies), true, false);
+  }
+
+  /**
+   * Returns the deploy's line, which ends with the remedies; empty if the tasks' reason hides it.
+   */
+  Optional<String> rolloutLine(Optional<String> ofTasks) {
+    if (ofTasks.isPresent() && !precedesTasks) {
+      return Optional.empty();
+    }
+    return rolloutText
+        .map(text -> text + ofTasks.map(why -> ": " + why).orElse(""))
+        .map(
+            text ->
+                remedies.stream().reduce(text, (all, next) -> Texts.sentence(all) + " " + next));
   }
 }

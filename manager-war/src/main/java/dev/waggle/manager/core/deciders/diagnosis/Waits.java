@@ -30,8 +30,9 @@ record Waits(Diagnosis diagnosis, ClusterState state, Service service) {
     }
     boolean ofTasks = diagnosis.replicas().attempts().stream().anyMatch(Attempt::isWaiting);
     return Optional.of(
-        Wait.of((ofTasks ? "It " : "The update ") + ExitMessages.plain(wait.text()))
+        Wait.of((ofTasks ? "it " : "the update ") + ExitMessages.plain(wait.text()))
             .withRolloutText(Optional.empty())
+            .withProgressText(Optional.empty())
             .withRemedies(wait.remedy().stream().toList()));
   }
 
@@ -61,6 +62,6 @@ record Waits(Diagnosis diagnosis, ClusterState state, Service service) {
   /** It needs no sentence, because the console shows the update's progress. */
   private Wait ofUpdate(String text) {
     Optional<String> rollout = diagnosis.hasPendingSpec() ? Optional.of(text) : Optional.empty();
-    return Wait.of(text).withSentence(Optional.empty()).withRolloutText(rollout);
+    return new Wait(Optional.empty(), rollout, Optional.empty(), List.of(), false, false);
   }
 }

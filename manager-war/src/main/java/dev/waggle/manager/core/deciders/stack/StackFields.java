@@ -70,7 +70,7 @@ public final class StackFields {
   }
 
   private static List<Field> differing(ServiceSpec old, ServiceSpec next) {
-    return SpecDifference.of(old, next, StackFields::capitalize).stream()
+    return SpecDifference.of(old, next, Texts::capitalize).stream()
         .map(StackFields::field)
         .toList();
   }
@@ -259,9 +259,5 @@ public final class StackFields {
 
   private static ContainerSpec container(ServiceSpec spec) {
     return spec.taskTemplateOrEmpty().containerOrEmpty();
-  }
-
-  private static String capitalize(String name) {
-    return Character.toUpperCase(name.charAt(0)) + name.substring(1);
   }
 }

@@ -33,6 +33,10 @@ public final class Texts {
     return Printable.cut(text, MAX_LENGTH);
   }
 
+  public static String capitalize(String text) {
+    return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
+  }
+
   public static String sentence(String text) {
     return text.endsWith(".") || text.endsWith(Printable.ELLIPSIS) ? text : text + ".";
   }

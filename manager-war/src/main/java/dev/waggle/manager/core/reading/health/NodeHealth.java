@@ -16,7 +16,6 @@ import dev.waggle.model.task.TaskState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -84,8 +83,7 @@ public record NodeHealth(
   private static String stateLabel(
       NodeState state, boolean unreachable, Availability availability) {
     if (state != NodeState.READY) {
-      return state.apiName().substring(0, 1).toUpperCase(Locale.ROOT)
-          + state.apiName().substring(1);
+      return Texts.capitalize(state.apiName());
     }
     if (unreachable) {
       return UNREACHABLE;

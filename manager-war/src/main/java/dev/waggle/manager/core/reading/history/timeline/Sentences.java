@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.reading.history.timeline;
 
+import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.reading.history.ChangedPart;
 import dev.waggle.manager.core.reading.history.HistoryRow;
 import dev.waggle.manager.core.reading.history.HistoryRows;
@@ -8,7 +9,6 @@ import dev.waggle.manager.core.reading.history.TaskRow;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.task.ExitMessages;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -125,7 +125,7 @@ record Sentences(NodeNameIndex names) {
       String state = row.facts().state().orElse("unknown");
       return name
           + " is "
-          + capital(state)
+          + Texts.capitalize(state)
           + reasonSuffix(
               row.facts().message().map(text -> text.replace("heartbeat failure: ", "")));
     }
@@ -175,7 +175,7 @@ record Sentences(NodeNameIndex names) {
     return names
         .clientName(row)
         .map(who -> who + " " + verb + " " + object)
-        .orElseGet(() -> capital(asSubject) + " was " + verb);
+        .orElseGet(() -> Texts.capitalize(asSubject) + " was " + verb);
   }
 
   private static String parts(HistoryRow row) {
@@ -203,11 +203,5 @@ record Sentences(NodeNameIndex names) {
     return why.filter(text -> !text.isEmpty())
         .map(text -> ": " + ExitMessages.plain(text))
         .orElse("");
-  }
-
-  private static String capital(String text) {
-    return text.isEmpty()
-        ? text
-        : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 }
