@@ -128,7 +128,7 @@ final class PolicyWorkload {
             world
                 .state()
                 .tasks()
-                .get(next.openMove().orElseThrow().from())
+                .get(next.runningMove().orElseThrow().from())
                 .filter(any -> dice.chance(0.5))
                 .orElse(next);
         SimHost host = task.nodeId().flatMap(world::hostOf).orElse(world.hosts().get(0));

@@ -58,7 +58,7 @@ final class DrainChecks implements PolicyCheck {
                   step.isLost(was)
                       || step.isDrained(was)
                       || was.bookkeeping().specVersion() != next.bookkeeping().specVersion())) {
-        renewed.put(next.openMove().orElseThrow().from(), step.now());
+        renewed.put(next.runningMove().orElseThrow().from(), step.now());
       }
     }
     step.stopped().stream()
@@ -67,7 +67,7 @@ final class DrainChecks implements PolicyCheck {
   }
 
   private static boolean isMove(Task task) {
-    return task.openMove().filter(TaskMove::drain).isPresent();
+    return task.runningMove().filter(TaskMove::drain).isPresent();
   }
 
   private static boolean startsFirst(Step step, Task task) {

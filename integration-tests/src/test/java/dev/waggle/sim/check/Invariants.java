@@ -196,7 +196,7 @@ public final class Invariants {
     if (event.after().orElse(null) instanceof Task after) {
       if (event.before().orElse(null) instanceof Task before) {
         checkTask(before, after);
-        if (before.openMove().isPresent() && after.desiredState() == TaskState.REMOVE) {
+        if (before.runningMove().isPresent() && after.desiredState() == TaskState.REMOVE) {
           attempts.values().forEach(made -> made.remove(after.id())); // the move was called off
         }
       } else if (after.bookkeeping().move().isEmpty()) {
@@ -294,7 +294,7 @@ public final class Invariants {
   private static boolean isMove(List<Task> live) {
     return live.size() == 2
         && live.stream()
-            .flatMap(next -> next.openMove().stream())
+            .flatMap(next -> next.runningMove().stream())
             .anyMatch(move -> live.stream().anyMatch(old -> old.id().equals(move.from())));
   }
 

@@ -72,7 +72,7 @@ public final class RebalanceChecks implements PolicyCheck {
   }
 
   private static boolean isMove(Task task) {
-    return Invariants.wanted(task) && task.openMove().filter(move -> !move.drain()).isPresent();
+    return Invariants.wanted(task) && task.runningMove().filter(move -> !move.drain()).isPresent();
   }
 
   private static List<Task> moves(ClusterState state) {
@@ -83,7 +83,7 @@ public final class RebalanceChecks implements PolicyCheck {
     ClusterState state = step.after();
     long now = step.now();
     Service service = step.serviceOf(next).orElseThrow();
-    Task old = state.tasks().get(next.openMove().orElseThrow().from()).orElseThrow();
+    Task old = state.tasks().get(next.runningMove().orElseThrow().from()).orElseThrow();
     NodeId target = next.nodeId().orElseThrow();
     List<Task> moves = moves(state);
     require(mayMove(state, service), "is not asked for", next);
@@ -122,7 +122,7 @@ public final class RebalanceChecks implements PolicyCheck {
       require(next.filter(RebalanceChecks::isMove).isEmpty(), "outlasts a change", was);
       return;
     }
-    TaskId from = was.openMove().orElseThrow().from();
+    TaskId from = was.runningMove().orElseThrow().from();
     if (step.stopped().stream().anyMatch(old -> old.id().equals(from) && !step.isDrained(old))) {
       require(
           next.filter(Step::serves).isPresent(), "stops a task whose successor does not run", was);

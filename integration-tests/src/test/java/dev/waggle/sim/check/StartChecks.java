@@ -45,7 +45,7 @@ final class StartChecks {
   void changed(ClusterEvent event) {
     if (event.after().orElse(null) instanceof Task task) {
       made.putIfAbsent(task.id(), world.now());
-      task.openMove().ifPresent(move -> movedFrom.put(task.id(), move.from()));
+      task.runningMove().ifPresent(move -> movedFrom.put(task.id(), move.from()));
       if (task.status().err().filter(err -> err.contains(OVERDUE)).isPresent()) {
         overdue.add(task.id());
       }

@@ -30,7 +30,7 @@ public final class SimLog {
   private static final long POLL = 100;
 
   /** A leader that reaches no majority is deposed within this time. */
-  public static final long MISSED_WITHIN = RaftTuning.DEFAULT.silence().toMillis();
+  public static final long MISSED_WITHIN = RaftTuning.DEFAULT.leaderTimeout().toMillis();
 
   /** After a leader is gone the next one is there within this time. */
   public static final long ELECTED_WITHIN = 2_000;

@@ -95,10 +95,10 @@ public final class EnginePlugins {
     return entries != null && entries.length == 0;
   }
 
-  /** The warnings of {@link SwarmlessPlugins}. Asks the engine only if a plugin is running. */
+  /** The warnings of {@link EngineSocketPlugins}. Asks the engine only if a plugin is running. */
   public List<String> warnings() {
     return Files.isReadable(sockets) && !noneRuns()
-        ? SwarmlessPlugins.warnings(engineSocket)
+        ? EngineSocketPlugins.warnings(engineSocket)
         : List.of();
   }
 

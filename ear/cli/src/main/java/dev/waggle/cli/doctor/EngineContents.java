@@ -4,8 +4,8 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.ContainerdRoot;
 import dev.waggle.node.DiskSpace;
+import dev.waggle.node.EngineSocketPlugins;
 import dev.waggle.node.LocalHttp;
-import dev.waggle.node.SwarmlessPlugins;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ final class EngineContents {
     Path socket = Path.of(url.substring("unix://".length()));
     List<Finding> findings = new ArrayList<>();
     directories(machine, socket).forEach(directory -> disk(directory).ifPresent(findings::add));
-    for (String warning : SwarmlessPlugins.warnings(socket)) {
+    for (String warning : EngineSocketPlugins.warnings(socket)) {
       findings.add(Finding.warn("plugins", warning, "docker plugin ls"));
     }
     return findings;

@@ -10,7 +10,7 @@ import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;
 import dev.waggle.model.validation.Violation;
-import dev.waggle.node.SwarmlessPlugins;
+import dev.waggle.node.EngineSocketPlugins;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +58,7 @@ final class PayloadSteps {
           .withNotes(
               List.of(
                   "Every manager needs the plugin " + Text.quoted(spec.driverName().get()) + ".",
-                  "If it mounts docker.sock, " + SwarmlessPlugins.REMEDY + "."))
+                  "If it mounts docker.sock, " + EngineSocketPlugins.REMEDY + "."))
           .withWrites(Write.post("/secrets/create", spec));
     }
     StringBuilder line = new StringBuilder("  docker secret create");

@@ -97,7 +97,9 @@ final class RaftChannel implements AutoCloseable {
       // Scale the limit: the lack of an answer may be due to this machine's own slowness.
       long scaled = CONNECT_TIMEOUT.toMillis() * raft.status().silenceLimit().toMillis();
       long limit =
-          reachedPeer ? BUSY_TIMEOUT.toMillis() : scaled / config.tuning().silence().toMillis();
+          reachedPeer
+              ? BUSY_TIMEOUT.toMillis()
+              : scaled / config.tuning().leaderTimeout().toMillis();
       if (RunningRaft.now() - startedAt > limit) {
         throw new RaftStartException(
             "no manager answers on " + managers + ": check the addresses and the Raft port");

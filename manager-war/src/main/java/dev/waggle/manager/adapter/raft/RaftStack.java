@@ -60,7 +60,7 @@ final class RaftStack implements AutoCloseable {
             discovery,
             new SplitDetector(() -> running.status().voters()),
             new SilenceDetector(tcp, verification, () -> running.status().silenceLimit())
-                .setTimeout(config.tuning().silence().toMillis())
+                .setTimeout(config.tuning().leaderTimeout().toMillis())
                 .setInterval(300),
             verification,
             new NAKACK2().useMcastXmit(false),

@@ -206,7 +206,7 @@ final class DryRun {
     if (changed instanceof Task task) {
       return task.state().isTerminal()
           || task.state().isBefore(TaskState.ASSIGNED)
-          || task.openMove().isPresent();
+          || task.runningMove().isPresent();
     }
     return changed instanceof Volume
         || changed instanceof Service service && service.bookkeeping().policy().isPresent();

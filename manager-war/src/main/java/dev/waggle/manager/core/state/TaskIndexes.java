@@ -65,7 +65,7 @@ record TaskIndexes(
       bySlot = ServiceTasks.updated(bySlot, before, after);
       unassigned = updated(unassigned, task, TaskIndexes::isUnassigned, before, after);
       delayed = updated(delayed, task, TaskIndexes::isDelayed, before, after);
-      moving = updated(moving, task, one -> one.openMove().isPresent(), before, after);
+      moving = updated(moving, task, one -> one.runningMove().isPresent(), before, after);
       looping = updated(looping, task, TaskIndexes::isLooping, before, after);
       byMovedFrom = byMovedFrom.moved(task, movedFrom(before), movedFrom(after));
       attachments += attachmentsOf(after) - attachmentsOf(before);
@@ -117,7 +117,7 @@ record TaskIndexes(
   }
 
   private static Optional<TaskId> movedFrom(Optional<Task> task) {
-    return task.flatMap(Task::openMove).map(TaskMove::from);
+    return task.flatMap(Task::runningMove).map(TaskMove::from);
   }
 
   private static int attachmentsOf(Optional<Task> task) {

@@ -97,7 +97,7 @@ public record Task(
         bookkeeping.withData(hint.equals(DataHint.NONE) ? Optional.empty() : Optional.of(hint)));
   }
 
-  public Optional<TaskMove> openMove() {
+  public Optional<TaskMove> runningMove() {
     return bookkeeping.move().filter(TaskMove::open);
   }
 

@@ -80,7 +80,7 @@ public final class ServiceWarnings {
     ImageAdmission.warnings(state, updated.spec()).forEach(ignored::add);
     RecipeProxy.of(state).stream()
         .flatMap(proxy -> SiteClash.of(proxy, List.of(updated)).stream())
-        .filter(clash -> !clash.isWanted())
+        .filter(clash -> !clash.isIntended())
         .findFirst()
         .ifPresent(clash -> ignored.add(clash.text()));
     if (updated.policies().volumes().isPresent()

@@ -85,7 +85,7 @@ public record ServiceAdjustment(
                 () ->
                     administrator
                         ? Optional.empty()
-                        : secondWriter(draft.state(), service, replicas.orElse(0L)));
+                        : refuseSharedData(draft.state(), service, replicas.orElse(0L)));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
@@ -135,7 +135,7 @@ public record ServiceAdjustment(
   }
 
   /** Refuses an operator further replicas of a single writer: its pin gives all the same files. */
-  static Optional<Rejection> secondWriter(ClusterState state, Service service, long count) {
+  static Optional<Rejection> refuseSharedData(ClusterState state, Service service, long count) {
     long current = Stopped.replicas(service.spec());
     long last =
         current > 0 ? current : service.previousSpec().map(ServiceSpec::replicas).orElse(0L);

@@ -56,11 +56,11 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
     } else if (!administrator && !mayOperatorRollBack(service)) {
       return Verdict.refused(needsAdministrator(service));
     }
-    Optional<Rejection> secondWriter =
-        ServiceAdjustment.secondWriter(
+    Optional<Rejection> refusal =
+        ServiceAdjustment.refuseSharedData(
             draft.state(), service, service.previousSpec().orElseThrow().replicas());
-    if (!administrator && secondWriter.isPresent()) {
-      return Verdict.refused(secondWriter.get());
+    if (!administrator && refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
     }
     // Only an administrator may change the credentials.
     Optional<String> auth =

@@ -60,7 +60,7 @@ record SiteOwners(Stack before, DesiredStack wanted) {
         refuse(clash, note);
       }
       List<String> pair = List.of(clash.service().name(), clash.owner().name());
-      if (!clash.isWanted()) {
+      if (!clash.isIntended()) {
         warnings.putIfAbsent(pair, note.asAdvice());
       } else if (isNew) {
         // A copy of a file that has the label, as for a rehearsal, has it too.

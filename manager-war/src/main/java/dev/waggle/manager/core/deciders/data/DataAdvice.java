@@ -202,7 +202,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
   }
 
   private Optional<String> trouble(Task task) {
-    if (MovingData.holds(task)) {
+    if (MovingData.blocks(task)) {
       return task.status().err().map(why -> "it " + why);
     }
     Node taskNode = VolumePins.boundTo(state, task).orElse(null);

@@ -76,7 +76,7 @@ public record MovingData(Node from, DataMove move) {
   }
 
   /** Whether a move keeps the task from the scheduler. */
-  public static boolean holds(Task task) {
+  public static boolean blocks(Task task) {
     return task.state().isBefore(TaskState.ASSIGNED)
         && FrozenText.MOVE_WAIT.is(task.status().err());
   }

@@ -57,7 +57,7 @@ public final class MoveFence implements Decider {
               context,
               task,
               task.status().withMessage(FrozenText.HELD.text()).withErr(wait.get()));
-        } else if (MovingData.holds(task)) {
+        } else if (MovingData.blocks(task)) {
           release(draft, context, task);
         }
       }
@@ -87,7 +87,7 @@ public final class MoveFence implements Decider {
     if (service != null
         && !service.policies().dependsOn().isEmpty()
         && !service.isOneOff()
-        && task.openMove().isEmpty()) {
+        && task.runningMove().isEmpty()) {
       // Only a new task waits for its dependencies, which may have been stopped, too.
       replacement.replaceUnstarted(draft, context, service, task);
     } else {

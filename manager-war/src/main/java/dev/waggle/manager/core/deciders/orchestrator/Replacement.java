@@ -75,7 +75,7 @@ final class Replacement {
     List<Task> slot = TaskSlot.of(service, old).tasks(draft.state(), service.id());
     // The task that a rebalance or drain would have replaced keeps the slot.
     boolean isSpare =
-        old.openMove().isPresent() && slot.stream().filter(DesiredState::isWanted).count() > 1;
+        old.runningMove().isPresent() && slot.stream().filter(DesiredState::isWanted).count() > 1;
     replace(draft, context, service, old, slot, !isSpare, true);
   }
 

@@ -122,6 +122,6 @@ public final class StrandedTasks implements Decider {
         && task.desiredState() == DesiredState.of(service)
         && DesiredState.isOfThisRun(service, task)
         && JobProgress.mayGetTask(service, TaskSlot.of(service, task))
-        && task.openMove().isEmpty();
+        && task.runningMove().isEmpty();
   }
 }

@@ -47,7 +47,7 @@ public final class MoveSupervisor implements Decider {
     nextMillis = Long.MAX_VALUE;
 
     for (Task next : draft.state().movingTasks()) {
-      OpenMove.of(draft.state(), next)
+      RunningMove.of(draft.state(), next)
           .ifPresentOrElse(
               move -> {
                 if (move.isDrain()) {
@@ -56,7 +56,7 @@ public final class MoveSupervisor implements Decider {
                   draft.byPolicy(Label.REBALANCE, () -> advanceRebalance(draft, context, move));
                 }
               },
-              () -> draft.put(OpenMove.withMoveClosed(next)));
+              () -> draft.put(RunningMove.withMoveClosed(next)));
     }
     draft.dirtyNodes().stream()
         .filter(node -> isDrained(draft.state(), node))
@@ -68,7 +68,7 @@ public final class MoveSupervisor implements Decider {
     return nextMillis;
   }
 
-  private void advanceRebalance(Draft draft, DecisionContext context, OpenMove move) {
+  private void advanceRebalance(Draft draft, DecisionContext context, RunningMove move) {
     Task.Bookkeeping bookkeeping = move.next().bookkeeping();
     Optional<String> failure = move.failure();
     long monitor = UpdateRules.of(move.service()).monitorMillis();
@@ -96,7 +96,7 @@ public final class MoveSupervisor implements Decider {
   }
 
   /** Advances a drain's move. The old task stops even if the new one fails or times out. */
-  private void advanceDrain(Draft draft, DecisionContext context, OpenMove move) {
+  private void advanceDrain(Draft draft, DecisionContext context, RunningMove move) {
     Service release = new ServingRelease(draft.state(), move.service()).after(move.next());
     boolean outdated = TaskStaleness.isDirty(draft.state(), release, move.next());
     if (move.hasOldEnded()
@@ -118,7 +118,7 @@ public final class MoveSupervisor implements Decider {
     }
   }
 
-  private static boolean mayFinish(Draft draft, OpenMove move) {
+  private static boolean mayFinish(Draft draft, RunningMove move) {
     return Unavailability.allowsStop(draft.state(), move.old());
   }
 

@@ -73,7 +73,7 @@ public final class StartGate implements Decider {
     for (Task task : draft.state().unassignedTasksOf(service.id())) {
       if (!DesiredState.isWanted(task)
           || Allocator.awaitsAllocation(task)
-          || MovingData.holds(task)) {
+          || MovingData.blocks(task)) {
         continue;
       }
       long deadline = wait.map(found -> found.deadline().applyAsLong(task)).orElse(0L);

@@ -26,7 +26,9 @@ public record RecipeProxy(ClusterState state, Service service) {
   public static final String SET_UP =
       "Set it up with \"examples/https/setup YOUR_EMAIL\"; the examples are in share/waggle of the client or the package";
 
-  /** The router that marks the answer to a check which no other router takes. 0.4 has none. */
+  /**
+   * The catch-all router, whose answer tells a site's check that no route matched. 0.4 has none.
+   */
   private static final String NO_ROUTE = "no-route";
 
   public static Optional<RecipeProxy> of(ClusterState state) {
@@ -57,17 +59,17 @@ public record RecipeProxy(ClusterState state, Service service) {
         .findFirst();
   }
 
-  public boolean marksMissingRoutes() {
-    return state.serviceNamed(STACK + "_certs").filter(RecipeProxy::hasMarkingRouter).isPresent();
+  public boolean hasCatchAll() {
+    return state.serviceNamed(STACK + "_certs").filter(RecipeProxy::definesCatchAll).isPresent();
   }
 
-  private static boolean hasMarkingRouter(Service certs) {
+  private static boolean definesCatchAll(Service certs) {
     return TraefikLabels.of(certs.spec()).rules().containsKey(NO_ROUTE);
   }
 
-  /** Traefik has the marking router only while a task of its service runs. */
-  public Set<TaskId> markingTasks() {
-    return state.serviceNamed(STACK + "_certs").filter(RecipeProxy::hasMarkingRouter).stream()
+  /** Traefik has the catch-all router only while a task of its service runs. */
+  public Set<TaskId> catchAllTasks() {
+    return state.serviceNamed(STACK + "_certs").filter(RecipeProxy::definesCatchAll).stream()
         .flatMap(certs -> state.streamTasksOf(certs.id()))
         .filter(task -> task.state() == TaskState.RUNNING && DesiredState.isWanted(task))
         .map(Task::id)

@@ -17,7 +17,7 @@ import java.util.Map;
  * @param id what both claim
  * @param label where {@code service} claims it
  * @param breaks whether Traefik drops both definitions, because they differ
- * @param isWanted whether it needs no warning
+ * @param isIntended whether it needs no warning
  */
 public record SiteClash(
     Service service,
@@ -25,14 +25,14 @@ public record SiteClash(
     List<?> id,
     String label,
     boolean breaks,
-    boolean isWanted,
+    boolean isIntended,
     String text) {
   private static final int MAX_SHOWN = 300;
 
   /** More services with one claim would only repeat the message. */
   private static final int MAX_OWNERS = 20;
 
-  private record Held(Service owner, SiteClaim claim) {}
+  private record OwnedClaim(Service owner, SiteClaim claim) {}
 
   /** Returns the clashes of these services, which are of one stack, with any other. */
   public static List<SiteClash> of(RecipeProxy proxy, List<Service> services) {
@@ -40,7 +40,7 @@ public record SiteClash(
     if (served.isEmpty()) {
       return List.of();
     }
-    Map<List<?>, List<Held>> held = new HashMap<>();
+    Map<List<?>, List<OwnedClaim>> claimsById = new HashMap<>();
     // Other stacks come first, so that the limit never hides their claims.
     proxy.state().services().stream()
         .sorted(
@@ -51,12 +51,13 @@ public record SiteClash(
                 SiteClaim.of(other.spec())
                     .forEach(
                         claim ->
-                            held.computeIfAbsent(claim.id(), any -> new ArrayList<>())
-                                .add(new Held(other, claim))));
+                            claimsById
+                                .computeIfAbsent(claim.id(), any -> new ArrayList<>())
+                                .add(new OwnedClaim(other, claim))));
     List<SiteClash> clashes = new ArrayList<>();
     for (Service service : served) {
       for (SiteClaim claim : SiteClaim.of(service.spec())) {
-        held.getOrDefault(claim.id(), List.of()).stream()
+        claimsById.getOrDefault(claim.id(), List.of()).stream()
             .filter(other -> !other.owner.id().equals(service.id()))
             .filter(other -> proxy.serves(other.owner.spec()))
             .limit(MAX_OWNERS)
@@ -79,7 +80,7 @@ public record SiteClash(
     return Label.SITE_SHARED.is(service.spec().labelsOrEmpty(), "true");
   }
 
-  private static SiteClash between(Service service, SiteClaim claim, Held other) {
+  private static SiteClash between(Service service, SiteClaim claim, OwnedClaim other) {
     boolean isRule = claim.kind() == Kind.RULE;
     boolean differs = !claim.definition().equals(other.claim.definition());
     boolean breaks = differs && !isRule;
@@ -96,7 +97,7 @@ public record SiteClash(
                   isRule ? "choose another host, or remove it there first" : rename,
                   Label.SITE_SHARED.key());
     }
-    boolean isWanted = isShared(service) ? !differs : (!breaks && isShared(other.owner));
+    boolean isIntended = isShared(service) ? !differs : (!breaks && isShared(other.owner));
     String text =
         "service %s%s has the %s, too, %s"
             .formatted(
@@ -104,6 +105,6 @@ public record SiteClash(
                 other.owner.stack().map(" of stack "::concat).orElse(""),
                 Printable.line(Printable.cut(claim.displayText(), MAX_SHOWN)),
                 result);
-    return new SiteClash(service, other.owner, claim.id(), claim.label(), breaks, isWanted, text);
+    return new SiteClash(service, other.owner, claim.id(), claim.label(), breaks, isIntended, text);
   }
 }

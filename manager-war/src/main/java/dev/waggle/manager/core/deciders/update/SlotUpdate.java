@@ -95,7 +95,7 @@ record SlotUpdate(
   }
 
   boolean isMoving() {
-    return wanted().stream().anyMatch(task -> task.openMove().isPresent());
+    return wanted().stream().anyMatch(task -> task.runningMove().isPresent());
   }
 
   boolean lastLackedImage() {
@@ -190,7 +190,7 @@ record SlotUpdate(
         .anyMatch(
             task ->
                 task.state().isBefore(TaskState.RUNNING)
-                    && (task.openMove().isPresent()
+                    && (task.runningMove().isPresent()
                         || task.bookkeeping().createdAtMillis()
                             > run.begunAtMillis().orElse(Long.MAX_VALUE))
                     && (task.status().err().isEmpty() || Scheduler.isHeld(task))

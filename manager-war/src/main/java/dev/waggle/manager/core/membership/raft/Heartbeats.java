@@ -56,7 +56,7 @@ final class Heartbeats {
 
   boolean hasLedForMaxTimeout(long now) {
     return now - electedAt
-        >= AdaptiveTimeout.MAX_FACTOR * replica.member().tuning().silence().toMillis();
+        >= AdaptiveTimeout.MAX_FACTOR * replica.member().tuning().leaderTimeout().toMillis();
   }
 
   void setReachable(long now, Set<String> others) {

@@ -51,7 +51,7 @@ final class RaftRole {
     this.rules = replica.rules();
     this.replicator = replicator;
     this.outbox = outbox;
-    this.timeout = new AdaptiveTimeout(replica.member().tuning().silence().toMillis());
+    this.timeout = new AdaptiveTimeout(replica.member().tuning().leaderTimeout().toMillis());
     this.clock = new AwakeClock(timeout);
     this.silences = new SilenceMeter(timeout);
     this.slowLeader = new SlowLeaderDetector(replica.member().tuning());

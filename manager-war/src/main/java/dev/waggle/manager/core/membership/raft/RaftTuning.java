@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param snapshotEntries the entries between snapshots (or 16 MB of payload)
  * @param slowFollowerEntries the entries (at most 4 MB) kept in the log after a snapshot
  * @param resendInterval the heartbeat interval of a busy leader, and the unit of retries
- * @param silence the base timeout for losing a leader or a majority
+ * @param leaderTimeout the base timeout for losing a leader or a majority
  * @param joinTimeout how long a first connection waits for others to answer
  * @param proposalTimeout the time after which an outcome is unknown: of a voter change, or of a
  *     proposal whose leader has stepped down
@@ -19,7 +19,7 @@ public record RaftTuning(
     long snapshotEntries,
     int slowFollowerEntries,
     Duration resendInterval,
-    Duration silence,
+    Duration leaderTimeout,
     Duration joinTimeout,
     Duration proposalTimeout)
     implements RaftTuningBuilder.With {
@@ -38,8 +38,8 @@ public record RaftTuning(
     if (snapshotEntries < 1 || slowFollowerEntries < 0) {
       throw new IllegalArgumentException("snapshotEntries: " + snapshotEntries);
     }
-    if (resendInterval.multipliedBy(4).compareTo(silence) > 0) {
-      throw new IllegalArgumentException("silence < 4 * resendInterval: " + silence);
+    if (resendInterval.multipliedBy(4).compareTo(leaderTimeout) > 0) {
+      throw new IllegalArgumentException("leaderTimeout < 4 * resendInterval: " + leaderTimeout);
     }
   }
 
@@ -48,6 +48,6 @@ public record RaftTuning(
    * {@link AdaptiveTimeout} would count it as a pause and grow.
    */
   long idleIntervalMillis() {
-    return Math.max(resendInterval.toMillis(), silence.toMillis() / 5);
+    return Math.max(resendInterval.toMillis(), leaderTimeout.toMillis() / 5);
   }
 }

@@ -20,7 +20,7 @@ final class SlowLeaderDetector {
   private boolean wasSilentSinceCommit;
 
   SlowLeaderDetector(RaftTuning tuning) {
-    this.longSilence = LONG_SILENCE * tuning.silence().toMillis();
+    this.longSilence = LONG_SILENCE * tuning.leaderTimeout().toMillis();
   }
 
   void onLeaderMessage(long inTerm, long leaderCommit) {

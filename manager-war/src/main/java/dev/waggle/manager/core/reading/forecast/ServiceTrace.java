@@ -85,7 +85,7 @@ final class ServiceTrace {
 
   private static boolean isStable(Task task) {
     return !DesiredState.isWanted(task)
-        || (task.state() == DesiredState.of(task) && task.openMove().isEmpty())
+        || (task.state() == DesiredState.of(task) && task.runningMove().isEmpty())
         || (isPending(task) && task.status().err().isPresent());
   }
 

@@ -3,8 +3,8 @@ package dev.waggle.manager.core.reading.policy;
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.policy.Dependencies;
 import dev.waggle.manager.core.deciders.policy.MoveEligibility;
-import dev.waggle.manager.core.deciders.policy.OpenMove;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
+import dev.waggle.manager.core.deciders.policy.RunningMove;
 import dev.waggle.manager.core.deciders.schedule.RunFilter;
 import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
@@ -210,7 +210,7 @@ public record PolicyReport(
       ClusterState state, Service service, Predicate<NodeId> takesTasks) {
     RebalanceReport plan = RebalanceReport.of(state, takesTasks, List.of(service));
     String summary =
-        OpenMove.all(state).stream()
+        RunningMove.all(state).stream()
             .filter(move -> move.service().id().equals(service.id()))
             .findFirst()
             .map(move -> "moving " + move.route())

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.reading.policy;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.policy.MoveEligibility;
-import dev.waggle.manager.core.deciders.policy.OpenMove;
+import dev.waggle.manager.core.deciders.policy.RunningMove;
 import dev.waggle.manager.core.deciders.schedule.Balance;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
@@ -79,7 +79,7 @@ public record RebalanceReport(
                       service.name(), why.orElseGet(() -> whyNoTarget(balance, spec, avoided)))));
     }
     List<ListedMove> underWay =
-        OpenMove.all(state).stream()
+        RunningMove.all(state).stream()
             .limit(MAX_SERVICES)
             .map(move -> listed(state, move.service(), move.old(), move.next().nodeId(), true))
             .toList();
@@ -101,8 +101,8 @@ public record RebalanceReport(
     return new ListedMove(
         service.name(),
         old.slot(),
-        OpenMove.nodeName(state, old.nodeId()),
-        OpenMove.nodeName(state, target),
+        RunningMove.nodeName(state, old.nodeId()),
+        RunningMove.nodeName(state, target),
         asked);
   }
 }

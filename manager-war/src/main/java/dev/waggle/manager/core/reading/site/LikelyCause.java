@@ -36,7 +36,7 @@ final class LikelyCause {
           case BARE_404 ->
               missingRoute(proxy, watched)
                   .orElse(
-                      proxy.marksMissingRoutes()
+                      proxy.hasCatchAll()
                           ? "this may be a missing route, because https_certs does not run or has just started: see docker service ps https_certs"
                           : "this HTTPS stack cannot tell a missing route from the application's 404: run https/setup again");
           case TIMEOUT, HTTP -> routed(proxy, watched, answer);

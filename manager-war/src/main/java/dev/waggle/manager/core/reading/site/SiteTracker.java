@@ -51,7 +51,7 @@ public final class SiteTracker {
     boolean isSame = next.services() == state.services();
     state = next;
     proxy = RecipeProxy.of(next);
-    Set<TaskId> running = proxy.map(RecipeProxy::markingTasks).orElse(Set.of());
+    Set<TaskId> running = proxy.map(RecipeProxy::catchAllTasks).orElse(Set.of());
     if (!running.equals(markers)) {
       markers = running;
       markedMillis = now + Watched.LOAD_MILLIS;
@@ -139,8 +139,8 @@ public final class SiteTracker {
   /** Judges the sites of the stack's newest revision. */
   public SiteCheck check(String stack, SiteCheck.Request request, long now) {
     Stack stored = new Stack(state, stack);
-    boolean marks = proxy.filter(RecipeProxy::marksMissingRoutes).isPresent();
-    SiteDeployCheck judge = SiteDeployCheck.of(stored, marks, request, began(request, now));
+    boolean hasCatchAll = proxy.filter(RecipeProxy::hasCatchAll).isPresent();
+    SiteDeployCheck judge = SiteDeployCheck.of(stored, hasCatchAll, request, began(request, now));
     List<SiteCheck.Result> results = new ArrayList<>();
     long deadline = now;
     for (Watched watched : of(stack).toList()) {

@@ -91,7 +91,7 @@ class DrainTest {
   void an_update_that_has_replaced_other_tasks_still_lets_a_move_end() {
     world.deploy(spec(startingFirst(service("web").replicas(3).image("web:1"))));
     world.pass(2);
-    world.hang(task -> task.openMove().isPresent());
+    world.hang(task -> task.runningMove().isPresent());
     world.set("n1", Availability.DRAIN);
 
     world.deploy(spec(startingFirst(service("web").replicas(3).image("web:2"))));

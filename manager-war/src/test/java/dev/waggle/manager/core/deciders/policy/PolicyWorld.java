@@ -400,7 +400,7 @@ public final class PolicyWorld {
 
   public List<String> nodesOf(String name) {
     return running(name).stream()
-        .map(task -> OpenMove.nodeName(state, task.nodeId()))
+        .map(task -> RunningMove.nodeName(state, task.nodeId()))
         .sorted()
         .toList();
   }

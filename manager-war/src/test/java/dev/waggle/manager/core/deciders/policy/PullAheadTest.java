@@ -81,7 +81,7 @@ class PullAheadTest {
         .orders(world.state(), service -> service.bookkeeping().registryAuth().stream().toList())
         .forEach(
             (node, orders) ->
-                byName.put(OpenMove.nodeName(world.state(), Optional.of(node)), orders.get(0)));
+                byName.put(RunningMove.nodeName(world.state(), Optional.of(node)), orders.get(0)));
     return byName;
   }
 
@@ -106,7 +106,7 @@ class PullAheadTest {
     return world.running("web").stream()
         .map(
             task ->
-                OpenMove.nodeName(world.state(), task.nodeId())
+                RunningMove.nodeName(world.state(), task.nodeId())
                     + "="
                     + world.state().templateOf(task).containerOrEmpty().imageOrEmpty())
         .sorted()

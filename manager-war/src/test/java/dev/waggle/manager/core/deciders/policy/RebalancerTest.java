@@ -208,7 +208,7 @@ class RebalancerTest {
   @Test
   void if_the_old_task_ends_first_the_new_one_is_its_successor() {
     beginMove(service("web"));
-    world.end(List.of(OpenMove.all(world.state()).get(0).old()), TaskState.FAILED);
+    world.end(List.of(RunningMove.all(world.state()).get(0).old()), TaskState.FAILED);
     world.pass(20);
 
     assertThat(loads()).containsExactly(1, 1, 1);

@@ -282,7 +282,7 @@ class BusyMembersTest {
             run(2_500);
             assertThat(group.all())
                 .extracting(m -> m.node.status(Duration.ZERO, Optional.empty()).silenceLimit())
-                .containsOnly(RaftTuning.DEFAULT.silence());
+                .containsOnly(RaftTuning.DEFAULT.leaderTimeout());
           }
         });
   }

@@ -46,7 +46,7 @@ class FewMessagesTest {
     for (SimulatedGroup.Member member : group.all()) {
       assertThat(member.ticks).isLessThanOrEqualTo(2 * 100);
       assertThat(member.node.status(Duration.ZERO, Optional.empty()).silenceLimit())
-          .isEqualTo(RaftTuning.DEFAULT.silence());
+          .isEqualTo(RaftTuning.DEFAULT.leaderTimeout());
     }
   }
 

@@ -829,6 +829,6 @@ class RaftNodeTest {
       }
     }
     assertThat(node.status(Duration.ZERO, Optional.empty()).silenceLimit())
-        .isEqualTo(RaftTuning.DEFAULT.silence());
+        .isEqualTo(RaftTuning.DEFAULT.leaderTimeout());
   }
 }

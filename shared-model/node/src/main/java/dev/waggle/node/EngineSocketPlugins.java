@@ -13,7 +13,7 @@ import java.util.Optional;
  * Warns of secret plugins that mount the engine's socket, which has no swarm. The node cannot swap
  * in its own socket: the engine starts plugins first, and their open connections would remain.
  */
-public final class SwarmlessPlugins {
+public final class EngineSocketPlugins {
   public static final String REMEDY =
       "give it the node's socket, see 'Plugins that rotate secrets' in docs/reference/differences.md";
 
@@ -29,7 +29,7 @@ public final class SwarmlessPlugins {
 
   private record PluginMount(Optional<String> source) {}
 
-  private SwarmlessPlugins() {}
+  private EngineSocketPlugins() {}
 
   /** Returns a warning for each such enabled plugin; none if the engine does not answer. */
   public static List<String> warnings(Path engine) {

@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** A move of a task to another node, while both the old and the new task are desired to run. */
-public record OpenMove(ClusterState state, Service service, Task old, Task next) {
+public record RunningMove(ClusterState state, Service service, Task old, Task next) {
   private static final int MAX_HISTORY = 10;
 
   /** Returns the new task's move; empty if its slot was removed or taken over by an update. */
-  static Optional<OpenMove> of(ClusterState state, Task next) {
+  static Optional<RunningMove> of(ClusterState state, Task next) {
     if (!DesiredState.isWanted(next)) {
       return Optional.empty();
     }
@@ -37,10 +37,10 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
             old ->
                 next.serviceId()
                     .flatMap(state.services()::get)
-                    .map(service -> new OpenMove(state, service, old, next)));
+                    .map(service -> new RunningMove(state, service, old, next)));
   }
 
-  public static List<OpenMove> all(ClusterState state) {
+  public static List<RunningMove> all(ClusterState state) {
     return state.movingTasks().stream().flatMap(next -> of(state, next).stream()).toList();
   }
 
