@@ -40,6 +40,8 @@ class ReleasedSchemaTest {
           "agent.adapter.store.NetworkFile$KeptSite",
           "agent.adapter.store.NetworkFile$KeptChanges",
           "agent.adapter.store.ImageFile$KeptImages",
+          "agent.adapter.mesh.DnsRedirects$Installed",
+          "agent.core.network.DnsClients",
           "node.AgentDirectory$KeptFence",
           "node.AgentDirectory$KeptManagers",
           "node.AgentDirectory$KeptRemoval",

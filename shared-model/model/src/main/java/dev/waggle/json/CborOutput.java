@@ -13,7 +13,7 @@ public final class CborOutput extends ByteArrayOutputStream {
     return lossless;
   }
 
-  /** A form must call this when it writes what it would not read back as an equal value. */
+  /** A codec must call this when it writes what it would not read back as an equal value. */
   static void markLossy(JsonGenerator out) {
     if (out.getOutputTarget() instanceof CborOutput output) {
       output.lossless = false;

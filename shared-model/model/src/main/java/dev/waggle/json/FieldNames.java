@@ -39,6 +39,7 @@ final class FieldNames {
           Map.entry("LaterLife.epoch", "Life"),
           Map.entry("Restoration.originalManager", "Rival"),
           Map.entry("Bookkeeping.impairment", "Lapse"),
+          Map.entry("Installed.dnsRedirect", "Detour"),
           Map.entry("LogQuery.selection", "Wish"),
           Map.entry("MemberRow.trafficState", "Duty"),
           Map.entry("Shape.trafficState", "Duty"),

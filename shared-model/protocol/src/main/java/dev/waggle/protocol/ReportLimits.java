@@ -49,6 +49,9 @@ public final class ReportLimits {
   /** The maximum length of a node's standalone containers (about 300), to fit a heartbeat. */
   private static final int MAX_STANDALONE_CHARS = 96_000;
 
+  /** A row's text has a longer field name than the one that is sent, which must not count. */
+  private static final int LONGER_NAME = "trafficState".length() - "Duty".length();
+
   private static final int MAX_ADDRESSES = 16;
 
   /** The maximum total length of a task's anonymous volume names (about 50). */
@@ -115,7 +118,7 @@ public final class ReportLimits {
         limit(
             reported.standaloneContainers(),
             MAX_STANDALONE_CHARS,
-            container -> container.toString().length());
+            container -> container.toString().length() - LONGER_NAME);
     List<String> used = limit(reported.used(), subnet -> ENTRY + subnet.length());
     List<String> troubles = new ArrayList<>();
     if (standalone.size() < reported.standaloneContainers().size()) {
