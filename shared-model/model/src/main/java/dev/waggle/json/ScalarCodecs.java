@@ -8,7 +8,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
 
-/** The forms of strings, booleans and numbers. */
+/** The codecs of strings, booleans and numbers. */
 final class ScalarCodecs {
   private static final long UINT32_MAX = 0xffff_ffffL;
   private static final BigInteger NANOS = BigInteger.valueOf(1_000_000_000);
@@ -21,7 +21,7 @@ final class ScalarCodecs {
 
   private ScalarCodecs() {}
 
-  /** The form of a {@code long} that a client knows as this Go type. */
+  /** The codec of a {@code long} that a client knows as this Go type. */
   static Codec number(String goType) {
     return new LongCodec(goType);
   }
