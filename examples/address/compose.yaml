@@ -2,7 +2,9 @@
 # It reads ADDRESS and HCLOUD_TOKEN from .env. guides/address.md in the manual has the steps.
 services:
   claim:
-    image: python:3.14-alpine
+    build: # every manager stores a built image, so a failover needs no registry
+      context: .
+      pull: ${PULL_BASE:-true}
     init: true
     network_mode: host
     cap_add: [NET_ADMIN] # to add the address to the machine
@@ -12,7 +14,6 @@ services:
       HCLOUD_ENDPOINT: ${HCLOUD_ENDPOINT:-https://api.hetzner.cloud/v1}
       HCLOUD_TOKEN_FILE: /run/secrets/token
     secrets: [token]
-    configs: [{source: script, target: /claim.py}]
     # It claims once: a task that is cut off keeps running, and must not take the address back.
     command: [sh, -ec, "python3 -u /claim.py; touch /tmp/claimed; exec sleep 2147483647"]
     healthcheck:
@@ -24,9 +25,6 @@ services:
       placement: {constraints: [node.role == manager]}
       update_config: {order: start-first, failure_action: rollback}
       rollback_config: {order: start-first}
-
-configs:
-  script: {file: hetzner.py}
 
 secrets:
   token: {environment: HCLOUD_TOKEN}

@@ -268,6 +268,8 @@ public final class Hosts {
 
   public Map<String, String> environment() {
     return Map.of(
+        "PULL_BASE", // of the recipes' builds: these machines reach no registry
+        "false",
         "HOSTS_PREFIX",
         prefix,
         "HOSTS_NET",

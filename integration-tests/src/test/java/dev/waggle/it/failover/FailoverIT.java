@@ -241,6 +241,7 @@ class FailoverIT {
   void a_release_from_another_manager_restarts_no_member() throws IOException {
     List<String> before = members();
     shop.avoid(1);
+    shop.loadBases();
     shop.run("echo '<!-- a release -->' >>site/index.html; " + DEPLOY);
     assertThat(members()).isEqualTo(before);
     whole("a release of the application");

@@ -35,7 +35,7 @@ final class ReplicatedShop implements AutoCloseable {
       """
       services:
         pgbench:
-          image: postgres:18.6-trixie
+          image: postgres:18-trixie
           profiles: [tools]
           environment: {PGHOST: db, PGUSER: postgres, PGPASSWORD: secret}
       """;
@@ -78,8 +78,9 @@ final class ReplicatedShop implements AutoCloseable {
 
   private void setUp() throws IOException {
     example.loadHttps();
-    example.load(ALL, "postgres:18.6-alpine", "postgres:18.6-trixie", "python:3.14-alpine");
-    example.load(ALL, "restic/restic:0.19.1");
+    // The single database, and the client of these tests, may run anywhere.
+    example.load(ALL, "postgres:18.7-alpine", "postgres:18-trixie");
+    loadBases();
     example.load(List.of(1), "rest-server:local");
     engine(1).run("cp -rL ../examples/shop " + project());
     Files.writeString(
@@ -94,6 +95,11 @@ final class ReplicatedShop implements AutoCloseable {
       run(DEPLOY);
       eventually("the certificate").until(() -> ca.visit("shop.test", 1).ok());
     }
+  }
+
+  /** Only a machine that builds has these. A failover must not need them. */
+  void loadBases() {
+    example.load(List.of(desk), "python:3.14-alpine", "restic/restic:0.19.1");
   }
 
   /** Its files outlive the faults, but its container may not. */

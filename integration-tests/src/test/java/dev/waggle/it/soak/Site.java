@@ -109,7 +109,7 @@ final class Site implements AutoCloseable {
     WaggleBuild build = Swarms.present();
     return manager()
         .shell(
-            "cd %s && WAGGLE_HOME=%s %s %s %s"
+            "cd %s && PULL_BASE=false WAGGLE_HOME=%s %s %s %s"
                 .formatted(FILES, build.node(), variables, build.script(), words));
   }
 

@@ -1,0 +1,2 @@
+FROM python:3.14-alpine
+COPY hetzner.py /claim.py
