@@ -6,7 +6,7 @@ x-everywhere: &everywhere
   labels: {dev.waggle.volumes: per-node}
 
 x-filter: &filter # only these tasks have the API socket
-  image: haproxy:3.2.26-alpine
+  image: haproxy:3.2.27-alpine
   user: root
   volumes: [/run/waggle/sock:/var/run/docker.sock] # the node's own, wherever its engine listens
   configs: [{source: filter, target: /usr/local/etc/haproxy/haproxy.cfg}]
@@ -24,7 +24,7 @@ services:
       placement: {constraints: [node.role == manager]}
 
   prometheus:
-    image: prom/prometheus:v3.5.3
+    image: prom/prometheus:v3.13.5
     command:
       - --config.file=/etc/prometheus/prometheus.yml
       - --storage.tsdb.path=/prometheus

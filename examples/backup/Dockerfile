@@ -1,5 +1,5 @@
 # The image that has the dump program. It must have the version of the database.
-ARG POSTGRES=postgres:18.6-alpine
+ARG POSTGRES=postgres:18.7-alpine
 ARG IMAGE=$POSTGRES
 
 FROM restic/restic:0.19.1 AS restic

@@ -6,7 +6,7 @@ x-holds-state: &holds-state
 
 services:
   proxy: # loads routes and certificates from api while it runs, and keeps them when api is away
-    image: traefik:v3.7.14
+    image: traefik:v3.7.20
     command:
       - --global.checknewversion=false
       - --global.sendanonymoususage=false

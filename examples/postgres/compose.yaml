@@ -2,7 +2,7 @@
 # Copy this directory into the project, and include this file there. guides/failover.md in the manual has the steps.
 services:
   db: # leads to the primary
-    image: haproxy:3.2.26-alpine
+    image: haproxy:3.2.27-alpine
     pull_policy: missing # a release does not end its connections for a rebuilt image
     configs: [{source: db_proxy, target: /usr/local/etc/haproxy/haproxy.cfg}]
     networks: [default, pg]
@@ -20,6 +20,7 @@ services:
   pg: # etcd, Patroni and PostgreSQL
     build:
       context: .
+      pull: ${PULL_BASE:-true} # each build takes the newest PostgreSQL 18
       no_cache: true
       labels: {dev.waggle.keep-image: "1"} # built only if its files change: raise this for security updates
     init: true
@@ -45,7 +46,7 @@ services:
         dev.waggle.max-unavailable: "1" # two members are the quorum
 
   pg-check: # a broken standby still counts in 3/3, so this job fails and raises WaggleJobUnsuccessful
-    image: haproxy:3.2.26-alpine # for its wget
+    image: haproxy:3.2.27-alpine # for its wget
     init: true
     entrypoint: [sh, /check.sh]
     configs: [{source: pg_check, target: /check.sh}]

@@ -1,7 +1,7 @@
 # One plain PostgreSQL in place of compose.yaml: for Docker Compose, and for the way back.
 services:
   db:
-    image: postgres:18.6-alpine
+    image: postgres:18.7-alpine
     pull_policy: missing # a release does not restart it for a rebuilt image
     shm_size: 256mb # for parallel queries
     environment:

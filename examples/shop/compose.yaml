@@ -29,7 +29,7 @@ services:
       db: {condition: service_healthy}
 
   db:
-    image: postgres:18.6-alpine
+    image: postgres:18.7-alpine
     pull_policy: missing # a release does not restart it for a rebuilt image
     shm_size: 256mb # for parallel queries
     environment: {POSTGRES_PASSWORD_FILE: /run/secrets/db_password}

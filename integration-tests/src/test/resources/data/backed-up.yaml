@@ -1,7 +1,7 @@
 # BackupExampleIT adds the manual's lines as the override file.
 services:
   db:
-    image: postgres:18.6-alpine
+    image: postgres:18.7-alpine
     environment: {POSTGRES_PASSWORD_FILE: /run/secrets/db_password}
     secrets: [db_password]
     volumes: ["data:/var/lib/postgresql"]

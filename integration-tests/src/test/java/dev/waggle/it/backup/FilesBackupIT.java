@@ -32,7 +32,7 @@ class FilesBackupIT {
 
   @BeforeAll
   static void start() throws IOException {
-    engine = BackupEngine.start("bfil", "10.55.122", "postgres:18.6-alpine");
+    engine = BackupEngine.start("bfil", "10.55.122", "postgres:18.7-alpine");
   }
 
   private static Job job(String name) {

@@ -5,7 +5,7 @@ package dev.waggle.it.backup;
  * {@code clerk}.
  */
 enum Server {
-  POSTGRES("postgres:18.6-alpine", "postgres", "POSTGRES_DB"),
+  POSTGRES("postgres:18.7-alpine", "postgres", "POSTGRES_DB"),
   MYSQL("mysql:8.4", "mysql", "MYSQL_DATABASE"),
   MYSQL_8_0("mysql:8.0", "mysql", "MYSQL_DATABASE"),
   MARIADB("mariadb:11.8", "mysql", "MYSQL_DATABASE");

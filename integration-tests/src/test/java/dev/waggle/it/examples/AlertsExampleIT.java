@@ -69,10 +69,10 @@ class AlertsExampleIT {
     example = ExampleSwarm.of("alrt", NETWORK, 2, 1);
     example.load(
         example.swarm().machines(),
-        "prom/prometheus:v3.5.3",
+        "prom/prometheus:v3.13.5",
         "prom/alertmanager:v0.33.1",
-        "haproxy:3.2.26-alpine");
-    example.load(List.of(1), "postgres:18.6-alpine", "restic/restic:0.19.1", "rest-server:local");
+        "haproxy:3.2.27-alpine");
+    example.load(List.of(1), "postgres:18.7-alpine", "restic/restic:0.19.1", "rest-server:local");
     webhook = Webhook.start(example.hosts(), received);
   }
 

@@ -35,7 +35,7 @@ class BackupExampleIT {
   @BeforeAll
   static void form() throws IOException {
     example = ExampleSwarm.of("bkup", "10.55.62", 1, 1);
-    example.load(List.of(1, WORKER), "postgres:18.6-alpine");
+    example.load(List.of(1, WORKER), "postgres:18.7-alpine");
     example.load(List.of(1), "restic/restic:0.19.1", "rest-server:local");
   }
 

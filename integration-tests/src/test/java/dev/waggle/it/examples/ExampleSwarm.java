@@ -42,7 +42,7 @@ public record ExampleSwarm(FaultSwarm swarm) implements AutoCloseable {
 
   /** Loads the images of the example {@code https} on all machines. */
   public void loadHttps() {
-    load(swarm.machines(), "traefik:v3.7.14", "goacme/lego:v4.35.2", "haproxy:3.2.26-alpine");
+    load(swarm.machines(), "traefik:v3.7.20", "goacme/lego:v4.35.2", "haproxy:3.2.27-alpine");
   }
 
   /** Starts a server for restic on the first machine, with these options of {@code docker run}. */

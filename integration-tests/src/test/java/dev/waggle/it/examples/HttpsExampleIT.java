@@ -49,7 +49,7 @@ class HttpsExampleIT {
         });
     example = new ExampleSwarm(FaultSwarm.of(nodes, ALL.size(), 0));
     example.loadHttps();
-    example.load(ALL, "prom/prometheus:v3.5.3", "prom/alertmanager:v0.33.1");
+    example.load(ALL, "prom/prometheus:v3.13.5", "prom/alertmanager:v0.33.1");
     ca = Pebble.start(example.hosts(), directory, LIFETIME);
     webhook = Webhook.start(example.hosts(), directory);
     first = example.node(1);

@@ -40,7 +40,7 @@ class JavaExampleIT {
     Hosts.require("openssl", "dnsmasq", "wg");
     example = ExampleSwarm.of("java", "10.55.108", 3, 0);
     example.loadHttps();
-    example.load(example.swarm().machines(), "postgres:18.6-alpine");
+    example.load(example.swarm().machines(), "postgres:18.7-alpine");
     example.load(List.of(client), "maven:3.9-eclipse-temurin-21", "eclipse-temurin:21-jre");
     ca = Pebble.start(example.hosts(), directory, Duration.ofDays(1));
     ca.pointOnlyForTheCa(Carts.SITE, client);

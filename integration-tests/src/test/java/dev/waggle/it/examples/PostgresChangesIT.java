@@ -2,6 +2,7 @@ package dev.waggle.it.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.it.chaos.HostRegistries;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** Settings and passwords change, in sequence, on a cluster that the recipe of 0.5 has created. */
+/** Settings, passwords and the image change, in sequence, on a cluster of the recipe of 0.5. */
 @Timeout(1800)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PostgresChangesIT {
@@ -27,13 +28,22 @@ class PostgresChangesIT {
   private static final String DEPLOY = "waggle stack deploy --resolve-image never";
   private static final String EDIT = "waggle stack exec -T pg patronictl edit-config --force -q ";
 
+  /** The engine keeps the old image under that tag, as after an earlier build. */
+  private static final String MOVE_TAG =
+      """
+      printf 'FROM postgres:18-trixie\\nRUN touch /patched' | docker build -t $POSTGRES -
+      docker push $POSTGRES
+      docker tag postgres:18-trixie $POSTGRES
+      """;
+
   @AutoClose private static ExampleSwarm example;
   private static String password = "first";
 
   @BeforeAll
   static void deploy() throws IOException {
     example = ExampleSwarm.of("pgch", "10.55.172", 1, 2);
-    example.load(ALL, "postgres:18.6-trixie", "haproxy:3.2.26-alpine");
+    example.load(ALL, "haproxy:3.2.27-alpine");
+    example.load(List.of(1), "postgres:18-trixie");
     example.engine(1).run("mkdir /srv/shop; cp -r " + RELEASED + " /srv/shop");
     run(0, "echo 'include: [postgres/compose.yaml]' >compose.yaml; echo DB_PASSWORD=first >.env");
     run(0, DEPLOY);
@@ -87,6 +97,27 @@ class PostgresChangesIT {
     sql("alter role postgres password 'second'");
     password = "second";
     run(0, DEPLOY);
+  }
+
+  @Test
+  @Order(5)
+  void raising_the_label_brings_the_base_image_that_the_registry_has_now() throws IOException {
+    try (HostRegistries registry = new HostRegistries(example.swarm())) {
+      String variables =
+          "export DOCKER_CONFIG=%s POSTGRES=%s/postgres:18-trixie; "
+              .formatted(registry.configuration(), registry.name());
+      example.engine(1).run(variables + MOVE_TAG);
+      run(
+          0,
+          variables + "sed -i \"s|^ARG POSTGRES=.*|ARG POSTGRES=$POSTGRES|\" postgres/Dockerfile");
+      run(0, "sed -i '/keep-image/s/1/2/' postgres/compose.yaml");
+      run(0, variables + "unset PULL_BASE; " + DEPLOY);
+    }
+
+    for (int host : ALL) {
+      assertThat(example.inMember(host, "sh -c 'ls /patched; patroni --version'"))
+          .startsWith("/patched\npatroni 4.1.");
+    }
   }
 
   private static void change(String script) {

@@ -66,7 +66,7 @@ class TotalLossIT {
   /** Of the manual's first steps, {@code PlaybookIT} and {@code AlertsExampleIT} run the others. */
   private Terminal setUp(ExampleSwarm example, Pebble ca) throws IOException {
     example.loadHttps();
-    example.load(List.of(1), "wordpress:6.8", "mysql:8.0", "postgres:18.6-alpine");
+    example.load(List.of(1), "wordpress:6.8", "mysql:8.0", "postgres:18.7-alpine");
     example.load(List.of(1), "restic/restic:0.19.1", "rest-server:local");
     example.startBucket("-v %s/bucket:/data".formatted(kept));
     ca.pointOnlyForTheCa("blog.test", 1);

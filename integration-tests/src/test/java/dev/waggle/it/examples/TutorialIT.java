@@ -140,7 +140,7 @@ class TutorialIT {
       case "install a fresh Debian on `host2`" -> {
         example.empty(2, 1);
         hosts.powerOn(2);
-        example.load(List.of(1), "postgres:18.6-trixie");
+        example.load(List.of(1), "postgres:18-trixie");
       }
       case "switch off the primary's machine" -> switchOff(example.primary(ALL));
       default -> throw new AssertionError("the test cannot " + words);
@@ -151,8 +151,8 @@ class TutorialIT {
   private void install(List<Integer> machines) {
     List<Integer> fresh = machines.stream().filter(h -> !Files.exists(nodes.socket(h))).toList();
     fresh.forEach(nodes::launch);
-    example.load(fresh, "traefik:v3.7.14", "goacme/lego:v4.35.2", "haproxy:3.2.26-alpine");
-    example.load(fresh, "postgres:18.6-alpine");
+    example.load(fresh, "traefik:v3.7.20", "goacme/lego:v4.35.2", "haproxy:3.2.27-alpine");
+    example.load(fresh, "postgres:18.7-alpine");
     for (int host : fresh) {
       nodes.awaitAnswer(host);
       if (host == 1) {
@@ -169,7 +169,7 @@ class TutorialIT {
   }
 
   private void loadAlerts(int host) {
-    example.load(List.of(host), "prom/prometheus:v3.5.3", "prom/alertmanager:v0.33.1");
+    example.load(List.of(host), "prom/prometheus:v3.13.5", "prom/alertmanager:v0.33.1");
   }
 
   private void switchOff(int host) {

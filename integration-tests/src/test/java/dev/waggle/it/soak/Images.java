@@ -27,7 +27,7 @@ final class Images {
 
   /** The base images stay on the first machine. The others are left only in the registry. */
   static void publish(Site site, HostRegistries registry) {
-    new ExampleSwarm(site.swarm()).load(List.of(1), "postgres:18.6-trixie");
+    new ExampleSwarm(site.swarm()).load(List.of(1), "postgres:18-trixie");
     site.onEngine(
         "docker import -c 'USER shop' -c 'ENV PATH=/usr/lib/postgresql/15/bin:/usr/sbin:/usr/bin:/bin' %s tree"
             .formatted(TREE));

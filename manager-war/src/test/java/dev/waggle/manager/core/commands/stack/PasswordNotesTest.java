@@ -36,7 +36,7 @@ class PasswordNotesTest {
   void the_single_database_names_a_changed_password() throws IOException {
     String file = Files.readString(Path.of("../examples/postgres/single.yaml"));
     assertThat(deploy(file, "word-1")).isEmpty();
-    assertThat(deploy(file.replace("18.6", "18.7"), "word-1")).isEmpty();
+    assertThat(deploy(file.replace("-alpine", "-trixie"), "word-1")).isEmpty();
     assertThat(deploy(file, "word-2"))
         .singleElement()
         .asString()
