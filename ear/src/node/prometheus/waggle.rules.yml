@@ -81,6 +81,26 @@ groups:
         annotations:
           summary: "The disk of manager {{ $labels.instance }} is full"
           description: "Free some space there. The manager stops when its reserve is used up."
+      # The mean ignores a short build, and outlasts an election or a killed task. A leader of 0.5 names no tasks.
+      - alert: WaggleNodeMemoryLow
+        expr: |
+          max by (job, node, node_id) (
+            avg_over_time(waggle_node_memory_used_bytes[5m]) >= 0.9 * last_over_time(waggle_node_memory_bytes[5m])
+            and last_over_time(waggle_node_memory_bytes[5m]) - avg_over_time(waggle_node_memory_used_bytes[5m]) < 2e9
+          )
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} is short of memory"
+          description: >-
+            {{ $node := printf "{job=%q,node_id=%q}" $labels.job $labels.node_id -}}
+            {{ $value | humanize1024 }}B are in use.
+            {{- with printf "max(waggle_node_tasks_memory_used_bytes%s)" $node | query }}
+            Tasks use {{ . | first | value | humanize1024 }}B.{{ end }}
+            {{- with printf "sort_desc(max by (task) (waggle_task_memory_used_bytes%s))" $node | query }}
+            The largest: {{ range $i, $task := . }}{{ if $i }}, {{ end }}
+            {{- $task.Labels.task }} {{ $task.Value | humanize1024 }}B{{ end }}.{{ end }}
+            See waggle top --node {{ $labels.node_id }} --sort memory. Add memory, or move or limit tasks.
       - alert: WaggleNodesDown
         expr: |
           max by (job) (

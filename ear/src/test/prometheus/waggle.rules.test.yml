@@ -66,6 +66,62 @@ tests:
           - {labels: '{alertname="WaggleEngineDiskLow",node="full"}', value: 1}
           - {labels: '{alertname="WaggleManagerDiskLow",instance="a"}', value: 1}
 
+  - name: short memory names the largest tasks of that node, across a change of leader
+    interval: 1m
+    input_series:
+      - series: 'waggle_node_memory_used_bytes{job="waggle",instance="a",node="w",node_id="id1"}'
+        values: 1900000000x8 stale
+      - series: 'waggle_node_memory_bytes{job="waggle",instance="a",node="w",node_id="id1"}'
+        values: 2000000000x8 stale
+      - series: 'waggle_node_memory_used_bytes{job="waggle",instance="b",node="w",node_id="id1"}'
+        values: _x10 1900000000x9
+      - series: 'waggle_node_memory_bytes{job="waggle",instance="b",node="w",node_id="id1"}'
+        values: _x10 2000000000x9
+      - series: 'waggle_task_memory_used_bytes{job="waggle",instance="a",node="w",node_id="id1",task="gone.1"}'
+        values: 999000000x8 stale
+      - series: 'waggle_task_memory_used_bytes{job="waggle",instance="b",node="w",node_id="id1",task="shop_db.1"}'
+        values: _x10 200000000x9
+      - series: 'waggle_task_memory_used_bytes{job="waggle",instance="b",node="w",node_id="id1",task="shop_web.2"}'
+        values: _x10 900000000x9
+      - series: 'waggle_task_memory_used_bytes{job="waggle",instance="b",node="w",node_id="id2",task="elsewhere.1"}'
+        values: _x10 950000000x9
+      - series: 'waggle_node_tasks_memory_used_bytes{job="waggle",instance="b",node="w",node_id="id1"}'
+        values: _x10 1200000000x9
+    alert_rule_test:
+      - alertname: WaggleNodeMemoryLow
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {job: waggle, node: w, node_id: id1, severity: warning}
+            exp_annotations:
+              summary: w is short of memory
+              description: >-
+                1.77GiB are in use. Tasks use 1.118GiB. The largest: shop_web.2 858.3MiB, shop_db.1 190.7MiB.
+                See waggle top --node id1 --sort memory. Add memory, or move or limit tasks.
+
+  - name: short memory alerts under a leader of 0.5 and despite a dip, but not for a build or with gigabytes left
+    interval: 1m
+    input_series:
+      - series: 'waggle_node_memory_used_bytes{job="waggle",instance="a",node="short",node_id="short"}'
+        values: 1900000000x4 1950000000x1 1700000000 1950000000x3
+      - series: 'waggle_node_memory_bytes{job="waggle",instance="a",node="short",node_id="short"}'
+        values: 2000000000x12
+      - series: 'waggle_node_memory_used_bytes{job="waggle",instance="a",node="builds",node_id="builds"}'
+        values: 1200000000x5 1990000000x3 1200000000x3
+      - series: 'waggle_node_memory_bytes{job="waggle",instance="a",node="builds",node_id="builds"}'
+        values: 2000000000x12
+      - series: 'waggle_node_memory_used_bytes{job="waggle",instance="a",node="large",node_id="large"}'
+        values: 60000000000x12
+      - series: 'waggle_node_memory_bytes{job="waggle",instance="a",node="large",node_id="large"}'
+        values: 64000000000x12
+    alert_rule_test:
+      - alertname: WaggleNodeMemoryLow
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {job: waggle, node: short, node_id: short, severity: warning}
+            exp_annotations:
+              summary: short is short of memory
+              description: 1.77GiB are in use. See waggle top --node short --sort memory. Add memory, or move or limit tasks.
+
   - name: a lost quorum is one alert, whatever the stale copies say
     interval: 1m
     input_series:

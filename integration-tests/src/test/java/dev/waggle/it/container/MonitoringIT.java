@@ -78,13 +78,14 @@ class MonitoringIT {
         finds("waggle_http_requests_total{api='swarm',method='POST',code='201'} == 1");
         finds("ALERTS{alertname='WaggleServiceDown',service='web'}");
         // A busy machine has slow commits and little space; nothing else is wrong with this node.
-        String others = "ALERTS{service='',alertname!~'WaggleSlowCommits|.*DiskLow'}";
+        String others = "ALERTS{service='',alertname!~'WaggleSlowCommits|.*(Disk|Memory)Low'}";
         await().untilAsserted(() -> assertThat(series(others)).isEmpty());
         assertThat(get(metricsPort, "/health/ready").body())
             .contains("{\"name\":\"waggle-manager\",\"status\":\"UP\"}", "waggle-agent");
         assertThat(node.api().post("/services/create", MEASURED).status()).isEqualTo(201);
         finds("waggle_service_memory_used_bytes > 0 and waggle_service_cpu_used_cores");
         finds("waggle_node_cpu_used_cores > 0");
+        finds("waggle_task_memory_used_bytes{task='idle.1'} > 0");
         assertThat(node.api().post("/services/create", JOB).status()).isEqualTo(201);
         finds("waggle_job_unsuccessful_runs == 0");
         hasAllThatRulesAndHandbookName(get(metricsPort, "/metrics").body());

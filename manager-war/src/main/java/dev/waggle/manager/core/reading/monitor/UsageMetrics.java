@@ -1,14 +1,17 @@
 package dev.waggle.manager.core.reading.monitor;
 
+import dev.waggle.manager.core.reading.usage.LargestTasks;
 import dev.waggle.manager.core.reading.usage.UsageQuery;
 import dev.waggle.manager.core.reading.usage.UsageView;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.usage.UsageCollector;
 import dev.waggle.manager.core.state.usage.UsageSnapshot;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.usage.DiskUse;
 import dev.waggle.model.usage.Measure;
 import dev.waggle.model.usage.UsageAnswer;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,10 +40,7 @@ public final class UsageMetrics {
                 UsageCollector.MAX_HISTORIES));
     Rows<UsageAnswer.ServiceUsage> services =
         new Rows<>(usage.services(), one -> Map.of("service", one.name()));
-    // Two nodes may have one name.
-    Rows<UsageAnswer.NodeUsage> nodes =
-        new Rows<>(
-            usage.nodes(), one -> new TreeMap<>(Map.of("node", one.name(), "node_id", one.id())));
+    Rows<UsageAnswer.NodeUsage> nodes = new Rows<>(usage.nodes(), UsageMetrics::labels);
     return List.of(
         services.gauge(
             "waggle_service_cpu_used_cores",
@@ -83,6 +83,11 @@ public final class UsageMetrics {
         nodes.gauge(
             "waggle_node_memory_bytes", "Memory of the machine.", one -> one.memory().limit()),
         nodes.gauge(
+            "waggle_node_tasks_memory_used_bytes",
+            "Memory that the machine's tasks use.",
+            one -> one.ofTasks().memoryBytes()),
+        largestTasks(usage.nodes(), state, figures),
+        nodes.gauge(
             "waggle_node_engine_disk_used_bytes",
             "Used space on the disk of the engine's data.",
             one -> one.disk().stream().mapToLong(DiskUse::usedBytes).findFirst()),
@@ -90,6 +95,27 @@ public final class UsageMetrics {
             "waggle_node_engine_disk_bytes",
             "Size of that disk.",
             one -> one.disk().stream().mapToLong(DiskUse::totalBytes).findFirst()));
+  }
+
+  /** Two nodes may have one name. */
+  private static Map<String, String> labels(UsageAnswer.NodeUsage node) {
+    return new TreeMap<>(Map.of("node", node.name(), "node_id", node.id()));
+  }
+
+  private static Metric largestTasks(
+      List<UsageAnswer.NodeUsage> nodes, ClusterState state, UsageSnapshot figures) {
+    List<Metric.Sample> samples = new ArrayList<>();
+    for (UsageAnswer.NodeUsage node : nodes) {
+      for (Map.Entry<String, Long> task : LargestTasks.on(new NodeId(node.id()), state, figures)) {
+        Map<String, String> labels = labels(node);
+        labels.put("task", task.getKey());
+        samples.add(new Metric.Sample("", labels, task.getValue()));
+      }
+    }
+    return Metric.gauge(
+        "waggle_task_memory_used_bytes",
+        "Memory that the largest tasks of each node use.",
+        samples);
   }
 
   private record Rows<T>(List<T> all, Function<T, Map<String, String>> labels) {

@@ -77,15 +77,20 @@ record UsageRows(ClusterState state, NodeChecks checks, UsageSnapshot usage, Ins
 
   UsageAnswer.TaskUsage task(Task task) {
     Node node = task.nodeId().flatMap(state.nodes()::get).orElseThrow();
-    Service service = task.serviceId().flatMap(state.services()::get).orElseThrow();
     return new UsageAnswer.TaskUsage(
         task.key(),
-        service.name() + "." + (task.slot() > 0 ? task.slot() : node.displayName()),
-        service.key(),
+        nameOf(state, task),
+        task.serviceId().orElseThrow().value(),
         node.key(),
         node.displayName(),
         figure(List.of(task), Measure.CPU),
         figure(List.of(task), Measure.MEMORY));
+  }
+
+  static String nameOf(ClusterState state, Task task) {
+    Node node = task.nodeId().flatMap(state.nodes()::get).orElseThrow();
+    Service service = task.serviceId().flatMap(state.services()::get).orElseThrow();
+    return service.name() + "." + (task.slot() > 0 ? task.slot() : node.displayName());
   }
 
   Use machine(Node node) {

@@ -8,6 +8,7 @@ import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.reading.monitor.Exposition;
 import dev.waggle.manager.core.reading.monitor.UsageMetrics;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.usage.Measure;
@@ -92,6 +93,29 @@ class UsageViewTest {
             "waggle_service_cpu_used_cores{service=\"web\"} 0.3\n",
             "waggle_service_cpu_limit_cores{service=\"web\"} 0.6\n",
             "waggle_node_engine_disk_bytes{node=\"n1\",");
+  }
+
+  @Test
+  void the_metrics_name_the_three_largest_tasks_of_each_node() {
+    world.set("n2", Availability.DRAIN);
+    deploy("web", 10, "");
+    world.use(task -> task.slot() == 10 ? Use.UNKNOWN : Use.of(1, task.slot()));
+    world.pass(20);
+
+    assertThat(samples("waggle_task_memory_used_bytes{node=\"n1\""))
+        .containsExactly("task=\"web.9\"} 9", "task=\"web.7\"} 7", "task=\"web.5\"} 5");
+    assertThat(samples("waggle_task_memory_used_bytes{node=\"n3\""))
+        .containsExactly("task=\"web.8\"} 8", "task=\"web.6\"} 6", "task=\"web.4\"} 4");
+    assertThat(samples("waggle_node_tasks_memory_used_bytes{"))
+        .containsExactlyInAnyOrder("} 25", "} 0", "} 20");
+  }
+
+  /** Returns what follows the node's labels in the lines that begin so. */
+  private Stream<String> samples(String start) {
+    return metrics()
+        .lines()
+        .filter(line -> line.startsWith(start))
+        .map(line -> line.replaceFirst(".*node_id=\"[^\"]*\",?", ""));
   }
 
   @Test
