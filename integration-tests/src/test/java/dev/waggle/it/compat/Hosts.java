@@ -232,6 +232,19 @@ public final class Hosts {
     tool("heal", name(host));
   }
 
+  /** Restarts the machine with a limit on its memory. {@code tools/hosts} says what counts. */
+  public void limit(int host, int megabytes) {
+    powerOff(host);
+    tool("limit", name(host), String.valueOf(megabytes));
+    powerOn(host);
+  }
+
+  /** Returns what a machine uses of its {@link #limit}, without the page cache. */
+  public int megabytesUsed(int host) {
+    List<String> line = List.of(script.toString(), "memory", name(host));
+    return Integer.parseInt(new Command(line, environment()).run().required().strip());
+  }
+
   /** Mounts a private disk at the directory. It loses unsynced writes in a {@link #blackout}. */
   public void addDisk(int host, Path directory) {
     tool("disk", name(host), directory.toString());

@@ -48,14 +48,14 @@ class TutorialIT {
 
   private static final String SHELL =
       """
-      export ACME=https://203.0.113.254:14000/dir ACME_CA_FILE=~/ca/api.crt
+      export ACME=https://203.0.113.254:14000/dir ACME_CA_FILE=~/ca/api.crt DOCKER_CONFIG=~/docker
       curl() { command curl -fsS -m 20 --noproxy '*' --cacert ~/ca/root.crt --connect-to ::203.0.113.%d: "$@"; }
       if [ -d ~/shop ]; then . ~/waggle/env; cd ~/shop; elif [ -f ~/waggle/env ]; then . ~/waggle/env; fi
       """;
 
   @TempDir private static Path home;
-  private final Hosts hosts = Swarms.hosts("host", "203.0.113");
-  private final WaggleSwarm nodes = Swarms.ofWaggle(hosts);
+  final Hosts hosts = Swarms.hosts(prefix(), "203.0.113");
+  final WaggleSwarm nodes = Swarms.ofWaggle(hosts);
   @AutoClose private final ExampleSwarm example = new ExampleSwarm(FaultSwarm.kept(nodes, 3));
   @AutoClose private Pebble ca;
   @AutoClose private Webhook webhook;
@@ -72,7 +72,15 @@ class TutorialIT {
     webhook = Webhook.start(hosts, home);
     type("mkdir -p ~/waggle/share/waggle; cp -rL ../examples ~/waggle/share/waggle");
 
-    for (String chapter : Tutorial.chapters()) {
+    follow(Tutorial.chapters());
+  }
+
+  String prefix() {
+    return "host";
+  }
+
+  void follow(List<String> chapters) throws IOException {
+    for (String chapter : chapters) {
       for (Tutorial.Step step : Tutorial.steps(chapter)) {
         take(step);
       }
@@ -179,7 +187,7 @@ class TutorialIT {
     eventually("it is Down").until(() -> example.swarm().stateOf(host, desk).equals("down"));
   }
 
-  private String type(String line) {
+  String type(String line) {
     return example.node(desk).run(here(SHELL.formatted(desk) + line));
   }
 
