@@ -24,6 +24,7 @@
     <runtime.arch>${os.arch}</runtime.arch>
     <runtime.programs>lib/runtime/bin/**,lib/runtime/lib/jspawnhelper</runtime.programs>
     <example.programs>waggle/examples/*/setup</example.programs>
+    <example.cert>waggle/examples/https/cert</example.cert>
     <tested.version>${dist.version}</tested.version>
     <tested.arch>all</tested.arch>
     <untested.tag>runtime</untested.tag>
@@ -197,7 +198,7 @@
             <data>
               <type>directory</type>
               <src>${stage}/tree/share</src>
-              <excludes>waggle/*.service,waggle/*.timer,waggle/needrestart.conf,${example.programs}</excludes>
+              <excludes>waggle/*.service,waggle/*.timer,waggle/needrestart.conf,${example.programs},${example.cert}</excludes>
               <mapper>
                 <type>perm</type>
                 <prefix>/usr/share</prefix>
@@ -206,7 +207,7 @@
             <data>
               <type>directory</type>
               <src>${stage}/tree/share</src>
-              <includes>${example.programs}</includes>
+              <includes>${example.programs},${example.cert}</includes>
               <mapper>
                 <type>perm</type>
                 <prefix>/usr/share</prefix>

@@ -43,11 +43,13 @@ groups:
             (time() - https_certificate_not_before_seconds)
             / (https_certificate_not_after_seconds - https_certificate_not_before_seconds)
           ) > 5 / 6
+          # An own certificate may last for years.
+          and max by (name) (https_certificate_not_after_seconds - time()) < 30 * 86400
         keep_firing_for: 5m
         labels: {severity: critical}
         annotations:
           summary: "The certificate of {{ $labels.name }} expires soon, or has expired"
-          description: "See docker service logs https_certs."
+          description: "If it is your own, replace it with https/cert add. Else see docker service logs https_certs."
       # Traefik's label "service" has its own name for one. https_route translates it.
       - record: service_code:https_requests:increase2m
         expr: |

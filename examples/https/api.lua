@@ -80,8 +80,8 @@ local function names()
     for router, text in labels:gmatch(RULE) do
       local rule = text:gsub("\\u0022", "`"):gsub("\\[nt]", " "):gsub("!%s*%a*%b()", "")
       local others = rule:gsub("host%s*%(%s*`([^`]+)`%s*%)", function(name)
-        local valid = #name < 250 and name:find("^%w[%w.-]*%.%a[%w-]*$")
-        add(name, not valid and "use a full DNS name in ASCII, not a wildcard or an address" or nil)
+        local valid = #name < 250 and name:gsub("^%*%.", ""):find("^%w[%w.-]*%.%a[%w-]*$")
+        add(name, not valid and "use a full DNS name in ASCII, not an address" or nil)
         return ""
       end):gsub("%b``", "")
       if (others:find("host") or not text:find("%(")) and not labels:find(router .. '.tls.passthrough":"true"', 1, true) then
@@ -107,13 +107,16 @@ end
 
 -- Traefik's configuration with all certificates. It is read once: a new secret replaces this task.
 local function read_certificates()
-  local tar = io.popen('f=/run/secrets/https_state; [ "$(head -c 5 $f)" = empty ] || tar -xzOf $f pem')
+  local tar = io.popen([[f=/run/secrets/https_state
+    [ "$(head -c 5 $f)" = empty ] || { tar -xzOf $f pem && { ! tar -tzf $f | grep -q ^own/ || tar -xzOf $f own; }; }]])
   local entries = {}
-  for chain, key in tar:read("a"):gsub("\n", "\\n"):gmatch("(.-)(%-+BEGIN EC PRIVATE KEY.-KEY%-+\\n)") do
+  for chain, key in tar:read("a"):gsub("\n", "\\n"):gmatch("(.-)(%-+BEGIN [%u ]*PRIVATE KEY.-KEY%-+\\n)") do
     entries[#entries + 1] = ('{"certFile": "%s", "keyFile": "%s"}'):format(chain, key)
   end
   assert(tar:close(), "the secret https_state is no tar.gz")
-  return '{"http": {"middlewares": {"retry": {"retry": {"attempts": 4, "initialInterval": "100ms"}}}}'
+  return '{"http": {"middlewares": {"retry": {"retry": {"attempts": 4, "initialInterval": "100ms"}}},'
+    .. ' "serversTransports": {"any-certificate": {"insecureSkipVerify": true, "maxIdleConnsPerHost": -1,'
+    .. ' "forwardingTimeouts": {"dialTimeout": "2s"}}}}'
     .. (#entries > 0 and ', "tls": {"certificates": [' .. table.concat(entries, ",") .. "]}}" or "}")
 end
 

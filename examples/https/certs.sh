@@ -1,8 +1,8 @@
 #!/bin/sh
 # Keeps a certificate for each name in the services' rules. Needs only lego 4 and BusyBox.
 #
-# The secret https_state holds accounts/, pem/NAME (chain and key) and ca/NAME (who issued it).
-# Storing it replaces this task.
+# The secret https_state holds accounts/, pem/NAME (chain and key) and ca/NAME (who issued it). A user's own
+# certificate is own/NAME, and covers/NAME lists its names. Storing it replaces this task.
 set -u
 cd /tmp || exit
 if [ -n "${ACME_CA:-}" ]; then
@@ -13,8 +13,14 @@ fi
 now() { date +%s; }
 api() { path=$1; shift; timeout 10 wget -qO- --header "Token: $(cat /run/secrets/https_token)" "$@" "http://https_api:2375$path"; }
 report() { echo "$1 $2" >>problems; }
-checksum() { find accounts pem -type f ! -path '*/keys/*' -exec md5sum {} + | sort | md5sum; }
-pack() { tar -czf - accounts pem ca; }
+checksum() { find accounts pem own -type f ! -path '*/keys/*' -exec md5sum {} + | sort | md5sum; }
+pack() { tar -czf - accounts pem ca own covers; }
+unpack() {
+  mkdir -p accounts pem ca own covers
+  cat /run/secrets/https_state >state
+  [ "$(head -c 5 state)" = empty ] || tar -xzf state || exit
+  packed=$(checksum)
+}
 has_room() { [ "$(pack | wc -c)" -lt 450000 ]; } # of a secret's 500 kB; renewals may need the rest
 
 # A task that was replaced, as on a machine that was cut off, has an outdated state.
@@ -26,18 +32,24 @@ parse_dates() {
   set -- $(echo "$1" | grep -oE '[0-9]{12}Z' | sed -E 's/(.{10})(..)Z/20\1.\2/')
   [ $# -ge 2 ] && begin=$(date -ud "$1" +%s) && end=$(date -ud "$2" +%s)
 }
-read_dates() { parse_dates "$(sed -n '/END/q; /BEGIN/!p' "pem/$1" | base64 -d | tr -c 0-9Z ' ')"; }
-is_fresh() { grep -sqxF "$LEGO_SERVER" "ca/$1" && read_dates "$1" && [ "$(now)" -lt $((end - (end - begin) / 3)) ]; }
+read_dates() { parse_dates "$(sed -n '/END/q; /BEGIN/!p' "$1" | base64 -d | tr -c 0-9Z ' ')"; }
+is_fresh() { grep -sqxF "$LEGO_SERVER" "ca/$1" && read_dates "pem/$1" && [ "$(now)" -lt $((end - (end - begin) / 3)) ]; }
+read_served() { parse_dates "$(api "/served?name=$(echo "$1" | sed 's/^\*/waggle-check/')" | grep -v 'TRAEFIK DEFAULT CERT')"; }
+is_own() { grep -rqxF -e "$1" -e "*.${1#*.}" covers; }
+is_wildcard() { [ "${1#\*}" != "$1" ]; }
+has_dns() { grep -q ^DNS_PROVIDER= /run/secrets/https_dns; }
 
 # An unused certificate stays while it can, because CAs limit how often a name gets one.
 prune() {
   find pem -type f | cut -d / -f 2 | while read -r name; do
-    grep -qxF "$name " names || { read_dates "$name" && [ "$(now)" -lt "$end" ] && has_room; } || rm -f "pem/$name" "ca/$name"
+    if is_own "$name" || ! { grep -qxF "$name " names || { read_dates "pem/$name" && [ "$(now)" -lt "$end" ] && has_room; }; }; then
+      rm -f "pem/$name" "ca/$name"
+    fi
   done
 }
 
 # A load balancer may redirect to HTTPS, where the name has no certificate yet.
-leads_here() { [ "$(timeout 3 wget -qO- --no-check-certificate "http://$1/.well-known/acme-challenge/ping" 2>/dev/null)" = OK ]; }
+leads_here() { ! is_wildcard "$1" && [ "$(timeout 3 wget -qO- --no-check-certificate "http://$1/.well-known/acme-challenge/ping" 2>/dev/null)" = OK ]; }
 ASTRAY="port 80 of this name does not lead to the proxies; check its A and AAAA records"
 REFUSED="no new certificate could be ordered"
 
@@ -60,23 +72,52 @@ probe() {
   if leads_here "$1"; then
     touch "reached/$1"; rm -f "retry/$1"
     echo "$1: it leads here, and a certificate is being ordered"
-  elif [ ! -e "retry/$1" ]; then
+  elif [ ! -e "retry/$1" ] && ! has_dns && ! is_wildcard "$1"; then
     postpone "$1" "$ASTRAY"
   fi
 }
 
+# Runs lego with the challenge $1, and writes the file $1.log. A provider's error may quote its credentials.
+lego() (
+  seconds=120 log=$1.log
+  if [ "$1" = dns ]; then
+    while IFS= read -r line; do export "${line?}"; done </run/secrets/https_dns
+    seconds=1200
+    set -- "$@" --dns "$DNS_PROVIDER" ${DNS_RESOLVERS:+--dns.resolvers "$DNS_RESOLVERS"}
+  else
+    set -- "$@" --http
+  fi
+  shift
+  timeout $seconds /lego "$@" run >"$log" 2>&1 </dev/null
+  status=$?
+  awk 'NR == FNR { value = substr($0, index($0, "=") + 1); if (!/^DNS_/ && length(value) > 7) hidden[value]; next }
+    { for (value in hidden) while (at = index($0, value)) $0 = substr($0, 1, at - 1) "***" substr($0, at + length(value)); print }' \
+    /run/secrets/https_dns "$log" >"$log.new" && mv "$log.new" "$log"
+  exit $status
+)
+last_words() { grep . "$1.log" | tail -n 2 | sed -E 's|^[0-9/]+ [0-9:]+ ||' | tr -s '\n\t' ' '; }
+
 order() {
   [ -e "pem/$1" ] || has_room || { report "$1" "the secret https_state is full, so remove other names"; return; }
-  astray=$ASTRAY
-  [ ! -e "reached/$1" ] || astray=
+  astray=$ASTRAY challenges='dns http'
+  [ ! -e "reached/$1" ] || astray='' challenges='http dns'
+  ! is_wildcard "$1" || astray='' challenges=dns
+  if ! has_dns; then
+    challenges=http
+    ! is_wildcard "$1" || { report "$1" "a wildcard needs the DNS challenge, so run https/setup with DNS_PROVIDER"; return; }
+  fi
   if [ ! -e "retry/$1" ] || [ "$(now)" -ge "$(cut -d ' ' -f 1 "retry/$1")" ]; then
-    if timeout 120 /lego --path . --accept-tos --http --pem --domains "$1" run >log 2>&1 </dev/null && mv certificates/*.pem "pem/$1"; then
-      echo "$LEGO_SERVER" >"ca/$1"; rm -f "retry/$1"
-      echo "$1: issued; the proxies load it in a moment"
-      return
-    fi
-    ! grep -q accountDoesNotExist log || rm -rf accounts/*
-    postpone "$1" "${astray:+$astray. }$(grep . log | tail -n 2 | sed -E 's|^[0-9/]+ [0-9:]+ ||' | tr -s '\n\t' ' ' | sed 's/ $//')"
+    errors=
+    for challenge in $challenges; do
+      if lego "$challenge" --path . --accept-tos --pem --domains "$1" && mv certificates/*.pem "pem/$1"; then
+        echo "$LEGO_SERVER" >"ca/$1"; rm -f "retry/$1"
+        echo "$1: issued; the proxies load it in a moment"
+        return
+      fi
+      ! grep -q accountDoesNotExist "$challenge.log" || rm -rf accounts/*
+      errors=$errors$(last_words "$challenge")
+    done
+    postpone "$1" "${astray:+$astray. }${errors% }"
   fi
   report "$1" "${astray:-$REFUSED}"
 }
@@ -91,8 +132,8 @@ store() {
 # Prints the metrics, with the dates of the certificates that clients get.
 measure() {
   for name in $wanted; do
-    [ -e "pem/$name" ] || continue
-    if parse_dates "$(api "/served?name=$name" | grep -v 'TRAEFIK DEFAULT CERT')"; then
+    [ -e "pem/$name" ] || is_own "$name" || continue
+    if read_served "$name"; then
       echo "https_certificate_not_before_seconds{name=\"$name\"} $begin"
       echo "https_certificate_not_after_seconds{name=\"$name\"} $end"
     else
@@ -107,7 +148,7 @@ measure() {
 check() {
   grep ' .' names >problems
   wanted=$(sed -n 's/ $//p' names)
-  due=$(for name in $wanted; do is_fresh "$name" || echo "$name"; done)
+  due=$(for name in $wanted; do is_own "$name" || is_fresh "$name" || echo "$name"; done)
   prune
   (for name in $due; do [ -e "reached/$name" ] || probe "$name" & done; wait)
   for name in $due; do [ ! -e "reached/$name" ] || order "$name"; done
@@ -125,23 +166,73 @@ check() {
   cp problems logged
 }
 
+# The commands of ./cert. They work on a copy of the stored state. The status 10 refuses, and any other failure is
+# tried again: success is reported only by the task that has the new state.
+own_ls() {
+  find own -type f | sort | while read -r file; do
+    read_dates "$file" && echo "${file#own/}  until $(date -ud "@$end" +%F)  for $(paste -sd ' ' "covers/${file#own/}")"
+  done
+}
+
+own_rm() {
+  [ -e "own/$1" ] || return 0
+  rm "own/$1" "covers/$1" && store
+  return 1
+}
+
+own_add() {
+  cat >new
+  if cmp -s new "own/$1"; then
+    read_dates new && dates="$begin $end" && read_served "$1" && [ "$dates" = "$begin $end" ]
+    return
+  fi
+  echo "$2" | tr ' ' '\n' >new.names
+  # shellcheck disable=SC2013 # a name is one word
+  for old in $(grep -rlxFf new.names covers); do
+    lost=$(grep -vxFf new.names "$old" | paste -sd ' ')
+    [ -z "$lost" ] || { echo "It would replace the certificate of ${old#*/}, but lacks $lost. Remove that one first." && return 10; }
+    rm "$old" "own/${old#*/}"
+  done
+  mv new "own/$1" && mv new.names "covers/$1" || return
+  find pem -type f | while read -r file; do ! is_own "${file#pem/}" || rm -f "$file" "ca/${file#pem/}"; done
+  has_room || { echo "The secret https_state is full. Remove names that you do not need." && return 10; }
+  store
+  return 1
+}
+
 case ${1:-} in
   metrics) # answers one request
     timeout 5 awk 'length < 2 { exit }'
     printf 'HTTP/1.0 200 OK\r\nContent-Type: text/plain; version=0.0.4\r\n\r\n'
     exec cat metrics ;;
   terms) # for setup: without --accept-tos lego only reads the CA's directory, and names the terms
-    said=$(/lego --http-timeout 5 --path trial --http --domains trial.invalid run 2>&1 </dev/null)
-    echo "$said" | grep -o 'TOS at.*' && exit
-    echo "$said" | grep . | tail -n 1
+    cd "$(mktemp -d)" || exit
+    challenge=http
+    ! has_dns || challenge=dns
+    lego $challenge --http-timeout 5 --path . --domains trial.invalid
+    grep -o 'TOS at.*' $challenge.log && exit
+    grep . $challenge.log | tail -n 1
     exit 10 ;;
+  ask) # for setup: names each address at which no proxy answers. The route comes some seconds after this task
+    shift
+    for address; do
+      case $address in *:*) address=[$address] ;; esac
+      { leads_here "$address" || { sleep 10 && leads_here "$address"; } || echo "silent $address"; } &
+    done
+    wait
+    exit ;;
+  ls | add | rm)
+    cd "$(mktemp -d)" || exit
+    trap 'rm -rf "$PWD"' EXIT
+    unpack
+    "own_$1" "${2:-}" "${3:-}"
+    exit ;;
 esac
 
 trap exit TERM
-mkdir -p accounts pem ca retry reached
-cat /run/secrets/https_state >state
-[ "$(head -c 5 state)" = empty ] || tar -xzf state || exit
-packed=$(checksum) next=0
+mkdir -p retry reached
+unpack
+next=0
 echo "https_last_check_seconds $(now)" >metrics
 while :; do nc -ll -p 9100 -e sh "$0" metrics; sleep 1; done &
 while :; do

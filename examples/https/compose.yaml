@@ -7,7 +7,9 @@ x-holds-state: &holds-state
 services:
   proxy: # loads routes and certificates from api while it runs, and keeps them when api is away
     image: traefik:v3.7.20
-    command:
+    command: ${ACCESS_LOG:+--accesslog} ${TRAEFIK_ARGS:-} # the later of two values wins
+    entrypoint:
+      - traefik
       - --global.checknewversion=false
       - --global.sendanonymoususage=false
       - --entrypoints.web.address=:80
@@ -64,7 +66,7 @@ services:
       TASK: "{{.Task.ID}}"
     networks: [control, metrics]
     configs: [{source: script, target: /certs.sh}]
-    secrets: [https_state, https_token]
+    secrets: [https_state, https_token, https_dns]
     tmpfs: [/tmp]
     deploy:
       <<: *holds-state
@@ -89,7 +91,7 @@ services:
         traefik.http.middlewares.no-route.headers.customresponseheaders.Waggle-Route: none
 
   api: # the only service with the socket
-    image: haproxy:3.2.26-alpine
+    image: haproxy:3.2.27-alpine
     user: root
     networks: [control]
     volumes: [/run/waggle/sock:/var/run/docker.sock] # the node's socket, wherever the engine has its own
@@ -113,4 +115,5 @@ configs:
 
 secrets: # external, so that no deploy, rollback or removal of the stack touches them
   https_state: {external: true} # a tar.gz of the certificates and the account at the CA
+  https_dns: {external: true} # lego's DNS provider and its credentials, as NAME=VALUE
   https_token: {external: true} # lets certs, and not the proxies, replace https_state

@@ -13,6 +13,7 @@
       <includes>
         <include>bin/**</include>
         <include>share/${example.programs}</include>
+        <include>share/${example.cert}</include>
         <include>lib/runtime/bin/**</include>
         <include>lib/runtime/lib/jspawnhelper</include>
       </includes>
@@ -25,6 +26,7 @@
       <excludes>
         <exclude>bin/**</exclude>
         <exclude>share/${example.programs}</exclude>
+        <exclude>share/${example.cert}</exclude>
         <exclude>lib/runtime/bin/**</exclude>
         <exclude>lib/runtime/lib/jspawnhelper</exclude>
       </excludes>

@@ -13,6 +13,7 @@
       <includes>
         <include>bin/**</include>
         <include>share/${example.programs}</include>
+        <include>share/${example.cert}</include>
       </includes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
@@ -23,6 +24,7 @@
       <excludes>
         <exclude>bin/**</exclude>
         <exclude>share/${example.programs}</exclude>
+        <exclude>share/${example.cert}</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

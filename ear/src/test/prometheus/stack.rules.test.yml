@@ -60,6 +60,10 @@ tests:
         values: 0x40
       - series: 'https_certificate_not_after_seconds{name="due.test"}'
         values: 3300x40
+      - series: 'https_certificate_not_before_seconds{name="years.test"}'
+        values: -400000000x40
+      - series: 'https_certificate_not_after_seconds{name="years.test"}'
+        values: 3000000x40
       - series: https_last_check_seconds
         values: 0x40
     promql_expr_test:

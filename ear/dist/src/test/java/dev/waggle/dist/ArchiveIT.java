@@ -155,7 +155,9 @@ class ArchiveIT {
     HERE.run("dpkg-deb -x '%s' %s", PACKAGE, directory.resolve("deb"));
     for (Path prefix : List.of(directory.resolve("deb/usr"), tree, client)) {
       Path examples = prefix.resolve("share/waggle/examples");
-      assertThat(HERE.run("cd '%s'; https/setup --help; alerts/setup --help", examples))
+      assertThat(
+              HERE.run(
+                  "cd '%s'; https/setup --help; https/cert --help; alerts/setup --help", examples))
           .contains("Let's Encrypt", "Alertmanager");
       assertThat(examples.resolve("alerts/waggle.rules.yml")).content().contains("WaggleNoLeader");
     }

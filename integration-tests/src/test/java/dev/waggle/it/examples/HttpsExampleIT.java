@@ -94,7 +94,7 @@ class HttpsExampleIT {
         "docker service logs --raw https_certs",
         "late.test: port 80",
         "forbidden by policy",
-        "*.shop.test: use a full DNS name",
+        "*.shop.test: a wildcard needs the DNS challenge",
         "--help: use a full DNS name",
         "wrong_old: write the rule of old",
         "wrong_old: add the label",

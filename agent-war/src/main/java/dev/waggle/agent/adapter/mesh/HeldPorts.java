@@ -118,12 +118,18 @@ final class HeldPorts {
             port,
             "port "
                 + port
-                + " is used by another program on this host: stop that program, or publish another port");
+                + " is used by another program on this host: stop "
+                + owner(port).orElse("that program")
+                + ", or publish another port");
       } catch (IOException e) {
         failures.put(port, "port " + port + " cannot be reserved: " + e.getMessage());
       }
     }
     return failures;
+  }
+
+  private static Optional<String> owner(HostPort port) {
+    return port.protocol() == PortProtocol.TCP ? PortOwner.of(port.number()) : Optional.empty();
   }
 
   private static NetworkChannel bind(HostPort port, boolean ipv4Only) throws IOException {

@@ -12,6 +12,8 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class HeldPortsTest {
@@ -27,6 +29,12 @@ class HeldPortsTest {
       assertThat(taken.troubles()).singleElement().asString().contains("" + program.getLocalPort());
       return taken;
     }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void the_program_that_has_a_port_is_named() throws IOException {
+    assertThat(keptBesideAProgram().troubles()).singleElement().asString().contains("stop java,");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.site.Rule;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.site.SiteCheck.Outcome;
 import dev.waggle.model.site.SiteStatus;
@@ -60,7 +61,8 @@ record SiteFollower(StackApi api, Terminal terminal, Consumer<String> progress) 
 
   /** Quotes what the recipe has last logged about the name. */
   private static String certificate(SiteStatus site, List<String> log) {
-    String prefix = site.host() + ": ";
+    String wildcard = Rule.wildcardOf(site.host());
+    String prefix = (site.host().equals(Rule.sample(wildcard)) ? wildcard : site.host()) + ": ";
     boolean hasExpired = site.certificate().flatMap(SiteStatus.Certificate::expiresAt).isPresent();
     return (hasExpired ? "its certificate has expired" : "no certificate yet")
         + log.stream()

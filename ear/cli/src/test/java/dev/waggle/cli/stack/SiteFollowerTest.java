@@ -85,6 +85,16 @@ class SiteFollowerTest {
   }
 
   @Test
+  void a_wildcard_s_missing_certificate_has_its_reason() {
+    String answer = UP + ",'Certificate':{'Valid':false},'Host':'waggle-check.shop.test'";
+    user.answer(CHECK, site("passed", answer));
+    user.answer("/services/https_certs/logs", json(200, "*.shop.test: needs the DNS challenge\n"));
+
+    assertThat(user.type("deploy")).isZero();
+    assertThat(user.out).endsWith("https_certs says: needs the DNS challenge\n");
+  }
+
+  @Test
   void a_missing_certificate_has_its_reason() {
     user.answer(CHECK, site("passed", UP + ",'Certificate':{'Valid':false}"));
     user.answer(

@@ -6,6 +6,7 @@ import dev.waggle.manager.core.reading.site.Answer;
 import dev.waggle.manager.core.reading.site.Answer.Kind;
 import dev.waggle.manager.core.reading.site.Visit;
 import dev.waggle.manager.core.reading.site.Visit.Page;
+import dev.waggle.model.site.Rule;
 import dev.waggle.model.site.SiteStatus;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -121,7 +122,7 @@ final class SiteRequest {
   }
 
   private SiteStatus.Certificate describe(X509Certificate leaf) throws CertificateParsingException {
-    List<String> covering = List.of(page.host(), page.host().replaceFirst("^[^.]+", "*"));
+    List<String> covering = List.of(page.host(), Rule.wildcardOf(page.host()));
     boolean hasName =
         Objects.requireNonNullElse(leaf.getSubjectAlternativeNames(), List.<List<?>>of()).stream()
             .filter(name -> name.get(0).equals(DNS_NAME))

@@ -2,6 +2,7 @@ package dev.waggle.compose.convert;
 
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.SiteLabels;
+import dev.waggle.model.site.Rule;
 import dev.waggle.model.site.Site;
 import dev.waggle.model.site.TraefikKeys;
 import dev.waggle.model.site.TraefikLabels;
@@ -18,7 +19,8 @@ import java.util.regex.Pattern;
 final class Sites {
   private static final String ROUTERS = "traefik.http.routers.";
   private static final Pattern HOST =
-      Pattern.compile("(?=.{1,249}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z][a-z0-9-]{0,62}");
+      Pattern.compile(
+          "(?=.{1,249}$)(\\*\\.)?([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z][a-z0-9-]{0,62}");
 
   private final Conversion stack;
   private final Map<String, Note> places;
@@ -63,11 +65,16 @@ final class Sites {
       added.put(router + ".rule", Value.of(site.node(), "Host(`" + host + "`)"));
       added.put(router + ".service", Value.of(site.node(), balancer));
       added.put(port(balancer), site.get("port"));
+      addProtocol(site, balancer, added);
+      if (host.startsWith("*")) {
+        // By the length of their rules, it would tie with a name whose first label is one letter.
+        added.put(router + ".priority", Value.of(site.node(), "1"));
+      }
       String middlewares = String.join(",", site.get("middlewares").texts());
       if (!middlewares.isEmpty()) {
         added.put(router + ".middlewares", Value.of(site.node(), middlewares));
       }
-      addCheck(site, host, labels);
+      addCheck(site, Rule.sample(host), labels);
     }
     ownRouters.stream()
         .map(router -> ROUTERS + router + ".service")
@@ -80,6 +87,18 @@ final class Sites {
           labels.put(label, value.text());
           note(key, label, value);
         });
+  }
+
+  private static void addProtocol(Value site, String balancer, Map<String, Value> added) {
+    String scheme = option(balancer, "server.scheme");
+    if (site.get("protocol").is("grpc")) {
+      added.put(scheme, Value.of(site.node(), "h2c"));
+    } else if (site.get("protocol").is("https")) {
+      added.put(scheme, Value.of(site.node(), "https"));
+      added.put(
+          option(balancer, "serverstransport"),
+          Value.of(site.node(), TraefikLabels.ANY_CERTIFICATE));
+    }
   }
 
   private boolean fits(Value service, boolean isJob) {
@@ -104,7 +123,7 @@ final class Sites {
           site.get("host"),
           host.chars().anyMatch(c -> c > 127)
               ? "write an international name in its ASCII form, which begins with xn--"
-              : "the host must be a full DNS name such as shop.example.com, without https://, a path or a wildcard");
+              : "the host must be a full DNS name such as shop.example.com or *.example.com, without https:// or a path");
     } else if (owner != null && key.equals(owner.key)) {
       stack.error(site, "has this host twice: remove one");
     } else if (owner != null && !shares && !owner.shares) {
@@ -164,7 +183,11 @@ final class Sites {
   }
 
   private static String port(String balancer) {
-    return "traefik.http.services." + balancer + ".loadbalancer.server.port";
+    return option(balancer, "server.port");
+  }
+
+  private static String option(String balancer, String name) {
+    return "traefik.http.services." + balancer + ".loadbalancer." + name;
   }
 
   /** Returns the names of the file's own routers or services, in their case. */

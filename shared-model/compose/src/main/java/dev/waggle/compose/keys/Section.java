@@ -216,6 +216,7 @@ public enum Section implements KeyType {
       key("host", TEXT).required(),
       key("port", COUNT).required(),
       keys(TEXT, "check", "grace"),
+      key("protocol", oneOf("http", "https", "grpc")),
       key("middlewares", oneOrList(TEXT))),
 
   DEPENDENCY(

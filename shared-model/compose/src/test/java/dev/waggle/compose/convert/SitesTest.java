@@ -70,6 +70,28 @@ class SitesTest {
   }
 
   @Test
+  void a_wildcard_is_checked_under_a_name_that_it_matches() {
+    LoadedStack loaded = load("x-waggle-site: [{host: '*.a.test', port: 80, check: /up}]");
+
+    assertThat(urls(loaded)).containsExactly("https://waggle-check.a.test/up");
+    assertThat(TraefikLabels.of(web(loaded)).labels())
+        .containsEntry("traefik.http.routers.waggle-demo_web-1.rule", "Host(`*.a.test`)")
+        .containsEntry("traefik.http.routers.waggle-demo_web-1.priority", "1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"http,,", "https,https,any-certificate@http", "grpc,h2c,"})
+  void the_protocol_chooses_scheme_and_transport(String protocol, String scheme, String transport) {
+    ServiceSpec web =
+        web(load("x-waggle-site: [{host: a.test, port: 80, protocol: " + protocol + "}]"));
+    TraefikLabels labels = TraefikLabels.of(web);
+    String router = Site.of(web).get(0).router();
+
+    assertThat(labels.ofBalancer(router, "server.scheme").orElse(null)).isEqualTo(scheme);
+    assertThat(labels.ofBalancer(router, "serverstransport").orElse(null)).isEqualTo(transport);
+  }
+
+  @Test
   void the_long_form_names_the_check_and_middlewares() {
     LoadedStack loaded =
         load(
@@ -131,7 +153,9 @@ class SitesTest {
           a.test:0 | from 1 to 65535
           a.test:65536 | from 1 to 65535
           bücher.test:80 | xn--
-          "*.a.test:80" | full DNS name
+          "a.*.test:80" | full DNS name
+          "*.test:80" | full DNS name
+          {host: a.test, port: 80, protocol: tcp} | grpc
           10.0.0.1:80 | full DNS name
           a`.test:80 | full DNS name
           localhost:80 | full DNS name

@@ -63,7 +63,19 @@ public final class Rule {
     return isValid;
   }
 
-  /** Returns the names in its {@code Host} matchers, in lower case. */
+  /** Returns the name that is requested for a wildcard, such as {@code *.shop.example.com}. */
+  public static String sample(String host) {
+    return host.replaceFirst("^\\*\\.", "waggle-check.");
+  }
+
+  /** Returns the wildcard that matches the name. It stands for one label. */
+  public static String wildcardOf(String host) {
+    return host.replaceFirst("^[^.]+", "*");
+  }
+
+  /**
+   * Returns the names in its {@code Host} matchers in lower case, and a sample of each wildcard.
+   */
   public List<String> hosts() {
     return isValid ? List.copyOf(hosts) : List.of();
   }
@@ -176,8 +188,8 @@ public final class Rule {
   private ToIntBiFunction<String, String> matcher(String name, List<String> arguments) {
     if (name.equals("host")) {
       List<String> names = arguments.stream().map(one -> one.toLowerCase(Locale.ROOT)).toList();
-      names.stream().filter(HOST.asMatchPredicate()).forEach(hosts::add);
-      return (host, path) -> names.contains(host) ? YES : NO;
+      names.stream().map(Rule::sample).filter(HOST.asMatchPredicate()).forEach(hosts::add);
+      return (host, path) -> names.contains(host) || names.contains(wildcardOf(host)) ? YES : NO;
     }
     if (name.equals("path") || name.equals("pathprefix")) {
       arguments.stream().filter(PATH.asMatchPredicate()).forEach(paths::add);

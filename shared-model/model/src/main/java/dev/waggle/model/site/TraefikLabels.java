@@ -19,6 +19,9 @@ public record TraefikLabels(SortedMap<String, String> labels) {
   /** The recipe's entry points, on the ports 80 and 443. */
   public static final List<String> ENTRY_POINTS = List.of("web", SECURE);
 
+  /** The recipe's transport for a container whose certificate no CA has signed. */
+  public static final String ANY_CERTIFICATE = "any-certificate@http";
+
   private static final String ROOT = "traefik";
   private static final int MAX_EDITS = 2;
   private static final Pattern RULE = Pattern.compile("traefik\\.http\\.routers\\.([^.]+)\\.rule");
@@ -55,7 +58,7 @@ public record TraefikLabels(SortedMap<String, String> labels) {
 
   /** Named after the host, so that Traefik balances between the services that share it. */
   public static String declaredService(String host) {
-    return "waggle_" + host.replace('.', '_');
+    return "waggle_" + host.replace('.', '_').replace('*', '-');
   }
 
   /** The name that {@code x-waggle-site} gives a router. Services differ in name, so these do. */
@@ -112,10 +115,14 @@ public record TraefikLabels(SortedMap<String, String> labels) {
 
   /** Returns the port of the tasks that a router leads to. */
   public Optional<String> port(String router) {
+    return ofBalancer(router, "server.port");
+  }
+
+  public Optional<String> ofBalancer(String router, String option) {
     String service = ofRouter(router, "service").orElse("").toLowerCase(Locale.ROOT);
     String prefix = "traefik.http.services." + (service.isEmpty() ? "" : service + ".");
     return labels.keySet().stream()
-        .filter(key -> key.startsWith(prefix) && key.endsWith(".loadbalancer.server.port"))
+        .filter(key -> key.startsWith(prefix) && key.endsWith(".loadbalancer." + option))
         .findFirst()
         .map(labels::get);
   }

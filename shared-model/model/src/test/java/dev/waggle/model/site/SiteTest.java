@@ -44,7 +44,8 @@ class SiteTest {
           Host(`a.test`) && !ClientIP(`10.0.0.0/8`)                 # ''
           Host(`a.test`) && PathPrefix(`/a b`)                      # ''
           !Host(`a.test`)                                           # ''
-          Host(`*.test`)                                            # ''
+          Host(`*.a.test`)                                          # https://waggle-check.a.test
+          Host(`a.*.test`)                                          # ''
           Host(`a.test:8080`)                                       # ''
           Host(`a.test`                                             # ''
           Host(`a.test`) Host(`b.test`)                             # ''

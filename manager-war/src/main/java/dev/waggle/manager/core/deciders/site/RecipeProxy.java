@@ -9,6 +9,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.site.Site;
 import dev.waggle.model.site.TraefikLabels;
+import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The Traefik of the stack {@code https}, as {@code examples/https/setup} deploys it. */
 public record RecipeProxy(ClusterState state, Service service) {
@@ -95,8 +97,11 @@ public record RecipeProxy(ClusterState state, Service service) {
 
   /** Whether Traefik drops the router. A copy of the recipe may define further entry points. */
   public boolean lacksEntryPoints(TraefikLabels labels, String router) {
+    ContainerSpec container = service.spec().taskTemplateOrEmpty().containerOrEmpty();
     List<String> options =
-        service.spec().taskTemplateOrEmpty().containerOrEmpty().args().orElse(List.of());
+        Stream.concat(container.command().stream(), container.args().stream())
+            .flatMap(List::stream)
+            .toList();
     return labels.entryPoints(router).stream()
         .noneMatch(
             name ->

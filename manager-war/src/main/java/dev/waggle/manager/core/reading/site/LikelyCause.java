@@ -86,6 +86,9 @@ final class LikelyCause {
               .formatted(
                   Printable.cut(String.join(",", labels.entryPoints(site.router())), MAX_QUOTE)));
     }
+    if (transport(watched).equals(Optional.of(TraefikLabels.ANY_CERTIFICATE))) {
+      return Optional.of("an HTTPS stack of 0.5 lacks \"protocol: https\": run https/setup again");
+    }
     if (labels.port(site.router()).isEmpty()
         && labels.ofRouter(site.router(), "service").isEmpty()) {
       return Optional.of(
@@ -100,6 +103,15 @@ final class LikelyCause {
             other ->
                 "%s also has a router %s, so Traefik drops both: rename one"
                     .formatted(other.name(), Printable.cut(site.router(), MAX_QUOTE)));
+  }
+
+  private static Optional<String> transport(Watched watched) {
+    return watched.routing().labels().ofBalancer(watched.site().router(), "serverstransport");
+  }
+
+  private static boolean speaksHttps(Watched watched) {
+    TraefikLabels labels = watched.routing().labels();
+    return labels.ofBalancer(watched.site().router(), "server.scheme").equals(Optional.of("https"));
   }
 
   static boolean runs(ClusterState state, Service service) {
@@ -123,6 +135,10 @@ final class LikelyCause {
     }
     if (!runs(judged.proxy().state(), watched.service())) {
       return NO_TASK + service;
+    }
+    if (answer.status() == 500 && transport(watched).isEmpty() && speaksHttps(watched)) {
+      return "the proxy may not trust the certificate of %s: write \"protocol: https\" in %s"
+          .formatted(service, Site.KEY);
     }
     Optional<String> port = watched.routing().labels().port(watched.site().router());
     // Guess at the port only where no agent has told, or is about to tell, what listens.

@@ -56,7 +56,8 @@ final class Routers {
   /** Returns the routers that match a request, in the order in which Traefik tries them. */
   List<Router> matching(boolean secure, String host, String path) {
     String entryPoint = TraefikLabels.ENTRY_POINTS.get(secure ? 1 : 0);
-    return Stream.of(host, "")
+    return Stream.of(host, Rule.sample(Rule.wildcardOf(host)), "")
+        .distinct()
         .flatMap(name -> byHost.getOrDefault(name, List.of()).stream())
         .filter(router -> router.labels.entryPoints(router.name).contains(entryPoint))
         .filter(router -> router.rule.matches(host, path.split("\\?", 2)[0]))
@@ -112,6 +113,7 @@ final class Routers {
 
   /** Whether the swarm serves the name, so that a redirect to it may be followed. */
   boolean hasHost(String host) {
-    return !host.isEmpty() && byHost.containsKey(host);
+    return !host.isEmpty()
+        && (byHost.containsKey(host) || byHost.containsKey(Rule.sample(Rule.wildcardOf(host))));
   }
 }

@@ -180,6 +180,27 @@ class SiteCheckTest extends SiteDeploys {
   }
 
   @Test
+  void a_container_with_https_is_told_what_the_proxy_needs() {
+    String option = "labels:\n        traefik.http.services.shop.loadbalancer.";
+    String https = DECLARED.replace("labels:", option + "server.scheme: https");
+    deploy(https, http(500));
+    assertThat(cause()).contains("write \"protocol: https\"");
+
+    String trusting = https.replace("labels:", option + "serverstransport: any-certificate@http");
+    deploy(trusting, answer(Kind.NO_ROUTE, 404));
+    assertThat(cause()).contains("run https/setup again");
+  }
+
+  @Test
+  void a_redirect_to_a_name_of_a_wildcard_is_followed() {
+    redirects.put("waggle-check.shop.test/", "https://www.shop.test/");
+
+    deploy(DECLARED.replace("`shop.test", "`*.shop.test"), http(200));
+
+    assertThat(requested).contains("www.shop.test/");
+  }
+
+  @Test
   void some_sites_are_not_asked() {
     String ownProxy = PLAIN.replace("[web]", "[default]").replace("db:1", "traefik:v2");
     String optedOut = DECLARED.replace("labels:", "labels:\n        dev.waggle.site.check: 'off'");
