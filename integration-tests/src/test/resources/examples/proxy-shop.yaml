@@ -10,12 +10,12 @@ services:
     deploy: {update_config: {order: start-first}}
   appliance:
     profiles: [others]
-    image: haproxy:3.2.26-alpine
+    image: haproxy:3.2.27-alpine
     configs: [{source: appliance, target: /usr/local/etc/haproxy/haproxy.cfg}]
     secrets: [appliance]
   etcd:
     profiles: [others]
-    image: postgres:18.6-trixie # for its etcd
+    image: postgres:18-trixie # for its etcd
     entrypoint: [etcd, --data-dir=/tmp/etcd, "--listen-client-urls=http://0.0.0.0:2379", "--advertise-client-urls=http://etcd:2379"]
 configs:
   page:

@@ -150,7 +150,7 @@ class ProxyGuideIT {
   @Test
   @Order(8)
   void containers_with_https_and_grpc() throws IOException {
-    example.load(List.of(1), "postgres:18.6-trixie");
+    example.load(List.of(1), "postgres:18-trixie");
     run("echo COMPOSE_PROFILES=others >>.env");
     List<String> lines = deploy("## Reach a container by HTTPS or gRPC");
     await(lines.get(0), "Appliance");
