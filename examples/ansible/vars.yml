@@ -22,6 +22,12 @@ manager: "{{ nodes | selectattr('has_leader') | first }}"
 docker: docker -H unix://{{ waggle_node.socket }}
 docker_of_manager: docker -H unix://{{ manager.socket }}
 
+patch_on: "{{ patch | default(false) | bool }}"
+patch_seconds: "{{ patch_timeout | default(900) | int }}"
+# A manager asks itself, so that the sites are requested through the patched machine.
+desk: "{{ waggle_node if waggle_node.role == 'manager' else manager }}"
+turn: python3 {{ cache }}/turn {{ desk.socket }} {{ patch_seconds }}
+
 ssh_host: >-
   {{ ansible_host | default(inventory_hostname) | regex_replace('^(.*:.*)$', '[\1]')
   }}{{ ':' ~ ansible_port if ansible_port | default(22, true) | int != 22 else '' }}

@@ -9,6 +9,9 @@
 #   -e firewall=on        closes the swarm's ports to all but its machines; in place of on, list further addresses
 #   -e autolock=true      turns autolock on
 #   -e bucket=FILE        sends the swarm's backups to the bucket in this file of rclone; off ends that
+#   -e patch=true         upgrades all packages, and reboots if needed, one drained machine at a time
+#   -e downtime=true      lets patch=true go on although a site or service stops
+#   -e patch_timeout=900  the seconds that patch=true waits for a drain, a reboot, or all to be well
 #   -e key_dir=DIR        where to keep a backup, its passphrase and the unlock key (~/.config/waggle)
 #   --tags install        only installs and starts the nodes, as a restore needs them
 #
@@ -56,6 +59,27 @@
   tasks:
     - name: Upgrade
       ansible.builtin.import_tasks: tasks/upgrade.yml
+
+- name: Find the machines to patch
+  hosts: all
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars_files: vars.yml
+  tasks:
+    - name: Find what each machine needs
+      ansible.builtin.import_tasks: tasks/needs.yml
+
+- name: Patch one machine at a time
+  hosts: "{{ hostvars.values() | selectattr('waggle_turns', 'defined') | map(attribute='waggle_turns') | first | default('!all', true) }}"
+  serial: 1
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars_files: vars.yml
+  tasks:
+    - name: Patch
+      ansible.builtin.import_tasks: tasks/patch.yml
 
 - name: Check the swarm
   hosts: all

@@ -7,6 +7,17 @@
     fail_msg: "{{ '--check is not supported.' if ansible_check_mode else 'Name an existing file: -e package=waggle_VERSION_amd64.deb' }}"
     quiet: true
 
+# Else a misspelt value would count as false, and the run would succeed without patching.
+- name: Check the options for patching
+  ansible.builtin.assert:
+    that:
+      - "[patch | default(false), downtime | default(false)] | map('string') | map('lower') | difference(switch_words) == []"
+      - patch_seconds | int > 0
+    fail_msg: Use patch=true, downtime=true, and a number of seconds for patch_timeout.
+    quiet: true
+  vars:
+    switch_words: ["true", "false", "yes", "no", "on", "off"]
+
 # Else ssh waits for hours if a machine dies in a long task. Compressing the package again (-C) only takes time.
 - name: Let ssh notice a lost machine
   ansible.builtin.set_fact:

@@ -1,4 +1,10 @@
 ---
+# Without its engine the node does not start, and the machine runs no task.
+- name: Finish the upgrades of an interrupted patch
+  when: waggle_node.patching and waggle_node.state == ''
+  ansible.builtin.script: install upgrades
+  failed_when: false  # the machine's turn tries again, and says why
+
 - name: Install Docker and buildx where they are missing
   ansible.builtin.script: install engine
   register: engine

@@ -47,8 +47,8 @@ public final class Forecasts implements Forecaster {
   }
 
   @Override
-  public Outage.OfNodes outages(String node) {
-    return limiter.run(() -> forecast().outages(node, manager.log()), Forecasts::busy);
+  public Outage.OfNodes outages(String node, boolean drained) {
+    return limiter.run(() -> forecast().outages(node, drained, manager.log()), Forecasts::busy);
   }
 
   private static <T> T busy() {

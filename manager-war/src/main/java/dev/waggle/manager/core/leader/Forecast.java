@@ -116,7 +116,7 @@ public final class Forecast {
    * Predicts what stops if one node dies: this one, or each if the reference is empty. All share
    * one budget, so nodes with pinned data and managers go first.
    */
-  public Outage.OfNodes outages(String reference, LogMembers log) {
+  public Outage.OfNodes outages(String reference, boolean drained, LogMembers log) {
     List<Node> asked =
         reference.isEmpty()
             ? state.nodes().stream().sorted(RISKIEST_FIRST).toList()
@@ -124,7 +124,7 @@ public final class Forecast {
     List<Outage> outages = new ArrayList<>();
     for (Node node : asked) {
       WhatIf.Nodes nodes = new WhatIf.Nodes(List.of(node), List.of());
-      ManagersLeft managers = ManagersLeft.after(log, nodes.lost());
+      ManagersLeft managers = ManagersLeft.after(log, drained ? List.of() : nodes.lost());
       outages.add(OutageAnalysis.of(nodes, simulate(nodes, managers).trace(), managers));
       if (outages.size() == MAX_OUTAGES || env.budgetUsed().getAsDouble() >= LAST_START) {
         break;

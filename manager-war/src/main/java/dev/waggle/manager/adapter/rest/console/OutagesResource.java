@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest.console;
 
+import dev.waggle.manager.adapter.rest.QueryFlag;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.reading.forecast.Forecaster;
 import dev.waggle.manager.core.reading.forecast.Outage;
@@ -22,7 +23,9 @@ public class OutagesResource {
   }
 
   @GET
-  public Outage.OfNodes outages(@QueryParam("node") @DefaultValue("") String node) {
-    return forecaster.outages(node);
+  public Outage.OfNodes outages(
+      @QueryParam("node") @DefaultValue("") String node,
+      @QueryParam("drained") @DefaultValue("") String drained) {
+    return forecaster.outages(node, QueryFlag.lenient(drained));
   }
 }

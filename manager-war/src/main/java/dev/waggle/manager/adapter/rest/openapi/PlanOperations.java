@@ -26,6 +26,7 @@ final class PlanOperations {
         .answers(Plan.class);
     api.get(Paths.OUTAGES, "outages", "Tells for each node what would stop if it died.")
         .text("node", "Only this node. Without it, at most 20 nodes are listed.")
+        .flag("drained", "The node is only drained, so no manager is lost.")
         .answers(Outage.OfNodes.class);
   }
 }

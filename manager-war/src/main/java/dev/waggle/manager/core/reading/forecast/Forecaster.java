@@ -13,6 +13,10 @@ public interface Forecaster {
 
   Plan whatIf(WhatIf question);
 
-  /** Forecasts the loss of this node, or of each node if the reference is empty. */
-  Outage.OfNodes outages(String node);
+  /**
+   * Forecasts the loss of this node, or of each node if the reference is empty.
+   *
+   * @param drained whether it is only drained, so that no manager is lost
+   */
+  Outage.OfNodes outages(String node, boolean drained);
 }

@@ -54,6 +54,7 @@ public final class OutageAnalysis {
   private final ManagersLeft managers;
   private final VolumePins pins;
   private final Map<String, Finding> findings = new TreeMap<>();
+  private final List<String> leaveData = new ArrayList<>();
   private boolean strandsData;
 
   private OutageAnalysis(ForecastTrace trace, ManagersLeft managers) {
@@ -78,6 +79,7 @@ public final class OutageAnalysis {
         managers,
         all.stream().limit(Plan.MAX_ROWS).map(row -> row.getValue().of(row.getKey())).toList(),
         all.size(),
+        dataScan.leaveData.stream().sorted().limit(Plan.MAX_ROWS).toList(),
         dataScan.notes());
   }
 
@@ -92,6 +94,16 @@ public final class OutageAnalysis {
     if (!lost.isEmpty()) {
       finding(after, lost).ifPresent(found -> findings.put(service.name(), found));
     }
+    boolean moves = after.running().size() > after.initialNodes().size() - lost.size();
+    if (moves && !service.dataPolicy().ignoresPins() && lost.stream().anyMatch(this::isLoose)) {
+      leaveData.add(service.name());
+    }
+  }
+
+  /** Whether it writes local data, and no pin keeps it there. */
+  private boolean isLoose(Task task) {
+    return pins.pinnedData(task).isEmpty()
+        && new TaskData(state, task).mounted().stream().anyMatch(LocalData::writable);
   }
 
   private boolean dies(NodeId node) {

@@ -92,7 +92,7 @@ class OutageTest {
   }
 
   private Outage outage(String node) {
-    return world.forecast().outages(node, log).nodes().get(0);
+    return world.forecast().outages(node, false, log).nodes().get(0);
   }
 
   private List<String> lines(String node) {
@@ -114,7 +114,7 @@ class OutageTest {
             "shop_db stops: volume shop_data is pinned to " + node + ".",
             "shop_web stops: it depends on shop_db.");
     assertThat(String.join(" ", outage(node).notes())).contains("SQLite", "last backup", "DNS");
-    Outage.OfNodes all = world.forecast().outages("", log);
+    Outage.OfNodes all = world.forecast().outages("", false, log);
     assertThat(all.nodes()).extracting(Outage::total).containsExactlyInAnyOrder(3, 0, 0);
     assertThat(EngineJson.api().toJson(all)).doesNotContain("first-password");
     WhatIf question = new WhatIf(Optional.of(List.of(node)), Optional.empty());
@@ -182,6 +182,33 @@ class OutageTest {
         .contains(
             "shop_db stops: no task is moved without a quorum.",
             "https_certs continues: with 2 of 3 replicas, because no task is moved without a quorum.");
+  }
+
+  @Test
+  void a_drain_of_the_only_manager_moves_tasks_and_names_those_that_leave_data() {
+    deploy(
+        """
+        services:
+          pinned: {image: a, volumes: ['one:/data']}
+          loose: {image: b, volumes: ['two:/data'], deploy: {replicas: 3}}
+          cache:
+            image: c
+            volumes: ['three:/data']
+            deploy: {replicas: 3, labels: {dev.waggle.volumes: per-node}}
+          everywhere: {image: d, volumes: ['four:/data'], deploy: {mode: global}}
+        volumes: {one: {}, two: {}, three: {}, four: {}}
+        """);
+    String node = nodeOf("pinned");
+    log = new LogMembers(List.of(node), Set.of(node));
+
+    Outage drain = world.forecast().outages(node, true, log).nodes().get(0);
+
+    assertThat(drain.leaveData()).containsExactly("shop_loose");
+    assertThat(drain.affected())
+        .filteredOn(one -> one.fate().equals("stops"))
+        .extracting(Outage.Affected::name)
+        .containsExactly("shop_pinned");
+    assertThat(outage(node).leaveData()).as("nothing moves without a manager").isEmpty();
   }
 
   @Test

@@ -75,10 +75,10 @@ class ForecastBoundsTest {
     Stream<Clusters.Part> services =
         IntStream.range(0, 120).mapToObj(i -> running(service("s" + i + "x"), 1));
     ClusterState state = swarm(Stream.concat(nodes, services).toArray(Clusters.Part[]::new));
-    Outage.OfNodes many = Futures.of(state).outages("", Futures.ONE_MANAGER);
+    Outage.OfNodes many = Futures.of(state).outages("", false, Futures.ONE_MANAGER);
     Outage.OfNodes late =
         Futures.of(state, node -> true, ControlLimits.DEFAULT, () -> 1)
-            .outages("", Futures.ONE_MANAGER);
+            .outages("", false, Futures.ONE_MANAGER);
 
     assertThat(List.of(many.nodes().size(), many.moreNodes())).containsExactly(20, 10);
     assertThat(many.nodes().get(0).affected()).hasSize(Plan.MAX_ROWS);
