@@ -5,6 +5,7 @@
 # certificate is own/NAME, and covers/NAME lists its names. Storing it replaces this task.
 set -u
 cd /tmp || exit
+dns=/run/secrets/https_dns
 if [ -n "${ACME_CA:-}" ]; then
   [ -e root.crt ] || echo "$ACME_CA" | base64 -d >root.crt
   export LEGO_CA_CERTIFICATES=/tmp/root.crt LEGO_CA_SYSTEM_CERT_POOL=true
@@ -37,7 +38,7 @@ is_fresh() { grep -sqxF "$LEGO_SERVER" "ca/$1" && read_dates "pem/$1" && [ "$(no
 read_served() { parse_dates "$(api "/served?name=$(echo "$1" | sed 's/^\*/waggle-check/')" | grep -v 'TRAEFIK DEFAULT CERT')"; }
 is_own() { grep -rqxF -e "$1" -e "*.${1#*.}" covers; }
 is_wildcard() { [ "${1#\*}" != "$1" ]; }
-has_dns() { grep -q ^DNS_PROVIDER= /run/secrets/https_dns; }
+has_dns() { grep -q ^DNS_PROVIDER= $dns; }
 
 # An unused certificate stays while it can, because CAs limit how often a name gets one.
 prune() {
@@ -81,7 +82,7 @@ probe() {
 lego() (
   seconds=120 log=$1.log
   if [ "$1" = dns ]; then
-    while IFS= read -r line; do export "${line?}"; done </run/secrets/https_dns
+    while IFS= read -r line; do export "${line?}"; done <$dns
     seconds=1200
     set -- "$@" --dns "$DNS_PROVIDER" ${DNS_RESOLVERS:+--dns.resolvers "$DNS_RESOLVERS"}
   else
@@ -92,7 +93,7 @@ lego() (
   status=$?
   awk 'NR == FNR { value = substr($0, index($0, "=") + 1); if (!/^DNS_/ && length(value) > 7) hidden[value]; next }
     { for (value in hidden) while (at = index($0, value)) $0 = substr($0, 1, at - 1) "***" substr($0, at + length(value)); print }' \
-    /run/secrets/https_dns "$log" >"$log.new" && mv "$log.new" "$log"
+    $dns "$log" >"$log.new" && mv "$log.new" "$log"
   exit $status
 )
 last_words() { grep . "$1.log" | tail -n 2 | sed -E 's|^[0-9/]+ [0-9:]+ ||' | tr -s '\n\t' ' '; }
@@ -207,6 +208,8 @@ case ${1:-} in
     exec cat metrics ;;
   terms) # for setup: without --accept-tos lego only reads the CA's directory, and names the terms
     cd "$(mktemp -d)" || exit
+    trap 'rm -rf "$PWD"' EXIT
+    ! grep . >given || dns=given # new DNS settings, which are not stored yet
     challenge=http
     ! has_dns || challenge=dns
     lego $challenge --http-timeout 5 --path . --domains trial.invalid

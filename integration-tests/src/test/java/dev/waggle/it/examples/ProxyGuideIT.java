@@ -169,11 +169,12 @@ class ProxyGuideIT {
     String heading = "## A certificate for each subdomain";
     List<String> lines = deploy(heading);
     await("docker service logs https_certs", "*.shop.example.com: a wildcard needs the DNS");
-    assertThat(run(1, "echo A=b >dns.env; " + lines.get(0))).contains("RFC2136_NAMESERVER");
+    assertThat(run(1, "echo A=b >dns.env; " + lines.get(0))).contains("DNSUPDATE_NAMESERVER");
+    assertThat(run(SETUP)).as("refused settings are not kept").contains("is ready");
     Files.writeString(
         project.resolve("dns.env"),
         GUIDE
-            .block(heading, "RFC2136")
+            .block(heading, "DNSUPDATE")
             .replace(":53", ":" + NameServer.PORT)
             .replace("...", "'" + NameServer.SECRET + "'")
             .replace("\n", "\r\n"));

@@ -27,11 +27,12 @@ public final class Rule {
   private static final Pattern HOST = Pattern.compile("[a-z0-9]([a-z0-9._-]{0,251}[a-z0-9])?");
   private static final Pattern PATH = Pattern.compile("/[\\w.~!$&'()*+,;=:@/-]{0,500}");
 
-  /** Three-valued logic, ordered so that "and" is the minimum and "or" the maximum. */
-  private static final int NO = -1;
+  /** Many-valued logic, ordered so that "and" is the minimum and "or" the maximum. */
+  private static final int NO = -2;
 
+  private static final int UNLIKELY = -1;
   private static final int PERHAPS = 0;
-  private static final int YES = 1;
+  private static final int YES = 2;
 
   private record Term(
       ToIntBiFunction<String, String> test, Supplier<List<Set<String>>> alternatives) {
@@ -83,6 +84,11 @@ public final class Rule {
   /** Whether a GET without further headers is certain to match. */
   public boolean matches(String host, String path) {
     return isValid && root.match(host, path) == YES;
+  }
+
+  /** Whether it matches unless the visitor has an address, header or query that it singles out. */
+  public boolean matchesStranger(String host, String path) {
+    return isValid && root.match(host, path) > PERHAPS;
   }
 
   /** Returns a path of this host that matches: the root, or else one that the rule names. */
@@ -197,7 +203,8 @@ public final class Rule {
       return (host, path) ->
           arguments.stream().anyMatch(isPrefix ? path::startsWith : path::equals) ? YES : NO;
     }
-    return (host, path) -> PERHAPS;
+    int guess = name.matches("clientip|header|query") ? UNLIKELY : PERHAPS;
+    return (host, path) -> guess;
   }
 
   private String next() {

@@ -60,7 +60,7 @@ final class Routers {
         .distinct()
         .flatMap(name -> byHost.getOrDefault(name, List.of()).stream())
         .filter(router -> router.labels.entryPoints(router.name).contains(entryPoint))
-        .filter(router -> router.rule.matches(host, path.split("\\?", 2)[0]))
+        .filter(router -> router.rule.matchesStranger(host, path.split("\\?", 2)[0]))
         .sorted(Comparator.comparingLong(Router::priority).reversed())
         .toList();
   }

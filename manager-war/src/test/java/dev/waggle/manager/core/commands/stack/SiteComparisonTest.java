@@ -272,6 +272,16 @@ class SiteComparisonTest extends SiteDeploys {
     assertThat(deploy(release(below, 4), http(503))).isEqualTo(Outcome.FAILED);
   }
 
+  @Test
+  void nor_does_a_page_for_all_but_the_office() {
+    deploy(DECLARED, http(200));
+    String page = PAUSE.replaceFirst("(?m)(wiki.rule: .*)$", "$1 && !ClientIP(`192.0.2.9`)");
+    deploy(release(DECLARED.replace("services:\n", page), 2), http(503));
+
+    assertThat(last.with(Outcome.FAILED)).isEmpty();
+    assertThat(listed().answer()).isEqualTo("503, not checked");
+  }
+
   /** Another router gets the site's requests whenever it has no task. */
   @Test
   void a_service_that_keeps_crashing_beside_another_router_holds_no_deploy_up() {
