@@ -221,7 +221,7 @@ class ProxyGuideIT {
     try (Visitors visitors = new Visitors(ca, SITE, List.of(1))) {
       run(lines.get(0) + "; " + lines.get(1));
       await(lines.get(2), "GET /?item=7");
-      example.engine(1).run("docker tag $(docker images -q traefik) own:1");
+      example.engine(1).run("docker tag traefik:v3.7.20 own:1");
       run("TRAEFIK_IMAGE=own:1 " + GUIDE.commands("## Change Traefik itself").get(0));
       String proxies = run(PROXIES);
 
