@@ -111,6 +111,9 @@
       tags: install
       ansible.builtin.script: prepare
       changed_when: false
+    - name: Check what is left to patch
+      when: patch_on | bool
+      ansible.builtin.import_tasks: tasks/patched.yml
     - name: Say how to go on
       when: inventory_hostname == manager.host
       ansible.builtin.debug:

@@ -18,6 +18,12 @@
   vars:
     switch_words: ["true", "false", "yes", "no", "on", "off"]
 
+- name: Refuse to skip the patching in silence
+  ansible.builtin.assert:
+    that: not patch_on | bool or 'all' in ansible_run_tags
+    fail_msg: With --tags no machine would be patched. Leave it out.
+    quiet: true
+
 # Else ssh waits for hours if a machine dies in a long task. Compressing the package again (-C) only takes time.
 - name: Let ssh notice a lost machine
   ansible.builtin.set_fact:

@@ -154,7 +154,7 @@ class PatchIT extends Scenes {
             + """
             ACME=https://%s.254:14000/dir ACME_CA_FILE=ca/api.crt tree/usr/share/waggle/examples/https/setup me@shop.test
             cp -rLT tree/usr/share/waggle/examples/shop shop; cd shop; touch backup.env
-            printf '%%s\\n' SITE=shop.test DB_PASSWORD=secret COMPOSE_FILE=compose.replicated.yaml >.env
+            printf '%%s\\n' SITE=shop.test DB_PASSWORD=secret COMPOSE_FILE=compose.replicated.yaml PULL_BASE=false >.env
             waggle stack deploy --yes --resolve-image never
             """,
         NET);
@@ -257,6 +257,35 @@ class PatchIT extends Scenes {
     assertThat(machine(1).run("dpkg --audit; docker node inspect $(docker node ls -q)"))
         .startsWith("[")
         .doesNotContain("waggle-ansible");
+  }
+
+  /** The rig keeps its kernel, as a boot loader with a fixed default does. */
+  @Test
+  @Order(11)
+  void a_new_kernel_gets_one_reboot_and_must_then_run() {
+    machine(3).run("cd /boot; touch vmlinuz-$(uname -r) vmlinuz-$(uname -r | sed 's/^[0-9]*/99/')");
+    String before = bootOf(3);
+    String third = PATCH + " --limit turn3";
+
+    assertThat(play(third, false)).contains("is newer than the boot", "has booted an older one");
+    String after = bootOf(3);
+    assertThat(after).isNotEqualTo(before);
+
+    assertThat(play(third, false)).contains("has booted an older one");
+    assertThat(bootOf(3)).isEqualTo(after);
+    machine(3).run("rm /boot/vmlinuz-99*");
+  }
+
+  @Test
+  @Order(12)
+  void what_a_run_leaves_out_is_named() {
+    offer(3, "hostname");
+    machine(3).run("apt-mark hold hostname");
+
+    assertThat(play(PATCH + " --limit turn3 --tags install", false))
+        .contains("no machine would be patched");
+    assertThat(play(PATCH + " --limit turn3", true))
+        .containsSubsequence("left out", "remove others: hostname", "not listed: turn1 turn2");
   }
 
   /** The customer's name has all three addresses, and curl takes the next if one is off. */
