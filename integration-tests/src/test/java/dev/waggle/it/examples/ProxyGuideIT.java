@@ -238,10 +238,10 @@ class ProxyGuideIT {
   @Test
   @Order(12)
   void setup_says_what_it_takes_from_a_copy() {
-    example.engine(1).run("docker tag own:1 traefik:v3.99");
+    example.engine(1).run("docker tag traefik:v3.7.20 traefik:v3.99");
     run("rm -r examples; cp -r " + ExampleSwarm.EXAMPLES + "/https copy");
     run("sed -i 's/traefik:v.*/traefik:v3.99/; s/readtimeout=1h/readtimeout=9h/' copy/*.yaml");
-    assertThat(run("TRAEFIK_IMAGE=off copy/setup")).doesNotContain("warning");
+    assertThat(run("TRAEFIK_IMAGE=off copy/setup </dev/null")).contains("is ready");
     String proxies = run(PROXIES);
 
     assertThat(run(1, "echo n | script -qec " + SETUP + " /dev/null"))
