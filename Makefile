@@ -97,7 +97,7 @@ image: dist ## import the container image waggle:VERSION into the engine that do
 dist-test: ## install, upgrade, remove and purge the package in a fresh Debian under systemd, and run the image there. SUITE=trixie picks the Debian (needs root, mmdebstrap and systemd-container)
 	$(DIST_ITS) -Dit.test=ArchiveIT,DebianIT
 
-playbook-test: ## set up, repair and upgrade a swarm of fresh Debians with the Ansible playbook. Takes SUITE (needs JDK 25, root, ansible-core, mmdebstrap and systemd-container). TEST=BucketIT tries backups to a bucket and TEST=PatchIT patching, with any JDK
+playbook-test: ## set up, repair and upgrade a swarm of fresh Debians with the Ansible playbook. Takes SUITE (needs JDK 25, root, ansible-core, mmdebstrap and systemd-container). TEST=BucketIT tries backups to a bucket, TEST=PatchIT patching and TEST=TunnelIT the tunnel for CI jobs, with any JDK
 	$(DIST_ITS) -Dit.test=$(or $(TEST),PlaybookIT)
 
 real-host: dist ## boot the package in an emulated Debian, and take it through firewalld, apt, a restart of the engine and a reboot. VM_DIR=DIR keeps that Debian for the next run, SCENE='a_reboot*' picks scenes (needs JDK 25, root, mmdebstrap and qemu-system-x86)

@@ -25,6 +25,7 @@
     <runtime.programs>lib/runtime/bin/**,lib/runtime/lib/jspawnhelper</runtime.programs>
     <example.programs>waggle/examples/*/setup</example.programs>
     <example.cert>waggle/examples/https/cert</example.cert>
+    <example.tunnel>waggle/examples/ci/tunnel</example.tunnel>
     <tested.version>${dist.version}</tested.version>
     <tested.arch>all</tested.arch>
     <untested.tag>runtime</untested.tag>
@@ -198,7 +199,7 @@
             <data>
               <type>directory</type>
               <src>${stage}/tree/share</src>
-              <excludes>waggle/*.service,waggle/*.timer,waggle/needrestart.conf,${example.programs},${example.cert}</excludes>
+              <excludes>waggle/*.service,waggle/*.timer,waggle/needrestart.conf,${example.programs},${example.cert},${example.tunnel}</excludes>
               <mapper>
                 <type>perm</type>
                 <prefix>/usr/share</prefix>
@@ -207,7 +208,7 @@
             <data>
               <type>directory</type>
               <src>${stage}/tree/share</src>
-              <includes>${example.programs},${example.cert}</includes>
+              <includes>${example.programs},${example.cert},${example.tunnel}</includes>
               <mapper>
                 <type>perm</type>
                 <prefix>/usr/share</prefix>

@@ -10,6 +10,7 @@ swarm_key_dir: "{{ key_dir | default('~/.config/waggle') | expanduser | realpath
 passphrase_file: /etc/waggle-backup.passphrase
 bucket_file: /etc/waggle-backup.bucket
 bucket_off: "{{ bucket | default('') | string | lower in ['off', 'false', 'no'] }}"
+tunnel_off: "{{ tunnel | default('') | string | lower in ['off', 'false', 'no'] }}"
 
 # waggle_node is what files/survey has last said about a machine.
 nodes: "{{ groups.all | map('extract', hostvars) | selectattr('waggle_node', 'defined') | map(attribute='waggle_node') }}"

@@ -7,6 +7,7 @@
 #
 #   -e advertise=eth1     the interface or address for the swarm's traffic
 #   -e firewall=on        closes the swarm's ports to all but its machines; in place of on, list further addresses
+#   -e tunnel=DIR,DIR     lets CI jobs with these clients' keys reach the managers through ssh; off ends that
 #   -e autolock=true      turns autolock on
 #   -e bucket=FILE        sends the swarm's backups to the bucket in this file of rclone; off ends that
 #   -e patch=true         upgrades all packages, and reboots if needed, one drained machine at a time
@@ -26,6 +27,8 @@
   tasks:
     - name: Check the machines and the package
       ansible.builtin.import_tasks: tasks/check.yml
+    - name: Check the option tunnel
+      ansible.builtin.import_tasks: tasks/tunnel-keys.yml
     - name: Check the bucket
       ansible.builtin.import_tasks: tasks/bucket.yml
     - name: Install and start the nodes
@@ -44,6 +47,8 @@
       ansible.builtin.import_tasks: tasks/join.yml
     - name: Set up backups
       ansible.builtin.import_tasks: tasks/backup.yml
+    - name: Let CI jobs in
+      ansible.builtin.import_tasks: tasks/tunnel.yml
     - name: List the machines to upgrade
       ansible.builtin.set_fact:
         waggle_queue: "{{ outdated | sort(attribute='role') | sort(attribute='upgrading', reverse=true) | map(attribute='host') }}"

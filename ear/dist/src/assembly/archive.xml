@@ -14,6 +14,7 @@
         <include>bin/**</include>
         <include>share/${example.programs}</include>
         <include>share/${example.cert}</include>
+        <include>share/${example.tunnel}</include>
         <include>lib/runtime/bin/**</include>
         <include>lib/runtime/lib/jspawnhelper</include>
       </includes>
@@ -27,6 +28,7 @@
         <exclude>bin/**</exclude>
         <exclude>share/${example.programs}</exclude>
         <exclude>share/${example.cert}</exclude>
+        <exclude>share/${example.tunnel}</exclude>
         <exclude>lib/runtime/bin/**</exclude>
         <exclude>lib/runtime/lib/jspawnhelper</exclude>
       </excludes>

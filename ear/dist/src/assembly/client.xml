@@ -14,6 +14,7 @@
         <include>bin/**</include>
         <include>share/${example.programs}</include>
         <include>share/${example.cert}</include>
+        <include>share/${example.tunnel}</include>
       </includes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
@@ -25,6 +26,7 @@
         <exclude>bin/**</exclude>
         <exclude>share/${example.programs}</exclude>
         <exclude>share/${example.cert}</exclude>
+        <exclude>share/${example.tunnel}</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

@@ -159,6 +159,7 @@ class ArchiveIT {
               HERE.run(
                   "cd '%s'; https/setup --help; https/cert --help; alerts/setup --help", examples))
           .contains("Let's Encrypt", "Alertmanager");
+      assertThat(examples.resolve("ci/tunnel")).isExecutable();
       assertThat(examples.resolve("alerts/waggle.rules.yml")).content().contains("WaggleNoLeader");
     }
   }
