@@ -146,6 +146,13 @@ groups:
         annotations:
           summary: "The root certificate of {{ $labels.job }} expires within 30 days"
           description: "Run docker swarm ca --rotate."
+      - alert: WaggleClientCertificateExpires
+        expr: max by (job, certificate) (waggle_certificate_days_left{certificate=~"client .*"}) < 30
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of {{ $labels.certificate }} expires within 30 days"
+          description: "On a manager, run waggle client renew NAME, or waggle client revoke NAME."
 
   - name: waggle-managers
     rules:

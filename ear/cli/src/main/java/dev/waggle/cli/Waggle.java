@@ -89,6 +89,7 @@ public final class Waggle {
           SessionCommands.End.class,
           ClientAddCommand.class,
           ClientCommands.Ls.class,
+          ClientCommands.Renew.class,
           ClientCommands.Revoke.class,
           DoctorCommand.class,
           ImportCommand.class,
@@ -157,7 +158,12 @@ public final class Waggle {
                 + ". For Compose's up, "
                 + ComposeAdvice.load().ofLine(rest).orElseThrow());
       }
-      return adapt.apply(new Parser(model(name)).parse(arguments)).run(call);
+      Subcommand command = adapt.apply(new Parser(model(name)).parse(arguments));
+      try {
+        return command.run(call);
+      } finally {
+        command.finish(call.terminal());
+      }
     } catch (Failure e) {
       failure = e;
     } catch (MalformedJsonException e) {

@@ -92,6 +92,7 @@ public class ManagerWiring {
             Optional.ofNullable(request.getHeader(Headers.REQUEST)),
             actor(request).map(node()::qualifyActor),
             session(request),
+            origin(request, Caller.Key.class).map(Caller.Key::scope),
             "stale".equalsIgnoreCase(request.getHeader(Headers.READ))),
         index -> request.setAttribute(EngineHeaders.READ_INDEX, index));
   }
@@ -105,14 +106,15 @@ public class ManagerWiring {
   }
 
   private static Optional<ConsoleSessionId> session(HttpServletRequest request) {
+    return origin(request, Caller.ConsoleUser.class).map(Caller.ConsoleUser::session);
+  }
+
+  private static <T extends Caller> Optional<T> origin(HttpServletRequest request, Class<T> kind) {
     return Optional.ofNullable(request.getHeader(Headers.CALLER))
         .flatMap(Caller::parse)
         .map(caller -> caller.onBehalfOf(request.getHeader(Headers.FORWARDED_FOR)))
-        .flatMap(
-            origin ->
-                origin instanceof Caller.ConsoleUser consoleUser
-                    ? Optional.of(consoleUser.session())
-                    : Optional.empty());
+        .filter(kind::isInstance)
+        .map(kind::cast);
   }
 
   private static Optional<String> actor(HttpServletRequest request) {

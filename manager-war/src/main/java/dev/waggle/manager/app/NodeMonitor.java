@@ -7,11 +7,13 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.security.NodeCertificate;
+import dev.waggle.manager.core.membership.cluster.ClientRules;
 import dev.waggle.manager.core.reading.monitor.ManagerCondition;
 import dev.waggle.manager.core.reading.monitor.Metric;
 import dev.waggle.manager.core.reading.monitor.Monitor;
 import dev.waggle.manager.core.reading.monitor.Validity;
 import dev.waggle.manager.core.reading.site.SiteMetrics;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.AgentSocket.Condition;
 import dev.waggle.node.DiskSpace;
@@ -86,7 +88,7 @@ final class NodeMonitor implements Monitor {
             "Problems of this node's networks, such as a machine that they do not reach.",
             agent.troubles().size()));
     metrics.addAll(diskMetrics(parts.dataDir()));
-    parts.certificate().ifPresent(own -> metrics.addAll(certificateMetrics(own)));
+    parts.certificate().ifPresent(own -> metrics.addAll(certificateMetrics(own, parts)));
     metrics.addAll(parts.current().usageMetrics());
     parts.externalCa().metric().ifPresent(metrics::add);
     metrics.add(parts.registries().metric());
@@ -137,13 +139,16 @@ final class NodeMonitor implements Monitor {
         flag("waggle_disk_low", "1 while that disk is nearly full.", DiskSpace.isLow(data)));
   }
 
-  private static List<Metric> certificateMetrics(NodeCertificate own) {
+  private static List<Metric> certificateMetrics(NodeCertificate own, ManagerNode parts) {
     X509Certificate root = own.root().certificate();
-    return Validity.metrics(
-        List.of(
-            new Validity("node", own.validFrom(), own.validUntil()),
-            new Validity("ca", root.getNotBefore().toInstant(), root.getNotAfter().toInstant())),
-        Instant.now());
+    List<Validity> all = new ArrayList<>();
+    all.add(new Validity("node", own.validFrom(), own.validUntil()));
+    all.add(new Validity("ca", root.getNotBefore().toInstant(), root.getNotAfter().toInstant()));
+    parts.current().localState().flatMap(ClusterState::cluster).stream()
+        .flatMap(cluster -> ClientRules.valid(cluster, Instant.now()))
+        .forEach(
+            it -> all.add(new Validity("client " + it.name(), it.createdAt(), it.expiresAt())));
+    return Validity.metrics(all, Instant.now());
   }
 
   private static List<Metric> historyMetrics(HistoryProjector history) {

@@ -87,7 +87,7 @@ class RemoteClientsIT {
                       .add(
                           new ClientRequest(
                               "bob", "AAAA", Optional.empty(), List.of(), Optional.empty()),
-                          first.current()))
+                          Optional.empty(), first.current()))
           .hasMessageContaining("invalid PublicKey");
       assertThat(first.clients().list(first.current())).extracting("name").containsExactly("anna");
     }
@@ -103,6 +103,7 @@ class RemoteClientsIT {
             .clients()
             .add(
                 new ClientRequest(name, key, Optional.empty(), List.of(host), Optional.empty()),
+                Optional.empty(),
                 leader.current());
     KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, null);

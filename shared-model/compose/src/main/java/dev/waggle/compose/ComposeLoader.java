@@ -74,6 +74,20 @@ public final class ComposeLoader {
                 + YamlText.of(composeLoader.project.orElseThrow().root()));
   }
 
+  /** Returns the variables that the env files of a stored source define. */
+  public static Map<String, String> fileVariables(Dialect dialect, StackSource stored) {
+    return fileVariables(dialect, stored, Sources.of(stored));
+  }
+
+  public static Map<String, String> fileVariables(
+      Dialect dialect, StackSource request, Sources sources) {
+    try {
+      return new ComposeLoader(dialect, request, sources).loader.fileVariables();
+    } catch (LoadException reportedByLoad) {
+      return Map.of();
+    }
+  }
+
   /** Returns the profiles for a run of the service. As in Compose, it enables its own. */
   public static List<String> profilesFor(
       String service, String name, Dialect dialect, StackSource request, Sources sources) {

@@ -100,6 +100,11 @@ final class InputRecorder implements Inputs {
   }
 
   @Override
+  public boolean needsAllVariables() {
+    return sources.needsAllVariables();
+  }
+
+  @Override
   public void missingVariable(Node at, String name, String advice) {
     notes.error(
         at, "the variable " + name + " needs a value: " + (advice.isBlank() ? "set it" : advice));

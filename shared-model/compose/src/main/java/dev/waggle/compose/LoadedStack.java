@@ -23,7 +23,8 @@ import java.util.Set;
  *
  * @param missing files and required variables that were not there; each has an error, too
  * @param places where each service is defined, by its name in the swarm, as a note without text. It
- *     also has the labels, by {@code TraefikLabels.place}
+ *     also has the labels, by {@code TraefikLabels.place}, and keys and definitions by {@link
+ *     Note#placeOf}
  * @param mountedConfigs the names of the configs that replace binds
  * @param inactive the services that have no active profile, by their names in the swarm
  * @param builds by the services' names in the swarm, in the order in which they must run
@@ -65,6 +66,22 @@ public record LoadedStack(
       }
     }
     return needed;
+  }
+
+  public LoadedStack withNotes(List<Note> others) {
+    return new LoadedStack(
+        name,
+        specs,
+        others,
+        missing,
+        kept,
+        places,
+        mountedConfigs,
+        binds,
+        inactive,
+        builds,
+        unbuilt,
+        keepDigest);
   }
 
   public boolean isRefused() {

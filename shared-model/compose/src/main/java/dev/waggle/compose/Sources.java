@@ -32,6 +32,11 @@ public interface Sources {
     return Optional.empty();
   }
 
+  /** Whether a variable without a value or a default is an error, not an empty text. */
+  default boolean needsAllVariables() {
+    return false;
+  }
+
   /** Whether the path is known to lead out of the project, such as by a symlink. */
   default boolean isOutside(String path) {
     return false;

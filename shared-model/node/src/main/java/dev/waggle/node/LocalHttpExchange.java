@@ -2,6 +2,7 @@ package dev.waggle.node;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.waggle.protocol.Headers;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -34,6 +35,7 @@ public final class LocalHttpExchange implements AutoCloseable {
   private final CompletableFuture<Boolean> timedOut = new CompletableFuture<>();
   private Optional<Duration> maxSilence = Optional.empty();
   private int status;
+  private Optional<String> warning = Optional.empty();
   private boolean moreChunks;
 
   /** The remaining bytes of the body, or of the current chunk. */
@@ -76,6 +78,11 @@ public final class LocalHttpExchange implements AutoCloseable {
       readHead();
     }
     return status;
+  }
+
+  /** Returns the head's {@link Headers#WARNING}, once that has been read. */
+  public Optional<String> warning() {
+    return warning;
   }
 
   /**
@@ -161,6 +168,9 @@ public final class LocalHttpExchange implements AutoCloseable {
       String[] field = header.toLowerCase(Locale.ROOT).split(":\\s*", 2);
       if (field.length == 2 && field[0].equals("content-length")) {
         remaining = number(field[1], 10);
+      }
+      if (field.length == 2 && field[0].equalsIgnoreCase(Headers.WARNING)) {
+        warning = Optional.of(header.split(":\\s*", 2)[1]);
       }
       moreChunks |= field[0].equals("transfer-encoding");
     }

@@ -58,6 +58,9 @@ public final class Headers {
    */
   public static final String SERVED = "X-Waggle-Served";
 
+  /** A line for the user of a client's certificate, such as that it expires soon. */
+  public static final String WARNING = "X-Waggle-Warning";
+
   /** This manager did not execute the request, so it may be retried at the next leader. */
   public static final String UNDECIDED = "X-Waggle-Undecided";
 

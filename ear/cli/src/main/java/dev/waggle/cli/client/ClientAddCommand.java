@@ -8,6 +8,9 @@ import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.SwarmCommand;
 import dev.waggle.model.api.ClientGrant;
 import dev.waggle.model.api.ClientRequest;
+import dev.waggle.model.api.KeyGrant;
+import dev.waggle.model.api.KeyRequest;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -42,6 +45,9 @@ public final class ClientAddCommand extends SwarmCommand {
   @Option(names = "--host", paramLabel = "NAME[:PORT]")
   List<String> hostLists = new ArrayList<>();
 
+  @Option(names = "--stack", paramLabel = "NAME")
+  Optional<String> stack = Optional.empty();
+
   @Option(names = "--out", paramLabel = "DIR")
   Optional<String> output = Optional.empty();
 
@@ -68,11 +74,21 @@ public final class ClientAddCommand extends SwarmCommand {
               lifetime.map(Lifetime::parse),
               hosts.stream().map(ClientAddCommand::host).toList(),
               Optional.of(CertificateRequest.of(key)));
-      ClientGrant grant = node.post(Paths.CLIENTS, request, ClientGrant.class, advice);
+      Optional<KeyGrant> scoped =
+          stack.map(
+              own ->
+                  ClientCommands.post(
+                      node, "key", new KeyRequest(own, request), KeyGrant.class, advice));
+      ClientGrant grant =
+          scoped
+              .map(KeyGrant::client)
+              .orElseGet(() -> node.post(Paths.CLIENTS, request, ClientGrant.class, advice));
       files.complete(grant);
       String ownAddress = grant.managers().getOrDefault(self, "MANAGER:2377");
       String address = hosts.isEmpty() ? ownAddress : address(hosts.get(0), ownAddress);
-      printSteps(call.terminal().out(), directory, grant, address);
+      scoped.ifPresentOrElse(
+          found -> printKey(call.terminal().out(), directory, found, address),
+          () -> printSteps(call.terminal().out(), directory, grant, address));
       return 0;
     } catch (IOException e) {
       throw new Failure("cannot write to " + directory + ": " + e.getMessage() + "; " + advice);
@@ -92,6 +108,24 @@ public final class ClientAddCommand extends SwarmCommand {
       return "[" + input + "]" + port;
     }
     return parts.group(3) == null ? input + port : input;
+  }
+
+  private void printKey(PrintStream out, Path directory, KeyGrant grant, String address) {
+    out.printf(
+        "Client %s is valid until %s. It may change what the stack %s runs, and nothing else.%n",
+        name, grant.client().expiresAt(), stack.orElseThrow());
+    out.println(
+        "Its code has that stack's secrets and data"
+            + (grant.reach().isEmpty() ? "." : ", and also reaches:"));
+    grant.reach().forEach(line -> out.println("  " + Printable.line(line)));
+    out.printf(
+        """
+        Give the three files in the directory %s to the job. With DIR for their place, it runs:
+
+            export DOCKER_HOST="tcp://%s" DOCKER_TLS_VERIFY=1 DOCKER_CERT_PATH=DIR
+            waggle stack deploy --keep --rollback-on-failure %s
+        """,
+        directory, address, stack.orElseThrow());
   }
 
   private void printSteps(PrintStream out, Path directory, ClientGrant grant, String address) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -24,9 +25,11 @@ final class DialStdio implements Connection {
 
   private final Caller caller;
   private final String name;
+  private final Consumer<String> warn;
   private Optional<Process> idle = Optional.empty();
 
-  DialStdio(Caller caller, String name) {
+  DialStdio(Caller caller, String name, Consumer<String> warn) {
+    this.warn = warn;
     this.caller = caller;
     this.name = name;
   }
@@ -54,6 +57,7 @@ final class DialStdio implements Connection {
       docker.getOutputStream().write(LocalHttp.request(method, path, json, Stream.of()));
       docker.getOutputStream().flush();
       T answer = reader.read(exchange);
+      exchange.warning().ifPresent(warn);
       idle = Optional.of(docker);
       return answer;
     } catch (IOException e) {

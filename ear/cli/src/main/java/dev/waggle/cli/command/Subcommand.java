@@ -8,6 +8,9 @@ public interface Subcommand {
   /** Returns the exit status, or throws a {@link Failure}. */
   int run(Invocation call) throws InterruptedException, BadBackup;
 
+  /** Prints last words, however the command has ended. */
+  default void finish(Terminal terminal) {}
+
   /** Returns advice for unsupported options, keyed by a regular expression for their names. */
   default Map<String, String> alternatives() {
     return Map.of();

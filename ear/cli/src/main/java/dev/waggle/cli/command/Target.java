@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import picocli.CommandLine.Option;
 
 /** Finds the swarm, for all commands. It connects only at the first request. */
@@ -15,6 +17,9 @@ public final class Target {
 
   @Option(names = "--data-dir", paramLabel = "DIR")
   Optional<String> dataDirectory = Optional.empty();
+
+  /** What the manager has said about the client's certificate. */
+  final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
   private record DockerConfig(String currentContext) {}
 
@@ -27,14 +32,14 @@ public final class Target {
     if (host.isPresent()) {
       return hostSocket(caller)
           .<Connection>map(Connection.Local::new)
-          .orElseGet(() -> new DialStdio(caller, host.get()));
+          .orElseGet(() -> new DialStdio(caller, host.get(), warnings::add));
     }
     Path socket = (hasLocalNode(caller) ? directory(caller) : caller.systemData()).resolve(SOCKET);
     String context = context(caller);
     // The default context is the engine, which does not know Waggle's swarm.
     return context.equals("default") && Files.exists(socket)
         ? new Connection.Local(socket)
-        : new DialStdio(caller, "context " + context);
+        : new DialStdio(caller, "context " + context, warnings::add);
   }
 
   /**

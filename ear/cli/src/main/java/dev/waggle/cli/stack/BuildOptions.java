@@ -58,13 +58,10 @@ final class BuildOptions {
       LoadedStack loaded, DeployRequest request, StackApi api, Terminal terminal) {
     Map<String, List<String>> users = new TreeMap<>();
     Set<String> images = new TreeSet<>(noBuild || fromRegistry ? List.of() : loaded.unbuilt());
-    Map<String, String> placeholders = new TreeMap<>();
     for (ServiceSpec spec : loaded.specs().services()) {
       String written = spec.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, "");
       String image = ImageReference.familiar(written);
       users.computeIfAbsent(image, any -> new ArrayList<>()).add(spec.nameOrEmpty());
-      BuiltImages.storedImage(spec)
-          .ifPresent(stored -> placeholders.put(spec.nameOrEmpty(), stored));
       if (images.contains(image)
           && (written.matches(HOST_OR_DIGEST)
               || deployed(spec.nameOrEmpty(), loaded.name(), api).isPresent())) {
@@ -73,7 +70,7 @@ final class BuildOptions {
     }
     if (!images.isEmpty()) {
       images.retainAll(
-          api.refusedImages(loaded.name(), request.withImages(Optional.of(placeholders))));
+          api.refusedImages(loaded.name(), request.withImages(Optional.of(placeholders(loaded)))));
     }
     images.forEach(
         image ->
@@ -83,6 +80,15 @@ final class BuildOptions {
                     + ", so it is built, now and at later deploys: --from-registry pulls it"));
     users.keySet().retainAll(images);
     return chosen.addAll(users.values().stream().flatMap(List::stream).toList());
+  }
+
+  /** Returns the names that the images have before their builds. */
+  static Map<String, String> placeholders(LoadedStack loaded) {
+    Map<String, String> all = new TreeMap<>();
+    for (ServiceSpec spec : loaded.specs().services()) {
+      BuiltImages.storedImage(spec).ifPresent(stored -> all.put(spec.nameOrEmpty(), stored));
+    }
+    return all;
   }
 
   private Optional<ServiceSpec> deployed(String service, String stack, StackApi api) {

@@ -49,7 +49,7 @@ public abstract class DockerStackCommand extends StackCommand {
       }
     }
     List<String> stacks = stacks(call, api);
-    api.call("GET", Paths.SETTINGS, ""); // fails at Docker's own swarm, whose stacks are not meant
+    api.requireWaggle();
     docker.addAll(defaults(api, stacks));
     docker.addAll(stacks);
     int status = new DockerCli(call.caller(), api.connection()).run(docker);

@@ -26,6 +26,9 @@ import picocli.CommandLine.Option;
 final class PlanOptions extends ComposeOptions {
   @Mixin final OnlyOption only = new OnlyOption();
 
+  @Option(names = "--keep")
+  boolean keep;
+
   @Option(names = "--prune")
   boolean prune;
 
@@ -61,6 +64,9 @@ final class PlanOptions extends ComposeOptions {
     Terminal terminal = call.terminal();
     String stack = name.orElseGet(() -> nameOf(project, terminal));
     Dialect chosen = dialectOr(api.dialect(stack));
+    if (keep) {
+      keep(project, stack, chosen, call, api);
+    }
     project.alsoBuild(
         service ->
             builds.isBuilt(
@@ -104,6 +110,7 @@ final class PlanOptions extends ComposeOptions {
                     ? Optional.of(new DigestReader(project, loaded).readAll())
                     : Optional.empty())
             .withRules(rules.map(Integer::valueOf))
+            .withKeep(project.kept().map(KeptValues::inputs).orElse(List.of()))
             .withPrune(prune)
             .withRegistryAuth(logins.map(all -> all.of(registries)))
             .withStrict(strict)
@@ -119,6 +126,11 @@ final class PlanOptions extends ComposeOptions {
     if (willBuild && notes(loaded).stream().anyMatch(Note::isError)) {
       report(loaded, terminal); // otherwise the plan prints the notes
     }
+    if (willBuild && project.kept().isPresent()) {
+      project.kept().orElseThrow().refuseInBuilds(loaded, toBuild(loaded));
+      api.requireValidFiles(
+          stack, request.withImages(Optional.of(BuildOptions.placeholders(loaded))));
+    }
     return new Request(
         stack,
         request.withImages(
@@ -128,13 +140,20 @@ final class PlanOptions extends ComposeOptions {
         willBuild ? beforeBuild : Optional.empty());
   }
 
+  static void keep(Project project, String stack, Dialect dialect, Invocation call, StackApi api) {
+    KeptValues kept = project.keep(api.kept(stack), dialect);
+    call.terminal().printErr(kept.describe(call.caller().environment()));
+  }
+
+  private Set<String> toBuild(LoadedStack loaded) {
+    return serviceToRun.map(loaded::buildsFor).orElse(loaded.builds().keySet());
+  }
+
   /** A service that a run does not need keeps the placeholder that the loader gave it. */
   private Map<String, String> images(LoadedStack loaded, Project project, ImageBuilder builder) {
     Set<String> all = loaded.builds().keySet();
     Map<String, String> images =
-        new TreeMap<>(
-            builder.build(
-                loaded, serviceToRun.map(loaded::buildsFor).orElse(all), project.directory()));
+        new TreeMap<>(builder.build(loaded, toBuild(loaded), project.directory()));
     all.forEach(one -> images.putIfAbsent(one, loaded.service(one).orElseThrow().imageOrEmpty()));
     return images;
   }

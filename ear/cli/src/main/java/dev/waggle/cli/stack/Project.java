@@ -9,6 +9,8 @@ import dev.waggle.compose.Sources;
 import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.Input;
+import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.StackSource;
 import java.io.BufferedInputStream;
 import java.io.FileInputStream;
@@ -47,6 +49,7 @@ final class Project implements Sources {
   private final Map<String, Payload> files = new TreeMap<>();
   private final Map<String, String> variables = new TreeMap<>();
   private Predicate<String> toBuild;
+  private Optional<KeptValues> kept = Optional.empty();
 
   Project(ComposeOptions options, Caller caller, InputStream in) {
     this.caller = caller;
@@ -116,6 +119,43 @@ final class Project implements Sources {
     request = request.withCompose(Stream.concat(found.stream(), Stream.of(name)).toList());
   }
 
+  /** Leaves to the swarm what this checkout lacks, and takes the choices that it does not make. */
+  KeptValues keep(KeptNames names, Dialect dialect) {
+    request =
+        request
+            .withDirectory(names.directory().or(request::directory))
+            .withEnvFiles(request.envFiles().isEmpty() ? names.envFiles() : request.envFiles());
+    Set<String> defined = ComposeLoader.fileVariables(dialect, request, this).keySet();
+    Predicate<String> isSet = name -> defined.contains(name) || caller.setting(name).isPresent();
+    if (request.compose().isEmpty() && !isSet.test("COMPOSE_FILE")) {
+      request = request.withCompose(names.compose());
+    }
+    if (request.profiles().isEmpty()
+        && !isSet.test("COMPOSE_PROFILES")
+        && !caller.environment().containsKey("COMPOSE_PROFILES")) {
+      request = request.withProfiles(names.profiles());
+    }
+    // A variable of this shell wins at the leader, too. But a kept file may be its only user.
+    Predicate<Input> isLacking =
+        input ->
+            input.kind() == Input.Kind.FILE
+                ? !piped.containsKey(input.name()) && readDisk(input.name(), 0) == Absent.MISSING
+                : !defined.contains(input.name()) && !input.name().startsWith("COMPOSE_");
+    KeptValues values =
+        new KeptValues(names.revision(), names.inputs().stream().filter(isLacking).toList());
+    kept = Optional.of(values);
+    return values;
+  }
+
+  Optional<KeptValues> kept() {
+    return kept;
+  }
+
+  @Override
+  public boolean needsAllVariables() {
+    return kept.isPresent();
+  }
+
   Path directory() {
     return directory;
   }
@@ -124,9 +164,12 @@ final class Project implements Sources {
     toBuild = toBuild.or(services);
   }
 
-  /** Enables these profiles, and those of the service if it needs them. */
-  void enable(List<String> profiles, String service, String stack, Dialect dialect) {
+  void choose(List<String> profiles) {
     request = request.withProfiles(profiles);
+  }
+
+  /** Also enables the profiles of the service, if it needs them. */
+  void enable(String service, String stack, Dialect dialect) {
     request =
         request.withProfiles(ComposeLoader.profilesFor(service, stack, dialect, request, this));
   }
@@ -139,13 +182,17 @@ final class Project implements Sources {
   LoadedStack load(Optional<String> name, Dialect dialect) {
     files.clear();
     variables.clear();
-    return ComposeLoader.load(name, dialect, request, this);
+    return excuse(ComposeLoader.load(name, dialect, request, this));
   }
 
   LoadedStack load(String name, Dialect dialect, int rules) {
     files.clear();
     variables.clear();
-    return ComposeLoader.load(name, dialect, request, this, Set.of(), rules);
+    return excuse(ComposeLoader.load(name, dialect, request, this, Set.of(), rules));
+  }
+
+  private LoadedStack excuse(LoadedStack loaded) {
+    return kept.map(values -> values.excuse(loaded)).orElse(loaded);
   }
 
   ComposeLoader.Rendered render(Optional<String> name, Dialect dialect) {
@@ -184,6 +231,10 @@ final class Project implements Sources {
 
   @Override
   public Entry read(String path, int maxBytes) {
+    Optional<Payload> placeholder = kept.flatMap(values -> values.file(path));
+    if (placeholder.isPresent()) {
+      return new Content(placeholder.get());
+    }
     Payload cached = piped.getOrDefault(path, files.get(path));
     Entry entry = cached != null ? new Content(cached) : readDisk(path, maxBytes + 1);
     if (entry instanceof Content content) {
@@ -215,6 +266,6 @@ final class Project implements Sources {
   public Optional<String> variable(String name) {
     Optional<String> value = Optional.ofNullable(caller.environment().get(name));
     value.ifPresent(text -> variables.put(name, text));
-    return value;
+    return value.or(() -> kept.flatMap(values -> values.variable(name)));
   }
 }

@@ -26,6 +26,9 @@ final class RunSource {
   @Option(names = "--build")
   boolean build;
 
+  @Option(names = "--keep")
+  boolean keep;
+
   @Option(names = "--profile", paramLabel = "NAME")
   List<String> profiles = new ArrayList<>();
 
@@ -52,7 +55,11 @@ final class RunSource {
     String service = deployed.map(Service::name).orElse(names.get(0));
     Project project = choice.project(call);
     Dialect dialect = api.dialect(stack);
-    project.enable(profiles, StackName.shortName(stack, service), stack, dialect);
+    project.choose(profiles);
+    if (keep) {
+      PlanOptions.keep(project, stack, dialect, call, api);
+    }
+    project.enable(StackName.shortName(stack, service), stack, dialect);
     LoadedStack loaded = project.load(Optional.of(stack), dialect);
     Optional<ServiceSpec> written = loaded.service(service);
     if (deployed.isPresent() && !build) {

@@ -16,6 +16,7 @@ import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.FileRunRequest;
+import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.StackDefaults;
@@ -129,6 +130,33 @@ final class StackApi {
     return EngineJson.api().listFromJson(revisions, RevisionSummary.class).stream().findFirst();
   }
 
+  KeptNames kept(String stack) {
+    HttpAnswer answer = read("GET", stack, "kept", "");
+    if (answer.status() == 404) {
+      throw new Failure(
+          ErrorResponse.of(answer).isUnknownRoute()
+              ? "the leader is too old for --keep: upgrade the managers"
+              : "there is no stack %s to keep anything from: name the stack, or deploy it once without --keep"
+                  .formatted(stack));
+    }
+    return EngineJson.api().fromJson(body(answer), KeptNames.class);
+  }
+
+  /** Fails for what no build can mend. A plan is refused anyway while its images are not stored. */
+  void requireValidFiles(String stack, DeployRequest request) {
+    HttpAnswer answer = read("POST", stack, "plan", EngineJson.api().toJson(request));
+    if (answer.status() == 403
+        || (answer.status() == 400 && notes(answer).stream().anyMatch(Note::isError))) {
+      body(answer);
+    }
+  }
+
+  private static List<Note> notes(HttpAnswer answer) {
+    return ErrorResponse.of(answer).hasMessage()
+        ? EngineJson.api().fromJson(answer.body(), Notes.class).notes()
+        : List.of();
+  }
+
   int rules(String stack) {
     return defaults(stack).rules();
   }
@@ -213,6 +241,17 @@ final class StackApi {
     deadline = polling.start(GET_TIMEOUT);
     HttpAnswer answer = send("POST", Paths.SITES + "/check/" + stack, "{}", false);
     return !ErrorResponse.of(answer).isUnknownRoute();
+  }
+
+  /**
+   * Fails at Docker's own swarm, whose stacks are not meant. Only Waggle refuses a key with 403.
+   */
+  void requireWaggle() {
+    deadline = polling.start(GET_TIMEOUT);
+    HttpAnswer answer = send("GET", Paths.SETTINGS, "", false);
+    if (answer.status() != 403) {
+      body(answer);
+    }
   }
 
   void pause() {
@@ -323,10 +362,7 @@ final class StackApi {
       throw new Failure(
           "the leader is too old for --with-registry-auth: upgrade the managers, or store the login: echo USER:TOKEN | docker secret create -l dev.waggle.registry=HOST login -");
     }
-    List<Note> notes =
-        error.hasMessage()
-            ? EngineJson.api().fromJson(answer.body(), Notes.class).notes()
-            : List.of();
+    List<Note> notes = notes(answer);
     terminal.printErr(notes);
     requireNoError(notes);
     throw Failure.of(error);

@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The secret is the servlet context's attribute {@link #SECRET}; until it is set, all requests
  * are refused. The application sees the caller as the request's principal: its name is {@code local
- * uid=0 pid=123}, {@code node ID manager|worker CLUSTER}, {@code client NAME KEY}, {@code person
- * NAME ROLE …} or {@code anonymous ADDRESS}, its roles are {@code local}, {@code manager}, {@code
- * worker}, {@code client}, and the console's roles ({@link Caller#has}). If a manager forwards a
- * node's request, the principal is that node.
+ * uid=0 pid=123}, {@code node ID manager|worker CLUSTER}, {@code client NAME KEY}, {@code key NAME
+ * KEY STACK}, {@code person NAME ROLE …} or {@code anonymous ADDRESS}, its roles are {@code local},
+ * {@code manager}, {@code worker}, {@code client}, and the console's roles ({@link Caller#has}). If
+ * a manager forwards a node's request, the principal is that node.
  *
  * <p>A console request waits here while its session is at its limit ({@link SessionThreads}).
  */

@@ -12,6 +12,7 @@ import dev.waggle.manager.adapter.gate.agents.HeartbeatStreams;
 import dev.waggle.manager.adapter.gate.agents.LogRequest;
 import dev.waggle.manager.adapter.gate.agents.MoveHandler;
 import dev.waggle.manager.adapter.gate.agents.NodeCalls;
+import dev.waggle.manager.adapter.gate.agents.OwnRun;
 import dev.waggle.manager.adapter.gate.engine.BuildPrune;
 import dev.waggle.manager.adapter.gate.engine.ClusterVolumes;
 import dev.waggle.manager.adapter.gate.engine.ContainerCreation;
@@ -83,6 +84,8 @@ final class Handlers {
     Handler creation = new ContainerCreation(socket);
     return new HandlerTable(
         List.of(
+            // First, so that no other handler sees what a stack's key may not ask for
+            engine("* /containers/*", new OwnRun(calls::state)),
             // Agents
             swarm(
                 "POST " + Paths.SESSION + "/*/" + Paths.HEARTBEAT,

@@ -1,11 +1,19 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.adapter.rest.write.Fields;
+import dev.waggle.manager.core.commands.key.StackReach;
+import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.membership.cluster.ClientCommands;
 import dev.waggle.manager.core.membership.cluster.ClientIssuer;
+import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.ClientGrant;
+import dev.waggle.model.api.ClientRenewal;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.api.ClientSummary;
+import dev.waggle.model.api.KeyGrant;
+import dev.waggle.model.api.KeyRequest;
 import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;
@@ -15,6 +23,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 
 /** Certificates for people and tools on other machines. */
 @RestResource
@@ -36,7 +45,36 @@ public class ClientsResource {
 
   @POST
   public ClientGrant add(byte[] body) {
-    return clients.add(RequestBody.decode(body, ClientRequest.class), proposals);
+    return clients.add(RequestBody.decode(body, ClientRequest.class), Optional.empty(), proposals);
+  }
+
+  /** It has a route of its own, because an older leader would ignore the stack, and make root. */
+  @POST
+  @Path("key")
+  public KeyGrant addKey(byte[] body) {
+    KeyRequest request = Fields.strict(body, KeyRequest.class);
+    Stack stack = Stack.named(proposals.read(), request.stack()).orThrow();
+    // A revision also shows that no manager is older than 0.3, and takes a forwarded key for root.
+    if (stack.newest().isEmpty() || stack.services().isEmpty()) {
+      throw new RejectedException(
+          Rejection.badParameter(
+              "stack %s has no revision: an administrator must deploy it once with \"waggle stack deploy\""
+                  .formatted(stack.name())));
+    }
+    StackReach.requireNoRoot(stack);
+    return new KeyGrant(
+        clients.add(request.client(), Optional.of(stack.name()), proposals), StackReach.of(stack));
+  }
+
+  @POST
+  @Path("{name}/renew")
+  public ClientSummary renew(@PathParam("name") String name, byte[] body) {
+    proposals.submit(
+        ClientCommands.renew(name, Fields.strict(body, ClientRenewal.class).lifetime()));
+    return list().stream()
+        .filter(client -> client.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new RejectedException(Rejection.notFound("client", name)));
   }
 
   @DELETE

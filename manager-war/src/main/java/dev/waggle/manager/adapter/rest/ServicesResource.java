@@ -12,7 +12,6 @@ import dev.waggle.manager.core.membership.cluster.Rehearsals;
 import dev.waggle.manager.core.reading.lists.ServiceList;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Proposals;
-import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
@@ -60,7 +59,14 @@ public class ServicesResource {
     boolean withStatus = !version.isBelow("1.41") && QueryFlag.strict("status", status);
     ClusterState state = proposals.read();
     List<Service> stored = ServiceList.of(state, FilterParameter.parse(filters)).orThrow();
-    return forms.list(state, stored, version, withStatus);
+    KeyScope scope = KeyScope.of(proposals);
+    if (scope.key().isEmpty()) {
+      return forms.list(state, stored, version, withStatus);
+    }
+    List<Service> own = stored.stream().filter(service -> scope.sees(state, service)).toList();
+    return forms.list(state, own, version, withStatus).stream()
+        .map(KeyScope::withoutValues)
+        .toList();
   }
 
   @GET
@@ -70,8 +76,10 @@ public class ServicesResource {
       @PathParam("id") String id,
       @QueryParam("insertDefaults") @DefaultValue("") String insertDefaults) {
     boolean withDefaults = QueryFlag.strict("insertDefaults", insertDefaults);
-    Service stored = References.service(proposals.read(), id).orThrow();
-    Service service = ServiceForms.toApi(stored, ApiVersionFilter.of(request));
+    KeyScope scope = KeyScope.of(proposals);
+    Service whole =
+        ServiceForms.toApi(scope.service(proposals.read(), id), ApiVersionFilter.of(request));
+    Service service = scope.key().isEmpty() ? whole : KeyScope.withoutValues(whole);
     return withDefaults ? service.withSpec(SpecDefaults.service(service.spec())) : service;
   }
 
@@ -81,7 +89,8 @@ public class ServicesResource {
       @Context HttpServletRequest request, @Context UriInfo uri, @PathParam("id") String id) {
     LogRequestCheck logs =
         new LogRequestCheck(uri.getQueryParameters(), ApiVersionFilter.of(request));
-    return logs.answer(logs.ofService(proposals.read(), id));
+    ClusterState state = proposals.read();
+    return logs.answer(logs.ofService(state, KeyScope.of(proposals).service(state, id).key()));
   }
 
   @POST
@@ -164,7 +173,7 @@ public class ServicesResource {
   @DELETE
   @Path("{id}")
   public Response remove(@PathParam("id") String id) {
-    proposals.submit(ServiceCommands.remove(id));
+    proposals.submit(KeyScope.of(proposals).onRun(id, false, ServiceCommands.remove(id)));
     return EmptyAnswer.ok();
   }
 }

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.membership.backup.RefusedCalls;
 import dev.waggle.manager.core.membership.backup.RestoreHold;
 import dev.waggle.manager.core.membership.cluster.Autolock;
+import dev.waggle.manager.core.membership.cluster.ClientRules;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.membership.cluster.ManagerView;
 import dev.waggle.manager.core.membership.cluster.QuorumMargin;
@@ -103,6 +104,10 @@ public class SwarmSection {
     ImageCopies.warning(state).ifPresent(warning -> warn(section, warning));
     Autolock.warning(state).ifPresent(warning -> warn(section, warning));
     RootRotator.warning(state, Instant.now()).ifPresent(warning -> warn(section, warning));
+    state.cluster().stream()
+        .flatMap(cluster -> ClientRules.valid(cluster, Instant.now()))
+        .flatMap(client -> ClientRules.expiryWarning(client, Instant.now()).stream())
+        .forEach(warning -> warn(section, "WARNING: " + warning));
     PolicyWarnings.of(state, Instant.now()).forEach(warning -> warn(section, warning));
     monitor.warnings().forEach(warning -> warn(section, warning));
     OutdatedUsers.warnings(state, Instant.now()).forEach(warning -> warn(section, warning));

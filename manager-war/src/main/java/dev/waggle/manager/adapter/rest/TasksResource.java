@@ -6,7 +6,6 @@ import dev.waggle.manager.core.reading.lists.TaskAnswers;
 import dev.waggle.manager.core.reading.lists.TaskList;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Proposals;
-import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.object.Task;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -35,18 +34,25 @@ public class TasksResource {
   @GET
   public List<Task> list(@QueryParam("filters") @DefaultValue("") String filters) {
     ClusterState state = proposals.read();
+    List<Task> tasks = TaskList.of(state, FilterParameter.parse(filters)).orThrow();
+    KeyScope scope = KeyScope.of(proposals);
+    if (scope.key().isPresent()) {
+      return tasks.stream()
+          .filter(task -> scope.sees(state, task))
+          .map(task -> KeyScope.withoutValues(TaskAnswers.forApi(state, task)))
+          .toList();
+    }
     return new CachedList<>(
-        jsonCache,
-        TaskList.of(state, FilterParameter.parse(filters)).orThrow(),
-        task -> TaskAnswers.template(state, task),
-        TaskAnswers::forApi);
+        jsonCache, tasks, task -> TaskAnswers.template(state, task), TaskAnswers::forApi);
   }
 
   @GET
   @Path("{id}")
   public Task inspect(@PathParam("id") String id) {
     ClusterState state = proposals.read();
-    return TaskAnswers.forApi(state, References.task(state, id).orThrow());
+    KeyScope scope = KeyScope.of(proposals);
+    Task task = TaskAnswers.forApi(state, scope.task(state, id));
+    return scope.key().isEmpty() ? task : KeyScope.withoutValues(task);
   }
 
   @GET
@@ -55,6 +61,7 @@ public class TasksResource {
       @Context HttpServletRequest request, @Context UriInfo uri, @PathParam("id") String id) {
     LogRequestCheck logs =
         new LogRequestCheck(uri.getQueryParameters(), ApiVersionFilter.of(request));
-    return logs.answer(logs.ofTask(proposals.read(), id));
+    ClusterState state = proposals.read();
+    return logs.answer(logs.ofTask(state, KeyScope.of(proposals).task(state, id).key()));
   }
 }

@@ -76,7 +76,7 @@ public final class RemoteClients implements Clients, ClientIssuer {
   }
 
   @Override
-  public ClientGrant add(ClientRequest request, Proposals proposals) {
+  public ClientGrant add(ClientRequest request, Optional<String> stack, Proposals proposals) {
     PublicKey key =
         ClientCertificates.key(request.publicKey())
             .orElseThrow(
@@ -99,7 +99,10 @@ public final class RemoteClients implements Clients, ClientIssuer {
             .flatMap(pem -> IssuedCertificates.of(pem).expiry())
             .map(end -> ClientCommands.capLifetime(request, Duration.between(clock.instant(), end)))
             .orElse(request);
-    proposals.submit(ClientCommands.add(granted, Sha256.hex(key.getEncoded())));
+    String digest = Sha256.hex(key.getEncoded());
+    proposals.submit(
+        ClientCommands.add(
+            granted, stack.map(one -> RemoteClient.keyOf(digest, one)).orElse(digest)));
     // The read also propagates the commit to the other managers before the client contacts them.
     ClusterState state = proposals.read();
     Cluster cluster = state.cluster().orElseThrow(RemoteClients::caChanged);
@@ -199,6 +202,23 @@ public final class RemoteClients implements Clients, ClientIssuer {
         .flatMap(ClusterState::cluster)
         .map(cluster -> ClientRules.refusal(cluster, name, key, clock.instant()))
         .orElse(Optional.of(LocalSwarm.IS_WORKER));
+  }
+
+  @Override
+  public Optional<String> stackOf(String name) {
+    return named(name).flatMap(RemoteClient::stack);
+  }
+
+  @Override
+  public Optional<String> expiryWarning(String name) {
+    return named(name).flatMap(client -> ClientRules.expiryWarning(client, clock.instant()));
+  }
+
+  private Optional<RemoteClient> named(String name) {
+    return manager
+        .localState()
+        .flatMap(ClusterState::cluster)
+        .flatMap(cluster -> ClientRules.named(cluster, name));
   }
 
   @Override

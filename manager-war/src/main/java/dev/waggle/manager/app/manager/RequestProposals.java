@@ -1,10 +1,12 @@
 package dev.waggle.manager.app.manager;
 
+import dev.waggle.manager.core.commands.key.KeyRule;
 import dev.waggle.manager.core.commands.session.SessionCommands;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.ForwardedRequest;
 import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.decision.StackKey;
 import dev.waggle.model.id.ConsoleSessionId;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -30,12 +32,14 @@ public final class RequestProposals implements Proposals {
    * @param id the request id set by the forwarding manager
    * @param actor the caller, if known
    * @param session the caller's console session, if any
+   * @param key the caller's key, if it is for one stack
    * @param stale whether to read this manager's local state instead of the leader's
    */
   public record Facts(
       Optional<String> id,
       Optional<String> actor,
       Optional<ConsoleSessionId> session,
+      Optional<StackKey> key,
       boolean stale) {}
 
   private final Manager manager;
@@ -55,7 +59,8 @@ public final class RequestProposals implements Proposals {
   }
 
   @Override
-  public <R> R submit(Command<R> command) {
+  public <R> R submit(Command<R> sent) {
+    Command<R> command = facts.key().map(key -> KeyRule.guard(key, sent)).orElse(sent);
     int number = writes++;
     return manager.submit(
         facts.actor().map(actor -> attributedTo(actor, command)).orElse(command),
@@ -67,6 +72,11 @@ public final class RequestProposals implements Proposals {
         .session()
         .map(session -> SessionCommands.inSession(session, actor, command))
         .orElseGet(() -> command.by(actor));
+  }
+
+  @Override
+  public Optional<StackKey> key() {
+    return facts.key();
   }
 
   @Override

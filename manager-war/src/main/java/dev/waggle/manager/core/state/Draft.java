@@ -155,11 +155,12 @@ public final class Draft {
 
   /** Runs a decision, and attributes its changes to {@code caller}. */
   public <T> T onBehalfOf(String caller, Supplier<T> decision) {
+    Optional<String> outer = actor;
     actor = Optional.of(caller);
     try {
       return decision.get();
     } finally {
-      actor = Optional.empty();
+      actor = outer;
     }
   }
 

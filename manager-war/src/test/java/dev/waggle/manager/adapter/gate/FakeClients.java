@@ -23,6 +23,16 @@ public final class FakeClients implements Clients {
   }
 
   @Override
+  public Optional<String> stackOf(String name) {
+    return Optional.of("shop").filter(any -> name.equals("ci"));
+  }
+
+  @Override
+  public Optional<String> expiryWarning(String name) {
+    return stackOf(name).map(any -> "it expires");
+  }
+
+  @Override
   public boolean isUpToDate() {
     return informed;
   }

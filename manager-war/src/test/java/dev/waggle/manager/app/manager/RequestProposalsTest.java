@@ -53,7 +53,11 @@ class RequestProposalsTest {
         new RequestProposals(
             new Follower(),
             new RequestProposals.Facts(
-                Optional.of("r1 repeated"), Optional.of("uid 0 @ node1"), Optional.empty(), false),
+                Optional.of("r1 repeated"),
+                Optional.of("uid 0 @ node1"),
+                Optional.empty(),
+                Optional.empty(),
+                false),
             shown::add);
 
     for (int write = 0; write < 2; write++) {
@@ -83,7 +87,8 @@ class RequestProposalsTest {
   private RequestProposals request(boolean stale) {
     return new RequestProposals(
         new Follower(),
-        new RequestProposals.Facts(Optional.empty(), Optional.empty(), Optional.empty(), stale),
+        new RequestProposals.Facts(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), stale),
         shown::add);
   }
 

@@ -35,6 +35,13 @@ public record Build(
     }
   }
 
+  /** Whether any path, option or value has this text. */
+  public boolean mentions(String text) {
+    return List.of(context, dockerfile, inline, options, args, secrets, secretFiles, ssh, contexts)
+        .toString()
+        .contains(text);
+  }
+
   @Override
   public String toString() {
     return "Build";

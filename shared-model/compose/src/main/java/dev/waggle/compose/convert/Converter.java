@@ -68,6 +68,14 @@ public final class Converter {
       new Refusals(stack).checkService(entry.getValue(), spec);
       services.add(spec);
       places.put(spec.nameOrEmpty(), entry.getValue().node().note(Note.Level.INFO, ""));
+      entry.getValue().entries().forEach((key, value) -> place(spec.nameOrEmpty(), key, value));
+    }
+    for (String section : List.of("networks", "secrets", "configs")) {
+      stack
+          .root
+          .get(section)
+          .entries()
+          .forEach((key, it) -> place(section, stack.name(key, it), it));
     }
     Stream.of("networks", "volumes", "secrets", "configs")
         .flatMap(section -> stack.root.get(section).entries().values().stream())
@@ -88,6 +96,10 @@ public final class Converter {
         builds.unbuilt(),
         FileNames.of(stack, services),
         builds.keepDigest());
+  }
+
+  private void place(String owner, String key, Value value) {
+    places.put(Note.placeOf(owner, key), value.node().note(Note.Level.INFO, ""));
   }
 
   private Body service(String key, Value service) {

@@ -26,5 +26,10 @@ public interface Inputs {
   /** Reads a bind mount's source file, unless it links out of the project. Reports no error. */
   Optional<Payload> bindSource(Node at, String path, int maxBytes);
 
+  /** Whether a variable without a value or a default is an error, not an empty text. */
+  default boolean needsAllVariables() {
+    return false;
+  }
+
   void missingVariable(Node at, String name, String advice);
 }

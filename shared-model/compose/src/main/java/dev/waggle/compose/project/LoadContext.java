@@ -114,8 +114,10 @@ final class LoadContext {
     }
     template.required.forEach((name, message) -> inputs.missingVariable(at, name, message));
     for (String name : template.unset) {
-      // Warn once per line, because YAML aliases can repeat a line under many keys.
-      if (reported.size() <= Notes.MAX_PER_LEVEL
+      if (inputs.needsAllVariables() && !name.isEmpty()) {
+        inputs.missingVariable(at, name, "");
+        // Warn once per line, because YAML aliases can repeat a line under many keys.
+      } else if (reported.size() <= Notes.MAX_PER_LEVEL
           && reported.add(name + ":" + at.line() + at.file())) {
         notes.warning(
             at,

@@ -58,16 +58,7 @@ public final class ProjectLoader implements Project.Reader {
    * @throws LoadException also from the project's reader
    */
   public Optional<Project> load(Optional<String> givenName) {
-    // Only the request's size limits these values, so charge them to the budget.
-    request.directory().ifPresent(this::normalize);
-    context.budget.spend(NO_POSITION, request.profiles().size(), 0);
-    request.envFiles().forEach(file -> variables.read(NO_POSITION, normalize(file), Need.REQUIRED));
-    readDotEnv(".");
-    files = findFiles().stream().map(this::normalize).toList();
-    String directory = ProjectPaths.parent(files.get(0));
-    if (!directory.equals(".")) {
-      readDotEnv(directory);
-    }
+    String directory = chooseFiles();
     List<Node> documents = new ArrayList<>();
     files.forEach(file -> documents.addAll(context.yaml(NO_POSITION, file)));
     name = givenName.orElseGet(() -> defaultName(documents, directory));
@@ -98,6 +89,27 @@ public final class ProjectLoader implements Project.Reader {
             this,
             inactive,
             leftOut));
+  }
+
+  /** Returns the variables that the project's env files define. */
+  public Map<String, String> fileVariables() {
+    chooseFiles();
+    return variables.ofFiles();
+  }
+
+  /** Reads the env files, which may choose the Compose files. Returns the first one's directory. */
+  private String chooseFiles() {
+    // Only the request's size limits these values, so charge them to the budget.
+    request.directory().ifPresent(this::normalize);
+    context.budget.spend(NO_POSITION, request.profiles().size(), 0);
+    request.envFiles().forEach(file -> variables.read(NO_POSITION, normalize(file), Need.REQUIRED));
+    readDotEnv(".");
+    files = findFiles().stream().map(this::normalize).toList();
+    String directory = ProjectPaths.parent(files.get(0));
+    if (!directory.equals(".")) {
+      readDotEnv(directory);
+    }
+    return directory;
   }
 
   /** The stack's name; empty if the load ended before it was known. */

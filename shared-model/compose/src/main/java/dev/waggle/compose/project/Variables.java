@@ -42,6 +42,10 @@ final class Variables {
         .or(() -> context.isDocker() ? fromDotEnv(name) : Optional.empty());
   }
 
+  Map<String, String> ofFiles() {
+    return Map.copyOf(fileValues);
+  }
+
   void setStackName(String name) {
     stack = Optional.of(name);
   }

@@ -4,10 +4,20 @@ import dev.waggle.model.meta.Copies;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
-/** One entry in the list of API clients that have a certificate. */
+/**
+ * One entry in the list of API clients that have a certificate.
+ *
+ * @param stack the only one that it may change; absent if it is root
+ */
 public record ClientSummary(
-    String name, State state, Instant createdAt, Instant expiresAt, List<String> hosts) {
+    String name,
+    State state,
+    Instant createdAt,
+    Instant expiresAt,
+    List<String> hosts,
+    Optional<String> stack) {
   /** The state of the client's certificate. */
   public enum State {
     VALID,

@@ -1,5 +1,8 @@
 package dev.waggle.model.image;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.model.meta.Sha256;
 import dev.waggle.model.validation.ImageReference;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -37,6 +40,15 @@ public record StoredImageName(String repository, String hash) {
   /** Whether no registry can have the image. The name may still be malformed or unknown. */
   public static boolean isReserved(String image) {
     return image.startsWith(PREFIX);
+  }
+
+  /** Returns the start of the repositories that a stack's key uploads. No build has a slash. */
+  public static String namespace(String stack) {
+    boolean fits = stack.matches("[a-z0-9]+([_-][a-z0-9]+)*") && stack.length() <= HASH_LENGTH;
+    // A stack's name has no dot.
+    return "keys/"
+        + (fits ? stack : "id." + Sha256.hex(stack.getBytes(UTF_8)).substring(0, HASH_LENGTH))
+        + "/";
   }
 
   public static boolean isRepository(String text) {

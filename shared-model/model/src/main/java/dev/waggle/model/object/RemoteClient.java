@@ -3,12 +3,14 @@ package dev.waggle.model.object;
 import dev.waggle.model.meta.Copies;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A person or tool with a client certificate for the API. A certificate is valid only with this
  * record, so a manager refuses clients that it does not know.
  *
- * @param key the {@link #digest} of the client's public key
+ * @param key the digest of the client's public key. For one stack it is followed by a slash and the
+ *     stack's name: so an older manager knows no such key, and cannot drop the stack
  * @param root the {@link #digest} of the root CA that it trusts; empty once that was replaced
  * @param hosts extra names and addresses by which the client reaches managers
  */
@@ -28,6 +30,19 @@ public record RemoteClient(
 
   public RemoteClient {
     hosts = Copies.of(hosts);
+  }
+
+  public static String keyOf(String digest, String stack) {
+    return digest + "/" + stack;
+  }
+
+  /** Returns the only stack that the client may change; empty if it is root. */
+  public Optional<String> stack() {
+    return key.contains("/") ? Optional.of(key.substring(key.indexOf('/') + 1)) : Optional.empty();
+  }
+
+  public RemoteClient until(Instant end) {
+    return new RemoteClient(name, key, root, hosts, createdAt, end, revoked);
   }
 
   public RemoteClient asRevoked() {

@@ -31,6 +31,9 @@ public final class OneOff {
   /** Present if the leader has made the run for a scheduled verification. It has no client. */
   public static final String SCHEDULED = SERVICE + ".scheduled";
 
+  /** Who has made the run, as the history names them. */
+  public static final String BY = SERVICE + ".by";
+
   /** The rows and columns that the terminal has at the start. */
   public static final String SIZE = SERVICE + ".size";
 

@@ -37,6 +37,13 @@ public record Note(
     return new Note(Level.INFO, "", 0, "", text);
   }
 
+  /**
+   * Names the place of a service's key, or of a definition in a section such as {@code secrets}.
+   */
+  public static String placeOf(String owner, String key) {
+    return owner + ":" + key;
+  }
+
   /** Returns a note at the same position, with another level and text. */
   public Note withMessage(Level other, String message) {
     return new Note(other, file, line, key, message);

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.gate.access;
 
+import dev.waggle.manager.core.state.decision.StackKey;
 import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.meta.Sha256;
 import dev.waggle.model.object.ConsoleRole;
@@ -108,12 +109,40 @@ public sealed interface Caller {
     }
   }
 
+  /** A person or a tool on another machine, known by a client's certificate. */
+  sealed interface Remote extends Caller {
+    String name();
+
+    /** The {@link RemoteClient#key} that the swarm must have under that name. */
+    String storedKey();
+  }
+
+  /** A client whose certificate is for one stack. Older versions cannot read its text. */
+  record Key(String name, String key, String stack) implements Remote {
+    private static final Pattern PATTERN =
+        Pattern.compile("key (" + RemoteClient.NAME + ") ([0-9a-f]{64}) ([\\w-]{1,61})");
+
+    @Override
+    public String text() {
+      return "key " + name + " " + key + " " + stack;
+    }
+
+    @Override
+    public String storedKey() {
+      return RemoteClient.keyOf(key, stack);
+    }
+
+    public StackKey scope() {
+      return new StackKey(stack, actor().orElseThrow());
+    }
+  }
+
   /**
-   * A person or a tool on another machine, known by a client's certificate.
+   * A client that may use the whole API.
    *
    * @param key the digest of its key: a name may be given again after it was revoked
    */
-  record Client(String name, String key) implements Caller {
+  record Client(String name, String key) implements Remote {
     private static final Pattern PATTERN =
         Pattern.compile("client (" + RemoteClient.NAME + ") ([0-9a-f]{64})");
     private static final Pattern SUBJECT =
@@ -122,6 +151,11 @@ public sealed interface Caller {
     @Override
     public String text() {
       return "client " + name + " " + key;
+    }
+
+    @Override
+    public String storedKey() {
+      return key;
     }
 
     /** Returns the client that the certificate names; empty if it is no client certificate. */
@@ -213,7 +247,7 @@ public sealed interface Caller {
     if (this instanceof Local local) {
       return Optional.of("uid " + Integer.toUnsignedString(local.uid()));
     }
-    if (this instanceof Client client) {
+    if (this instanceof Remote client) {
       return Optional.of("client " + client.name());
     }
     if (this instanceof ConsoleUser consoleUser) {
@@ -302,6 +336,10 @@ public sealed interface Caller {
     Matcher client = Client.PATTERN.matcher(text);
     if (client.matches()) {
       return Optional.of(new Client(client.group(1), client.group(2)));
+    }
+    Matcher key = Key.PATTERN.matcher(text);
+    if (key.matches()) {
+      return Optional.of(new Key(key.group(1), key.group(2), key.group(3)));
     }
     Matcher consoleUser = ConsoleUser.PATTERN.matcher(text);
     if (consoleUser.matches()) {

@@ -20,17 +20,29 @@ public final class ClientGuard {
 
   private ClientGuard() {}
 
-  /** Returns the caller, or a {@code Denied} one if it is a client that must be refused now. */
-  public static Caller check(Caller caller, Clients clients) {
-    if (caller instanceof Caller.Client && !clients.isUpToDate()) {
+  /**
+   * Returns the caller, or a {@code Denied} one if it is a client that must be refused now. A
+   * client whose certificate is for one stack becomes a {@code Key}.
+   */
+  public static Caller check(Caller presented, Clients clients) {
+    if (presented instanceof Caller.Remote && !clients.isUpToDate()) {
       return NO_LEADER;
     }
+    Caller caller =
+        presented instanceof Caller.Client client
+            ? clients
+                .stackOf(client.name())
+                .<Caller>map(stack -> new Caller.Key(client.name(), client.key(), stack))
+                .orElse(client)
+            : presented;
     return denied(caller, clients).orElse(caller);
   }
 
   static Optional<Caller> denied(Caller caller, Clients clients) {
-    return caller instanceof Caller.Client client
-        ? clients.refusal(client.name(), client.key()).map(reason -> new Caller.Denied(403, reason))
+    return caller instanceof Caller.Remote client
+        ? clients
+            .refusal(client.name(), client.storedKey())
+            .map(reason -> new Caller.Denied(403, reason))
         : Optional.empty();
   }
 
@@ -38,7 +50,7 @@ public final class ClientGuard {
    * Resets the connection, even in mid-stream, once the client must be refused. This polls, because
    * no event signals an expired certificate or a lost leader.
    */
-  public static void watch(Channel channel, Caller.Client client, Clients clients) {
+  public static void watch(Channel channel, Caller.Remote client, Clients clients) {
     Runnable poll =
         () -> {
           if (channel.isOpen() && check(client, clients) instanceof Caller.Denied) {

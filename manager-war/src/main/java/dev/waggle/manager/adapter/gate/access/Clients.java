@@ -35,6 +35,16 @@ public interface Clients {
   /** Returns why the client with this key digest is refused; empty if it is accepted. */
   Optional<String> refusal(String name, String key);
 
+  /** Returns the stack of the client with this name, if its certificate is for one. */
+  default Optional<String> stackOf(String name) {
+    return Optional.empty();
+  }
+
+  /** Returns a line if the client's certificate expires soon. */
+  default Optional<String> expiryWarning(String name) {
+    return Optional.empty();
+  }
+
   /** Whether this manager's state is recent enough to know of revoked certificates. */
   boolean isUpToDate();
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * The route table: who may send a request, and where it is served. The first row that matches path
  * and method decides. All other paths go to the engine, which is root on the host, so only
  * operators (the local socket and remote clients) may use them. Console users need the role in the
- * last column.
+ * last column. A stack's key gets only the {@link KeyRoutes}.
  */
 public final class Routes {
   private enum Allow {
@@ -37,7 +37,7 @@ public final class Routes {
       if (caller instanceof Caller.Local) {
         return true;
       }
-      if (caller instanceof Caller.Client) {
+      if (caller instanceof Caller.Remote) {
         return this == OPERATORS || this == MANAGERS || this == ANYONE;
       }
       if (caller instanceof Caller.Unlisted unlisted && !unlisted.absent()) {
@@ -300,6 +300,9 @@ public final class Routes {
     // Handlers join the decoded segments, and would see another path than this table.
     if (caller.isAtConsole() && path.segments().stream().anyMatch(part -> part.contains("/"))) {
       return new Route.Refused(400, "the path must not contain an encoded /");
+    }
+    if (caller instanceof Caller.Key key && !KeyRoutes.isOpen(key, method, path.segments())) {
+      return KeyRoutes.refusal(key);
     }
     for (Row row : TABLE) {
       if (row.matches(method, path.segments())) {

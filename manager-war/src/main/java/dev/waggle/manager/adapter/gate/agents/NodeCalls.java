@@ -75,7 +75,7 @@ public final class NodeCalls {
   }
 
   /** Returns the cluster state; empty while this node is not a manager. */
-  Optional<ClusterState> state() {
+  public Optional<ClusterState> state() {
     return state.get();
   }
 

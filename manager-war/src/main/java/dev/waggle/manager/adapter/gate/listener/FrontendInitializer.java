@@ -115,7 +115,7 @@ final class FrontendInitializer {
       FrontendHandler.install(channel, context, caller, peer);
       return;
     }
-    if (caller instanceof Caller.Client client) {
+    if (caller instanceof Caller.Remote client) {
       ClientGuard.watch(channel, client, context.trust().clients());
       admitLimited(channel, caller, peer, clients, client.name());
     } else {

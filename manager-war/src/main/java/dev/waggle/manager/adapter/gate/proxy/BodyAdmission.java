@@ -51,6 +51,9 @@ final class BodyAdmission {
           ? new Quota(budgets.administrators(), consoleUser.session().value(), Long.MAX_VALUE)
           : new Quota(budgets.viewers(), consoleUser.session().value(), GateLimits.VIEWERS_BODY);
     }
+    if (origin instanceof Caller.Key key) {
+      return new Quota(budgets.administrators(), key.text(), Long.MAX_VALUE);
+    }
     return origin.nodeId().isEmpty() || origin.isManager()
         ? new Quota(budgets.trusted(), "", Long.MAX_VALUE)
         : new Quota(budgets.workers(), origin.nodeId(), Long.MAX_VALUE);

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate.proxy;
 
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.ClientGuard;
+import dev.waggle.manager.adapter.gate.access.ExpiryNotice;
 import dev.waggle.manager.adapter.gate.access.KeyGuard;
 import dev.waggle.manager.adapter.gate.access.OriginGuard;
 import dev.waggle.manager.adapter.gate.access.RootGuard;
@@ -73,7 +74,11 @@ public final class FrontendHandler extends ChannelInboundHandlerAdapter {
    */
   public static void install(Channel channel, GateContext gate, Caller caller, String peer) {
     FrontendHandler front = new FrontendHandler(gate, caller, peer, request -> caller);
-    channel.pipeline().addLast(front.headTimeout, front.decoder, front.encoder, front);
+    channel.pipeline().addLast(front.headTimeout, front.decoder, front.encoder);
+    if (caller instanceof Caller.Remote client) {
+      channel.pipeline().addLast(new ExpiryNotice(client.name(), gate.trust().clients()));
+    }
+    channel.pipeline().addLast(front);
     if (caller.isManager()) {
       Future<?> polls =
           channel

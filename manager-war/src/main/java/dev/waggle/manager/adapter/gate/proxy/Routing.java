@@ -122,7 +122,8 @@ final class Routing implements HandlerChain.Client {
   }
 
   RequestCounts.Api api() {
-    if (!scope.caller().isOperator() && !scope.caller().isAtConsole()) {
+    Caller caller = scope.caller();
+    if (!caller.isOperator() && !caller.isAtConsole() && !(caller instanceof Caller.Key)) {
       return RequestCounts.Api.CLUSTER;
     }
     return forEngine ? RequestCounts.Api.ENGINE : RequestCounts.Api.SWARM;

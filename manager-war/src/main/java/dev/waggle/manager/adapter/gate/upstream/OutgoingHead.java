@@ -46,7 +46,7 @@ public record OutgoingHead(HttpRequest request, Caller caller) {
         .set(HttpHeaderNames.HOST, HOST)
         .set(Headers.GATE, secret.headerValue())
         .set(Headers.CALLER, caller.text());
-    if (caller.isOperator()) {
+    if (caller.isOperator() || caller instanceof Caller.Key) {
       headers.set(Headers.API_VERSION, ApiVersion.HIGHEST.text());
     }
     forwarded.ifPresent(id -> headers.set(Headers.REQUEST, id.text()));

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest.console;
 
+import dev.waggle.manager.adapter.rest.KeyScope;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.reading.console.ServiceReport;
 import dev.waggle.manager.core.reading.console.ViewSource;
@@ -28,6 +29,8 @@ public class ServiceExplainResource {
   public ServiceReport explain(@PathParam("id") String id) {
     // After this read, this manager's state has every write that was acknowledged.
     ClusterState state = proposals.read();
-    return views.now().explain(id).withUsage(state, views.usage());
+    KeyScope scope = KeyScope.of(proposals);
+    String service = scope.key().isEmpty() ? id : scope.service(state, id).key();
+    return views.now().explain(service).withUsage(state, views.usage());
   }
 }

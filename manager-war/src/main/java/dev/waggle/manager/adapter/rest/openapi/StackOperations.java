@@ -7,6 +7,7 @@ import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.site.SiteStatus;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.FileRunRequest;
+import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.RevisionChanges;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RevisionText;
@@ -83,6 +84,11 @@ final class StackOperations {
             "stackDefaults",
             "Says which dialect and rules a deploy takes, also for a new or removed stack.")
         .answers(StackDefaults.class);
+    api.get(
+            STACK + "kept",
+            "keptStackInputs",
+            "Names the files and variables that a deploy can keep, and the choice of files and profiles. It has no values.")
+        .answers(KeptNames.class);
     api.get(STACK + "revisions", "listStackRevisions", "Lists the revisions, newest first.")
         .lists(RevisionSummary.class);
     api.get(

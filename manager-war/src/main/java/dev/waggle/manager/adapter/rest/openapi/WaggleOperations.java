@@ -17,8 +17,11 @@ import dev.waggle.manager.core.reading.history.timeline.Story;
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.api.BackupRequest;
 import dev.waggle.model.api.ClientGrant;
+import dev.waggle.model.api.ClientRenewal;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.api.ClientSummary;
+import dev.waggle.model.api.KeyGrant;
+import dev.waggle.model.api.KeyRequest;
 import dev.waggle.model.api.NodeReset;
 import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.api.RestoreReport;
@@ -142,6 +145,18 @@ final class WaggleOperations {
             "Issues a client certificate. PublicKey is an ECDSA P-256 key in X.509 format, as base64. Hosts are additional names of the managers. A client certificate does not permit this request.")
         .takes(ClientRequest.class)
         .answers(ClientGrant.class);
+    api.post(
+            Paths.CLIENTS + "/key",
+            "addStackKey",
+            "Issues a client certificate that may change what one stack runs, never what it reaches. A client certificate does not permit this request.")
+        .takes(KeyRequest.class)
+        .answers(KeyGrant.class);
+    api.post(
+            Paths.CLIENTS + "/{name}/renew",
+            "renewClient",
+            "Accepts a client certificate for longer. A client certificate does not permit this request.")
+        .takes(ClientRenewal.class)
+        .answers(ClientSummary.class);
     api.delete(
             Paths.CLIENTS + "/{name}",
             "revokeClient",

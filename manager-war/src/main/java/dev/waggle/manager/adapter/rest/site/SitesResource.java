@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest.site;
 
+import dev.waggle.manager.adapter.rest.KeyScope;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Fields;
 import dev.waggle.manager.core.commands.stack.SiteVerdict;
@@ -18,6 +19,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import java.util.List;
+import java.util.Optional;
 
 /** What the sites answer. */
 @RestResource
@@ -35,7 +37,10 @@ public class SitesResource {
   @GET
   public List<SiteStatus> list() {
     proposals.stale(); // a worker has no sites: it refuses
-    return sites.statuses();
+    Optional<String> own = KeyScope.of(proposals).stack();
+    return sites.statuses().stream()
+        .filter(site -> own.isEmpty() || site.stack().equals(own))
+        .toList();
   }
 
   @POST

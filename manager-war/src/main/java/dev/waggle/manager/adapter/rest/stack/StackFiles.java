@@ -11,6 +11,9 @@ import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
 import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.commands.data.deploy.HidingVolumes;
 import dev.waggle.manager.core.commands.data.deploy.StackData;
+import dev.waggle.manager.core.commands.key.Evidence;
+import dev.waggle.manager.core.commands.key.KeyFiles;
+import dev.waggle.manager.core.commands.key.OwnImages;
 import dev.waggle.manager.core.commands.stack.FailedLookups;
 import dev.waggle.manager.core.commands.stack.FileRun;
 import dev.waggle.manager.core.commands.stack.ImagePins;
@@ -44,10 +47,12 @@ import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.stack.WrittenBind;
+import dev.waggle.model.validation.ImageReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -60,7 +65,7 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
 
   /** Loads the files from the request and the newest revision. Reads nothing from disk. */
   public static StackFiles load(Stack stack, DeployRequest request) {
-    KeptInputs.Completed inputs = KeptInputs.complete(stack, request);
+    KeptInputs.Completed inputs = KeptInputs.complete(stack, request, ComposeLoader::fileVariables);
     Dialect dialect = request.dialect().orElseGet(stack::dialect);
     int rules = request.rules().orElseGet(() -> stack.rules(dialect));
     return new StackFiles(
@@ -73,6 +78,42 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
             Sources.of(inputs.source(), inputs.secrets(), builtImages(stack, request)),
             stack.dialect() == Dialect.COMPOSE ? stack.memory().directories().keySet() : Set.of(),
             rules));
+  }
+
+  /** A key chooses neither where relative paths lead on the nodes, nor whether data is kept. */
+  public static StackFiles loadForKey(Stack stack, DeployRequest request) {
+    Dialect dialect = stack.dialect();
+    int rules = stack.rules(dialect);
+    if (request.dialect().orElse(dialect) != dialect || request.rules().orElse(rules) != rules) {
+      throw new RejectedException(
+          Rejection.forbidden(
+              "a key cannot change --dialect or --rules. An administrator must deploy it once"));
+    }
+    return load(stack, request.withDirectory(stack.directory()));
+  }
+
+  public void checkForKey() {
+    KeyFiles.check(stack, loaded.specs(), loaded.binds(), loaded.places());
+  }
+
+  /** Asks the registries for new images with only the request's logins, not the swarm's. */
+  public Evidence evidence(DesiredStack wanted, HostEngine engine) {
+    SentLogins logins = SentLogins.of(request.registryAuth());
+    Map<String, ImagePins.Lookup> lookups = new TreeMap<>();
+    for (ServiceSpec spec : wanted.services()) {
+      String image = spec.imageOrEmpty();
+      if (ImageReference.repository(image).isPresent()
+          && !StoredImageName.isReserved(image)
+          && !OwnImages.has(stack.state(), stack.name(), image)) {
+        lookups.put(
+            spec.nameOrEmpty(),
+            new ImagePins.Lookup(image, logins.forImageOf(spec).stream().toList()));
+      }
+    }
+    Map<ImagePins.Lookup, HostEngine.Answer> found =
+        new Registries(engine, REGISTRY_TIMEOUT).fetch(List.copyOf(lookups.values()));
+    lookups.values().removeIf(one -> Objects.requireNonNull(found.get(one)).found().isEmpty());
+    return new Evidence(wanted.dataScan(), lookups.keySet(), loaded.places());
   }
 
   private static BuiltImages builtImages(Stack stack, DeployRequest request) {
@@ -111,11 +152,15 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
                         "message", first.format(), "Notes", notes, "Missing", loaded.missing())));
   }
 
-  /** Builds the deploy command. Queries the registries and nodes, which may take seconds. */
-  public StackCommand command(HostEngine engine, NodeDisks disks, ImageFiles images) {
+  /** Queries the registries and nodes, which may take seconds. */
+  public DesiredStack desired(HostEngine engine, NodeDisks disks, ImageFiles images) {
+    return new HidingVolumes(stack, images, disks).applyTo(wanted(engine, disks, any -> true));
+  }
+
+  public StackCommand command(DesiredStack wanted) {
     return StackCommand.deploy(
         stack.name(),
-        new HidingVolumes(stack, images, disks).applyTo(wanted(engine, disks, any -> true)),
+        wanted,
         new StackCommand.Options(
             request.check(),
             request.message(),
@@ -211,7 +256,7 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
   /** What the client has found. The console and older clients only send the files themselves. */
   private Map<String, ClientDirectory> bindSources() {
     Map<String, ClientDirectory> found = new TreeMap<>(request.directories().orElse(Map.of()));
-    KeptInputs.complete(stack, request)
+    KeptInputs.complete(stack, request, ComposeLoader::fileVariables)
         .source()
         .files()
         .forEach((path, bytes) -> found.putIfAbsent(path, ClientDirectory.ofFile(bytes.size())));

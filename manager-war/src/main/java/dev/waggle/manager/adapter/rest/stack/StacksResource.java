@@ -1,5 +1,8 @@
 package dev.waggle.manager.adapter.rest.stack;
 
+import dev.waggle.compose.ComposeLoader;
+import dev.waggle.model.stack.KeptNames;
+import dev.waggle.manager.core.commands.key.Evidence;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Fields;
 import dev.waggle.manager.core.commands.stack.FileRun;
@@ -64,10 +67,8 @@ public class StacksResource {
   private static final Duration ROLLBACK_LOOKUP_TIMEOUT = Duration.ofSeconds(2);
 
   private final Proposals proposals;
-  private final Forecaster forecaster;
+  private final StackWrites writes;
   private final HostEngine engine;
-  private final NodeDisks disks;
-  private final ImageFiles images;
   private final SiteSource sites;
 
   /** One load at a time, because the largest Compose file takes tens of megabytes to load. */
@@ -85,10 +86,8 @@ public class StacksResource {
       ImageFiles images,
       SiteSource sites) {
     this.proposals = proposals;
-    this.forecaster = forecaster;
+    this.writes = new StackWrites(proposals, forecaster, engine, disks, images, sites);
     this.engine = engine;
-    this.disks = disks;
-    this.images = images;
     this.sites = sites;
   }
 
@@ -98,7 +97,7 @@ public class StacksResource {
     return withFiles(
         name,
         Fields.strict(body, DeployRequest.class).withCheck(Optional.empty()),
-        files -> dryRun(files.command(engine, disks, images)));
+        writes::plan);
   }
 
   @POST
@@ -107,7 +106,7 @@ public class StacksResource {
     return withFiles(
         name,
         Fields.strict(body, DeployRequest.class),
-        files -> submit(name, files.command(engine, disks, images)));
+        writes::deploy);
   }
 
   @POST
@@ -117,10 +116,7 @@ public class StacksResource {
     return withFiles(
         name,
         request.project(),
-        files -> {
-          FileRun run = files.run(request, engine, disks);
-          return new CreatedRun(proposals.submit(run.command()), run.warnings());
-        });
+        files -> writes.run(files, request));
   }
 
   @POST
@@ -128,7 +124,7 @@ public class StacksResource {
   public PlannedStack planRollback(@PathParam("stack") String name, byte[] body) {
     RollbackRequest request = Fields.strict(body, RollbackRequest.class);
     PlannedStack planned =
-        dryRun(StackCommand.rollback(name, request.withCheck(Optional.empty()), new LogCodec()));
+        writes.dryRun(StackCommand.rollback(name, request.withCheck(Optional.empty()), new LogCodec()), Evidence.NONE);
     RestoredImages images =
         new RestoredImages(existing(name), planned.stack(), SentLogins.of(request.registryAuth()));
     Registries registries = new Registries(engine, ROLLBACK_LOOKUP_TIMEOUT);
@@ -139,14 +135,8 @@ public class StacksResource {
   @POST
   @Path("rollback")
   public StackDeployed rollback(@PathParam("stack") String name, byte[] body) {
-    return submit(
-        name,
-        StackCommand.rollback(name, Fields.strict(body, RollbackRequest.class), new LogCodec()));
-  }
-
-  private StackDeployed submit(String name, StackCommand command) {
-    sites.askBefore(name, false);
-    return proposals.submit(command).answer();
+    RollbackRequest request = Fields.strict(body, RollbackRequest.class);
+    return writes.submit(name, StackCommand.rollback(name, request, new LogCodec()), Evidence.NONE);
   }
 
   @POST
@@ -194,6 +184,12 @@ public class StacksResource {
   }
 
   @GET
+  @Path("kept")
+  public KeptNames kept(@PathParam("stack") String name) {
+    return KeptInputs.names(existing(name), ComposeLoader::fileVariables);
+  }
+
+  @GET
   @Path("revisions")
   public List<RevisionSummary> revisions(@PathParam("stack") String name) {
     return StackReport.history(existing(name));
@@ -238,7 +234,7 @@ public class StacksResource {
     return deploys.run(
         () -> {
           Stack stack = Stack.named(proposals.read(), name).orThrow();
-          StackFiles files = loads.run(() -> StackFiles.load(stack, request), StacksResource::busy);
+          StackFiles files = loads.run(() -> writes.load(stack, request), StacksResource::busy);
           try {
             return files
                 .refusal()
@@ -252,14 +248,6 @@ public class StacksResource {
           }
         },
         StacksResource::busy);
-  }
-
-  private PlannedStack dryRun(StackCommand command) {
-    List<StackPlan> plans = new ArrayList<>();
-    Command<Boolean> recording =
-        (draft, context) -> Verdict.accepted(plans.add(command.plan(draft, context)));
-    Plan forecast = forecaster.plan(recording);
-    return new PlannedStack(plans.get(0), forecast);
   }
 
   static <T> T busy() {

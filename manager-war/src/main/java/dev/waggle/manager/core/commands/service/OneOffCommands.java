@@ -20,10 +20,14 @@ import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.OneOff;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.data.DataQuery;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The commands of {@code waggle stack run}. Each is safe to repeat. */
 public final class OneOffCommands {
@@ -93,10 +97,16 @@ public final class OneOffCommands {
             node ->
                 ServiceCommands.create(
                     Cause.CREATE,
-                    SpecCheck.validate(job.named(name, node), false),
+                    SpecCheck.validate(madeBy(draft, job.named(name, node)), false),
                     service.bookkeeping().registryAuth(),
                     draft,
                     context));
+  }
+
+  private static ServiceSpec madeBy(Draft draft, ServiceSpec job) {
+    Map<String, String> labels = new TreeMap<>(job.labelsOrEmpty());
+    draft.actor().ifPresent(actor -> labels.put(OneOff.BY, actor));
+    return job.withLabels(labels);
   }
 
   /** Tells {@code OneOffReaper} that the client is still there. It changes no object. */

@@ -2,27 +2,35 @@ package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Input;
+import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.RevisionText;
 import dev.waggle.model.stack.StackSource;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Gives an editor the Compose files of a revision. Its other inputs never leave the swarm, and are
- * filled in again when the edited files are deployed.
+ * filled in again when the edited files, or those of a checkout that lacks them, are deployed.
  */
 public final class KeptInputs {
   private KeptInputs() {}
@@ -37,17 +45,6 @@ public final class KeptInputs {
     StackSource source = kept.source();
     Map<String, Payload> files = new TreeMap<>(source.files());
     files.keySet().retainAll(kept.composeFiles());
-    List<Input> hidden =
-        Stream.of(
-                source.files().keySet().stream()
-                    .filter(path -> !files.containsKey(path))
-                    .map(path -> new Input(Input.Kind.FILE, path)),
-                source.variables().keySet().stream()
-                    .map(name -> new Input(Input.Kind.VARIABLE, name)),
-                kept.supplies().stream().map(PayloadOrigin::input))
-            .flatMap(inputs -> inputs)
-            .distinct()
-            .toList();
     return new RevisionText(
         revision.number(),
         revision.summary().dialect(),
@@ -56,12 +53,87 @@ public final class KeptInputs {
         source.profiles(),
         source.directory(),
         files,
-        hidden);
+        hidden(kept));
+  }
+
+  private static List<Input> hidden(KeptSource kept) {
+    return Stream.of(
+            kept.source().files().keySet().stream()
+                .filter(path -> !kept.composeFiles().contains(path))
+                .map(path -> new Input(Input.Kind.FILE, path)),
+            kept.source().variables().keySet().stream()
+                .map(name -> new Input(Input.Kind.VARIABLE, name)),
+            kept.supplies().stream().map(PayloadOrigin::input))
+        .flatMap(inputs -> inputs)
+        .distinct()
+        .toList();
+  }
+
+  /** Evaluates a source's files of variables, such as {@code .env}. */
+  public interface EnvFiles extends BiFunction<Dialect, StackSource, Map<String, String>> {}
+
+  /** Says what {@link #complete} can add. */
+  public static KeptNames names(Stack stack, EnvFiles envFiles) {
+    KeptSource kept = kept(stack, envFiles);
+    StackSource source = kept.source();
+    if (source.compose().isEmpty()) {
+      throw new RejectedException(
+          Rejection.badParameter(
+              "stack %s has no revision with files, so there is nothing to keep: deploy it once without --keep"
+                  .formatted(stack.name())));
+    }
+    String chosen = source.variables().getOrDefault("COMPOSE_PROFILES", "");
+    return new KeptNames(
+        stack.newestNumber(),
+        source.compose().stream().filter(file -> !file.equals(StackSource.ONLY_FILE)).toList(),
+        source.envFiles(),
+        source.profiles().isEmpty()
+            ? Stream.of(chosen.split(",")).map(String::strip).filter(it -> !it.isEmpty()).toList()
+            : source.profiles(),
+        source.directory(),
+        hidden(kept));
+  }
+
+  /**
+   * Returns the newest source, with all its variables evaluated. A deploy with {@code --only}
+   * stores nothing of the other services, so their inputs come from the revisions before it.
+   */
+  private static KeptSource kept(Stack stack, EnvFiles envFiles) {
+    Optional<KeptSource> newest = Optional.empty();
+    Map<String, Payload> files = new TreeMap<>();
+    Map<String, String> variables = new TreeMap<>();
+    Map<Input, List<PayloadOrigin>> supplies = new LinkedHashMap<>();
+    Set<String> composeFiles = new LinkedHashSet<>();
+    for (StackRevision revision : stack.revisions()) {
+      KeptSource kept = revision.source().orElse(null);
+      if (kept == null) {
+        continue;
+      }
+      newest = newest.or(revision::source);
+      Map<String, String> values =
+          new HashMap<>(envFiles.apply(revision.summary().dialect(), kept.source()));
+      values.putAll(kept.source().variables());
+      values.keySet().removeIf(name -> supplies.containsKey(new Input(Input.Kind.VARIABLE, name)));
+      values.forEach(variables::putIfAbsent);
+      kept.source().files().forEach(files::putIfAbsent);
+      composeFiles.addAll(kept.composeFiles());
+      kept.supplies().stream()
+          .collect(Collectors.groupingBy(PayloadOrigin::input))
+          .forEach(supplies::putIfAbsent);
+      if (!kept.source().compose().contains(StackSource.ONLY_FILE)) {
+        break;
+      }
+    }
+    return new KeptSource(
+        newest.orElse(KeptSource.NONE).source().withFiles(files).withVariables(variables),
+        List.copyOf(composeFiles),
+        supplies.values().stream().flatMap(List::stream).toList(),
+        Optional.empty());
   }
 
   /** Adds the stored inputs that the request keeps. The loader reports any that are gone. */
-  public static Completed complete(Stack stack, DeployRequest request) {
-    KeptSource kept = stack.newest().flatMap(StackRevision::source).orElse(KeptSource.NONE);
+  public static Completed complete(Stack stack, DeployRequest request, EnvFiles envFiles) {
+    KeptSource kept = request.keep().isEmpty() ? KeptSource.NONE : kept(stack, envFiles);
     Map<String, Payload> files = new TreeMap<>(kept.source().files());
     Map<String, String> variables = new TreeMap<>(kept.source().variables());
     Map<Input, Payload> secrets = new HashMap<>();

@@ -65,7 +65,7 @@ public final class StackFields {
   private StackFields() {}
 
   /** Compares without naming entries, because viewers must not see the names of variables. */
-  static List<Field> coarse(ServiceSpec before, ServiceSpec after) {
+  public static List<Field> coarse(ServiceSpec before, ServiceSpec after) {
     return differing(normalize(before), normalize(after));
   }
 

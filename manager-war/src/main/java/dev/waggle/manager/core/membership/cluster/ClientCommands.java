@@ -22,9 +22,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The commands that add and revoke remote clients. An expired or revoked client is kept until its
- * name is reused or the list is full, so that it can be told why it is refused. Both commands
- * return the client's name.
+ * The commands that add, renew and revoke remote clients. An expired or revoked client is kept
+ * until its name is reused or the list is full, so that it can be told why it is refused. All
+ * commands return the client's name.
  */
 public final class ClientCommands {
   static final int MAX_CLIENTS = 200;
@@ -43,7 +43,7 @@ public final class ClientCommands {
   /**
    * Lets the owner of a key use the API.
    *
-   * @param key the digest of the request's key
+   * @param key as {@link RemoteClient#key}
    */
   public static Command<String> add(ClientRequest request, String key) {
     return Command.of(
@@ -70,6 +70,56 @@ public final class ClientCommands {
                           new RemoteClient(request.name(), key, root, hosts, now, end, false))
                       .then(all -> put(draft, cluster, all, now, request.name()));
                 }));
+  }
+
+  /**
+   * Accepts the client's certificate for longer. Managers go by the stored date, not by that in the
+   * certificate, so the client needs no new file. Without a lifetime it never shortens.
+   */
+  public static Command<String> renew(String name, Optional<Duration> lifetime) {
+    return Command.of(
+        same -> same,
+        (draft, context) ->
+            ClusterCommands.withCluster(
+                draft,
+                cluster -> {
+                  Instant now = context.wallClock();
+                  RemoteClient old = ClientRules.named(cluster, name).orElse(null);
+                  if (old == null) {
+                    return Verdict.refused(Rejection.notFound("client", name));
+                  }
+                  Optional<String> fault =
+                      lifetimeFault(lifetime).or(() -> whyNotRenewable(cluster, old));
+                  if (fault.isPresent()) {
+                    return Verdict.refused(Rejection.badParameter(fault.get()));
+                  }
+                  Instant end =
+                      now.plus(lifetime.orElse(DEFAULT_LIFETIME)).truncatedTo(ChronoUnit.SECONDS);
+                  RemoteClient renewed =
+                      lifetime.isEmpty() && end.isBefore(old.expiresAt()) ? old : old.until(end);
+                  List<RemoteClient> all = new ArrayList<>(cluster.bookkeeping().clients());
+                  all.set(all.indexOf(old), renewed);
+                  return put(draft, cluster, all, now, name);
+                }));
+  }
+
+  private static Optional<String> whyNotRenewable(Cluster cluster, RemoteClient client) {
+    Optional<ClientRules.Root> root = ClientRules.rootOf(cluster, client);
+    if (client.revoked() || root.isEmpty()) {
+      return Optional.of(
+          "client %s was revoked, or the CA was rotated: add it again".formatted(client.name()));
+    }
+    return root.get().key().isEmpty()
+        ? Optional.of("the external CA has set the end: revoke the client, and add it again")
+        : Optional.empty();
+  }
+
+  private static Optional<String> lifetimeFault(Optional<Duration> wanted) {
+    Duration lifetime = wanted.orElse(DEFAULT_LIFETIME);
+    return lifetime.toSeconds() < 1 || lifetime.compareTo(MAX_LIFETIME) > 0
+        ? Optional.of(
+            "invalid Lifetime: must be between 1 second and " + MAX_LIFETIME.toDays() + " days")
+        : Optional.empty();
   }
 
   /** Revokes a client's certificate. Idempotent. */
@@ -109,10 +159,8 @@ public final class ClientCommands {
       return Optional.of(
           "invalid Name: up to 63 letters, digits and _.-, beginning with a letter or a digit");
     }
-    Duration lifetime = request.lifetime().orElse(DEFAULT_LIFETIME);
-    if (lifetime.toSeconds() < 1 || lifetime.compareTo(MAX_LIFETIME) > 0) {
-      return Optional.of(
-          "invalid Lifetime: must be between 1 second and " + MAX_LIFETIME.toDays() + " days");
+    if (lifetimeFault(request.lifetime()).isPresent()) {
+      return lifetimeFault(request.lifetime());
     }
     return request.hosts().stream()
         .filter(WORKER_NAMES.asMatchPredicate())

@@ -7,13 +7,17 @@ import dev.waggle.model.api.ClientSummary.State;
 import dev.waggle.model.meta.Sha256;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.RemoteClient;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The rules for whether a client's certificate is valid, by the swarm's state and the date. */
 public final class ClientRules {
+  private static final Duration NOTICE = Duration.ofDays(30);
+
   private ClientRules() {}
 
   public static Optional<RemoteClient> named(Cluster cluster, String name) {
@@ -28,7 +32,12 @@ public final class ClientRules {
         .map(
             c ->
                 new ClientSummary(
-                    c.name(), state(cluster, c, now), c.createdAt(), c.expiresAt(), c.hosts()))
+                    c.name(),
+                    state(cluster, c, now),
+                    c.createdAt(),
+                    c.expiresAt(),
+                    c.hosts(),
+                    c.stack()))
         .sorted(Comparator.comparing(ClientSummary::name))
         .toList();
   }
@@ -36,20 +45,39 @@ public final class ClientRules {
   /** Returns why the client with this name and key is refused; empty if it is accepted. */
   public static Optional<String> refusal(Cluster cluster, String name, String key, Instant now) {
     Optional<RemoteClient> stored = named(cluster, name).filter(client -> client.key().equals(key));
+    String add = "create a new one on a manager with \"waggle client add\"";
     Optional<String> why =
         stored.isEmpty()
-            ? Optional.of("is not known to the swarm")
+            ? Optional.of("is not known to the swarm: " + add)
             : switch (state(cluster, stored.get(), now)) {
               case VALID -> Optional.empty();
-              case EXPIRED -> Optional.of("expired at " + stored.get().expiresAt());
-              case REVOKED -> Optional.of("was revoked");
-              case SUPERSEDED -> Optional.of("was invalidated by the rotation of the swarm's CA");
+              case EXPIRED ->
+                  Optional.of(
+                      "expired at %s: %s, or %s"
+                          .formatted(stored.get().expiresAt(), add, renew(name)));
+              case REVOKED -> Optional.of("was revoked: " + add);
+              case SUPERSEDED ->
+                  Optional.of("was invalidated by the rotation of the swarm's CA: " + add);
             };
-    return why.map(
-        reason ->
-            ("the certificate of client %s %s: create a new one on a manager with \"waggle"
-                    + " client add\"")
-                .formatted(name, reason));
+    return why.map(reason -> "the certificate of client " + name + " " + reason);
+  }
+
+  public static Stream<RemoteClient> valid(Cluster cluster, Instant now) {
+    return cluster.bookkeeping().clients().stream()
+        .filter(client -> state(cluster, client, now) == State.VALID);
+  }
+
+  /** Returns a line if the valid client expires within 30 days. */
+  public static Optional<String> expiryWarning(RemoteClient client, Instant now) {
+    return now.plus(NOTICE).isAfter(client.expiresAt())
+        ? Optional.of(
+            "the certificate of client %s expires at %s: %s on a manager"
+                .formatted(client.name(), client.expiresAt(), renew(client.name())))
+        : Optional.empty();
+  }
+
+  private static String renew(String name) {
+    return "run \"waggle client renew " + name + "\"";
   }
 
   static State state(Cluster cluster, RemoteClient client, Instant now) {

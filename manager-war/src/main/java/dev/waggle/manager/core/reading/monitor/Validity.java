@@ -9,7 +9,7 @@ import java.util.function.ToDoubleFunction;
 /**
  * The dates of a certificate.
  *
- * @param certificate which one: {@code node} or {@code ca}
+ * @param certificate which one: {@code node}, {@code ca} or {@code client NAME}
  */
 public record Validity(String certificate, Instant from, Instant until) {
   private static final double DAY_SECONDS = 86_400;

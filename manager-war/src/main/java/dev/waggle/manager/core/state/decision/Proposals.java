@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.state.decision;
 
 import dev.waggle.manager.core.state.ClusterState;
+import java.util.Optional;
 
 /** Reads and changes the cluster state for API requests. Calls may block the request thread. */
 public interface Proposals {
@@ -22,4 +23,9 @@ public interface Proposals {
 
   /** The newest state applied here, which may be behind. */
   ClusterState stale();
+
+  /** Returns the caller's key, if it is for one stack. Its commands then run under its rule. */
+  default Optional<StackKey> key() {
+    return Optional.empty();
+  }
 }

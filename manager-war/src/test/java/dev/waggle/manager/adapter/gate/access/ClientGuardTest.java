@@ -75,6 +75,21 @@ class ClientGuardTest {
   }
 
   @Test
+  void a_stack_s_key_stays_one_at_the_leader_and_gets_no_container() throws IOException {
+    try (TestNode leader = new TestNode("two", TestNode.LONG_TIMEOUTS);
+        Wire wire = Wire.tls(clusterPort, ca.context("O=cluster1,OU=swarm-client,CN=ci"))) {
+      leader.tls = Optional.of(ca.manager("node2"));
+      node.leaders.other(new LeaderView.Leader(leader.openCluster(), "node2"));
+
+      assertThat(wire.get("/services").text())
+          .containsPattern("(?i)X-Waggle-Forwarded-For: key ci [0-9a-f]{64} shop");
+      assertThat(wire.get("/containers/c/json").status()).isEqualTo(404);
+      assertThat(wire.get("/containers/json").status()).isEqualTo(403);
+      assertThat(wire.get("/_ping").toString()).contains("it expires");
+    }
+  }
+
+  @Test
   void only_clients_may_speak_the_older_tls() throws IOException {
     try (Wire wire = Wire.tls(clusterPort, anna, "TLSv1.2")) {
       assertThat(wire.get("/_ping").status()).isEqualTo(200);

@@ -69,7 +69,7 @@ class ResourceRoutesTest {
   }
 
   /** Returns the requests that the resource serves, such as {@code GET /nodes/x}. */
-  private static Stream<String> requests(Class<?> resource) {
+  static Stream<String> requests(Class<?> resource) {
     return Arrays.stream(resource.getMethods())
         .flatMap(
             method ->

@@ -44,11 +44,11 @@ import java.util.TreeMap;
  * A project in {@code /srv/shop} of a client, and a swarm with the manager n1 and two workers. It
  * sends what the command line would, and describes the outcome in lines.
  */
-final class Checkout {
+public final class Checkout {
   static final Path RELEASED =
       Path.of("src/test/resources/dev/waggle/manager/core/commands/stack/released");
 
-  final Shop shop = new Shop();
+  public final Shop shop = new Shop();
   final PolicyWorld world = shop.world;
   final Map<String, String> files = new TreeMap<>();
   final Map<String, String> variables = new TreeMap<>();
@@ -56,7 +56,7 @@ final class Checkout {
   /** The client's machine: a node's name, or any other. */
   String machine = "laptop";
 
-  Checkout() {
+  public Checkout() {
     Disks.upgrade(world);
     Node first = world.node("n1");
     world.change(
@@ -199,7 +199,7 @@ final class Checkout {
   }
 
   /** Stores the build of this number, and returns its name. */
-  String store(String repository, long number) {
+  public String store(String repository, long number) {
     StoredImage image =
         new StoredImage(
             new StoredImageName(repository, TestImages.name(number).hash()),

@@ -1,5 +1,9 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.compose.ComposeLoader;
+import dev.waggle.model.stack.StackPlan;
+import dev.waggle.model.stack.Input;
+import dev.waggle.model.stack.KeptNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.compose.LoadedStack;
@@ -47,6 +51,32 @@ class KeptInputsTest {
     shop.files.put("key.txt", "new");
     shop.deploy(keeping(FILE));
     assertThat(shop.key().spec().data()).contains(Shop.bytes("new"));
+  }
+
+  @Test
+  void a_checkout_keeps_single_variables_and_what_only_has_left_out() {
+    String file = FILE + "  job: {image: job, environment: [TOKEN], env_file: job.env}";
+    shop.files.putAll(
+        Map.of(".env", "PW=1\nTAG=1\nTOKEN=t\nCOMPOSE_PROFILES=a", "key.txt", "k", "job.env", "A=b"));
+    shop.deploy(file.replace(", all: {file: .env}", ""));
+    shop.files.put(StackSource.ONLY_FILE, "services: {job: {profiles: [--only]}, web: {user: a}}");
+    shop.deploy(
+        shop.request(file.replace(", all: {file: .env}", ""))
+            .withCompose(List.of("compose.yaml", StackSource.ONLY_FILE)));
+    shop.files.clear();
+    shop.files.put(".env", "TAG=2");
+
+    KeptNames names = KeptInputs.names(shop.stack(), ComposeLoader::fileVariables);
+    List<Input> lacking =
+        names.inputs().stream().filter(input -> !input.name().matches("TAG|\\.env")).toList();
+    StackPlan plan =
+        shop.deploy(shop.request(file.replace(", all: {file: .env}", "")).withKeep(lacking))
+            .plan()
+            .orElseThrow();
+
+    assertThat(names.compose()).containsExactly("compose.yaml");
+    assertThat(names.profiles()).containsExactly("a");
+    assertThat(Shop.lines(plan.changes())).containsExactly("update shop_web Image User");
   }
 
   @ParameterizedTest

@@ -82,7 +82,7 @@ public final class Shop {
           " --\\w|\"(docker|waggle) |[.:;] (?i:add|change|choose|copy|correct|deploy|give|make|name|plan|publish|remove|rename|set|start|try|upgrade|write) ");
 
   public final PolicyWorld world = new PolicyWorld();
-  final Registry registry = new Registry();
+  public final Registry registry = new Registry();
   public final Disks disks = new Disks();
   public final Layers layers = new Layers();
   public Optional<Integer> rules = Optional.empty();
@@ -109,14 +109,14 @@ public final class Shop {
   }
 
   /** Knows the digests that a test has pushed. */
-  static final class Registry implements HostEngine {
+  public static final class Registry implements HostEngine {
     final Map<String, String> digests = new ConcurrentHashMap<>();
     final Map<String, Optional<String>> asked = new ConcurrentHashMap<>();
 
     /** The error for a login, or for "" without one. */
     final Map<String, RegistryError> errors = new ConcurrentHashMap<>();
 
-    String push(String image, char digit) {
+    public String push(String image, char digit) {
       digests.put(image, "sha256:" + String.valueOf(digit).repeat(64));
       return image + "@" + digests.get(image);
     }
@@ -186,7 +186,7 @@ public final class Shop {
   public StackCommand command(String name, DeployRequest request) {
     StackFiles loaded = StackFiles.load(new Stack(world.state(), name), request);
     assertThat(loaded.refusal()).isEmpty();
-    return loaded.command(registry, disks, layers);
+    return loaded.command(loaded.desired(registry, disks, layers));
   }
 
   public StackPlan plan(String yaml) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.membership.cluster;
 
+import dev.waggle.model.object.RemoteClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.CommandRunner;
@@ -79,6 +80,31 @@ class ClientCommandsTest {
     assertThat(refusal("anna", "k", 91)).contains("expired at");
     assertThat(refusal("anna", "other", 0)).contains("is not known");
     assertThat(refusal("bob", "k", 0)).contains("is not known");
+  }
+
+  /** An older manager compares the stored key with the digest, as this does. */
+  @Test
+  void a_stack_s_key_is_not_known_without_its_stack() {
+    runner.done(add("ci", RemoteClient.keyOf("k", "shop")));
+    assertThat(refusal("ci", RemoteClient.keyOf("k", "shop"), 0)).isEmpty();
+    assertThat(refusal("ci", "k", 0)).contains("is not known");
+  }
+
+  @Test
+  void a_client_is_warned_for_thirty_days_and_renewed_unless_it_was_revoked() {
+    runner.done(add("anna", "k"));
+    RemoteClient anna = ClientRules.named(cluster(), "anna").orElseThrow();
+    assertThat(ClientRules.expiryWarning(anna, anna.createdAt().plus(Duration.ofDays(59)))).isEmpty();
+    assertThat(ClientRules.expiryWarning(anna, anna.createdAt().plus(Duration.ofDays(61))))
+        .hasValueSatisfying(text -> assertThat(text).contains("waggle client renew anna"));
+
+    runner.done(ClientCommands.renew("anna", Optional.of(Duration.ofDays(200))));
+    runner.done(ClientCommands.renew("anna", Optional.empty()));
+
+    assertThat(refusal("anna", "k", 199)).isEmpty();
+    runner.done(ClientCommands.revoke("anna"));
+    assertThat(runner.refused(() -> ClientCommands.renew("anna", Optional.empty())))
+        .contains("was revoked");
   }
 
   @Test

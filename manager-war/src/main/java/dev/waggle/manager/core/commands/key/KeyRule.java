@@ -1,0 +1,45 @@
+package dev.waggle.manager.core.commands.key;
+
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.StackKey;
+import dev.waggle.manager.core.state.decision.Verdict;
+import java.util.Optional;
+
+/**
+ * A command of a stack's key: it may change what its stack runs, never what it reaches. The rule
+ * compares the state before and after the command, so it holds whatever the command is. A refusal
+ * is thrown, and the draft is dropped with it.
+ */
+public record KeyRule<R>(StackKey key, Evidence evidence, Command<R> command)
+    implements Command<R> {
+
+  /** Puts the command under the rule, unless it is already. */
+  public static <R> Command<R> guard(StackKey key, Command<R> command) {
+    return command instanceof KeyRule<R> ? command : new KeyRule<>(key, Evidence.NONE, command);
+  }
+
+  @Override
+  public Verdict<R> decide(Draft draft, DecisionContext context) {
+    Stack before = new Stack(draft.state(), key.stack());
+    R result = draft.onBehalfOf(key.actor(), () -> command.decide(draft, context)).orThrow();
+    ClusterState after = draft.state();
+    Ownership own = new Ownership(key, before, after, evidence.scan());
+    KeyRefusals refusals = new KeyRefusals(evidence.places());
+    boolean runsNewCode = new ServiceChanges(own, evidence.pullable(), refusals).check();
+    runsNewCode |= new ObjectChanges(own, refusals).check();
+    if (runsNewCode) {
+      StackReach.requireNoRoot(before);
+    }
+    refusals.throwIfAny();
+    return Verdict.accepted(result);
+  }
+
+  @Override
+  public Optional<R> replayResult(String result) {
+    return command.replayResult(result);
+  }
+}

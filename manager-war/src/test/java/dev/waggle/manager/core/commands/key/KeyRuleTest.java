@@ -1,0 +1,302 @@
+package dev.waggle.manager.core.commands.key;
+
+import dev.waggle.manager.adapter.rest.KeyScope;
+import static dev.waggle.manager.core.commands.key.ShopKey.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.rest.ServicesResource;
+import dev.waggle.manager.adapter.rest.TasksResource;
+import dev.waggle.manager.core.commands.service.OneOffCommands;
+import dev.waggle.manager.core.commands.service.ServiceCommands;
+import dev.waggle.manager.core.commands.stack.Shop;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.stack.ServiceNames;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class KeyRuleTest {
+  private static final String OTHER =
+      """
+      services:
+        db: {image: 'private/db:1', volumes: ['data:/db'], secrets: [pw], networks: [default, web]}
+      volumes: {data: {}}
+      secrets: {pw: {file: key.txt}}
+      networks: {web: {name: web}}
+      """;
+  private static final String FILE =
+      """
+      services:
+        web:
+          image: app:1
+          environment: {TOKEN: "${TOKEN}"}
+          user: "1000"
+          networks: [default, web]
+          volumes: ["/srv/uploads:/uploads:ro"]
+          secrets: [key]
+          deploy: {labels: {traefik.http.routers.shop.rule: "Host(`shop.test`)"}}
+        db: {image: 'db:1', volumes: ['rows:/db']}
+        # service
+      volumes:
+        rows: {}
+        # volume
+      secrets:
+        key: {file: key.txt}
+        # secret
+      networks:
+        web: {external: true}
+        # network
+      """;
+
+  private final ShopKey key = new ShopKey();
+  private final Shop shop = key.shop;
+
+  KeyRuleTest() {
+    shop.disks.fill("/srv/uploads", "n1", "n2", "n3");
+    key.asAdministrator("shop_old", OTHER);
+    key.asAdministrator("shop", FILE);
+  }
+
+  private static String with(String service, String section, String definition) {
+    return FILE.replace("# service", "tool: {image: 'app:1', " + service + "}")
+        .replace("# " + section, definition);
+  }
+
+  @Test
+  void a_key_changes_what_runs_and_rolls_it_back() {
+    shop.converge();
+    shop.files.put("key.txt", "second");
+    String next =
+        with(
+                "volumes: ['cache:/c', /tmp, 'rows:/r:ro'], networks: [back], depends_on: [db], secrets: [key],"
+                    + " restart: on-failure, healthcheck: {test: 'true'}, mem_limit: 50m, command: go",
+                "volume",
+                "cache: {}")
+            .replace("# network", "back: {internal: true}")
+            .replace("app:1", "app:2");
+
+    assertThat(key.deploy(next)).isEmpty();
+    assertThat(shop.stack().newest().orElseThrow().summary().toString()).contains("client ci");
+    assertThat(key.refusal(() -> key.stacks.rollback("shop", json(Map.of())))).isEmpty();
+    assertThat(shop.stack().service("shop_tool")).isEmpty();
+    assertThat(key.deploy(next)).as("its volume is still its own").isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          volumes: ['/:/host']                   | none    | x                                       | Mounts./host
+          volumes: ['../other:/host']            | none    | x                                       | Mounts./host
+          volumes: ['./data:/data']              | none    | x                                       | Mounts./data
+          volumes: ['/srv/uploads:/uploads']     | none    | x                                       | Mounts./uploads
+          volumes: ['old_data:/d']               | volume  | old_data: {}                            | Mounts./d
+          volumes: ['old_next:/d']               | volume  | old_next: {}                            | Mounts./d
+          volumes: ['v:/d']                      | volume  | v: {name: shop_old_data}                | Mounts./d
+          volumes: ['v:/d']                      | volume  | v: {name: blog_data}                    | Mounts./d
+          volumes: ['shop_left:/d']              | volume  | shop_left: {external: true}             | Mounts./d
+          volumes: ['v:/d']                      | volume  | v: {name: 'shop_{{print 1}}'}           | Mounts./d
+          volumes: ['v:/d']                      | volume  | v: {driver_opts: {type: none, o: bind, device: /}} | Mounts./d
+          networks: [web]                        | none    | x                                       | Networks.web
+          networks: [n]                          | network | n: {name: shop_old_default}             | Networks.shop_old_default
+          networks: [n]                          | network | n: {name: metrics}                      | only an overlay
+          networks: [n]                          | network | n: {ipam: {config: [{subnet: 10.9.0.0/24}]}} | only an overlay
+          network_mode: host                     | none    | x                                       | Networks.host
+          secrets: [shop_old_pw]                 | secret  | shop_old_pw: {external: true}           | Secrets.shop_old_pw
+          secrets: [s]                           | secret  | s: {name: shop_old_pw, file: key.txt}   | not of this stack
+          init: true                             | secret  | s: {name: shop_old_pw, file: .env, labels: {dev.waggle.on-change: replace}} | not of this stack
+          secrets: [s]                           | secret  | s: {name: https_state, file: key.txt}   | another stack's
+          secrets: [s]                           | secret  | s: {file: login, labels: {dev.waggle.registry: r.test}} | plain secrets
+          secrets: [s]                           | secret  | s: {file: key.txt, template_driver: golang} | plain secrets
+          privileged: true                       | none    | x                                       | dev.waggle.run
+          ports: ['80:80']                       | none    | x                                       | Ports.80
+          hostname: db                           | none    | x                                       | Hostname
+          deploy: {labels: {traefik.enable: 'true'}} | none | x                                      | traefik.enable
+          deploy: {labels: {dev.waggle.one-off: shop_web}} | none | x                                | dev.waggle.one-off
+          deploy: {labels: {dev.waggle.depends-on: shop_old_db}} | none | x                          | dev.waggle.depends-on
+          """)
+  void a_new_service_or_its_run_reaches_nothing(
+      String service, String section, String definition, String why) {
+    shop.files.put("login", "user:token");
+    shop.disks.fill("shop_left", "n2");
+    String file = with(service, section, definition);
+
+    assertThat(key.deploy(file)).contains("compose.yaml:", why, "An administrator must deploy it");
+    // A run takes no ports, labels or hostname from its service.
+    if (!service.matches("(ports|hostname|deploy).*")) {
+      assertThat(key.runFile(file, "shop_tool")).contains("An administrator must deploy it");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          user: "1000"             | user: "0"                                | 5: services.web.user
+          /uploads:ro              | /uploads                                 | 7: services.web.volumes
+          networks: [default, web] | networks: {web: {aliases: [shop_old_db]}} | 6: services.web.networks
+          Host(`shop.test`)        | Host(`old.test`) && PathPrefix(`/a`)     | 9: services.web.deploy.labels
+          """)
+  void the_refusal_names_the_line_and_an_administrator_approves_it(
+      String from, String to, String line) {
+    String file = FILE.replace(from, to);
+
+    assertThat(key.deploy(file)).startsWith("compose.yaml:" + line);
+    assertThat(key.runFile(file, "shop_web").isEmpty()).isEqualTo(line.matches("[69].*"));
+    key.asAdministrator("shop", file);
+    assertThat(key.deploy(file.replace("app:1", "app:2"))).isEmpty();
+    assertThat(key.refusal(() -> key.stacks.rollback("shop", json(Map.of("Revision", 1)))))
+        .contains("service shop_web: a key cannot change");
+  }
+
+  @Test
+  void a_name_that_another_stack_can_have_is_not_the_key_s() {
+    assertThat(key.deploy(FILE.replace("# service", "old_web: {image: 'app:1'}")))
+        .contains("may be another stack's");
+    shop.disks.fill("shop_gone.1.data", "n1");
+    assertThat(key.deploy(FILE.replace("# service", "gone: {image: 'app:1'}")))
+        .contains("volumes left under it");
+  }
+
+  @Test
+  void a_new_volume_needs_the_word_of_all_nodes_but_a_release_does_not() {
+    shop.disks.silent.add("n3");
+
+    assertThat(key.deploy(FILE.replace("app:1", "app:2"))).isEmpty();
+    assertThat(key.deploy(with("volumes: ['v:/d']", "volume", "v: {}")))
+        .contains("only while all nodes answer");
+  }
+
+  @Test
+  void what_another_stack_uses_too_is_fixed() {
+    key.asAdministrator(
+        "guest",
+        """
+        services: {a: {image: a, secrets: [shop_key], networks: [shop_default], volumes: ['shop_rows:/r:ro']}}
+        secrets: {shop_key: {external: true}}
+        networks: {shop_default: {external: true}}
+        volumes: {shop_rows: {external: true}}
+        """);
+
+    assertThat(key.deploy(FILE.replace("app:1", "app:2"))).isEmpty();
+    assertThat(key.deploy(with("init: true", "none", ""))).contains("Networks.shop_default");
+    assertThat(key.deploy(FILE.replace("rows:/db", "rows:/x"))).contains("Mounts.");
+    shop.files.put("key.txt", "second");
+    assertThat(key.deploy(FILE)).contains("a service outside the stack uses it");
+  }
+
+  @Test
+  void an_image_must_be_the_stack_s_or_one_that_the_key_could_pull() {
+    String foreign = key.checkout.store("shop_old_db", 1);
+    String uploaded = key.checkout.store(StoredImageName.namespace("shop") + "shop_db", 2);
+    String neighbour = key.checkout.store(StoredImageName.namespace("shop_old") + "db", 3);
+
+    for (String image : List.of(foreign, neighbour)) {
+      assertThat(key.deploy(FILE.replace("db:1", image))).contains("is not of this stack");
+    }
+    assertThat(key.deploy(FILE.replace("db:1", "private/db:1"))).contains("new to the stack");
+    assertThat(key.deploy(FILE.replace("db:1", uploaded))).isEmpty();
+    shop.registry.push("cache:1", 'a');
+    assertThat(key.deploy(FILE.replace("# service", "cache: {image: 'cache:1'}"))).isEmpty();
+  }
+
+  @Test
+  void a_key_prunes_only_what_it_could_create_and_keeps_the_rules() {
+    String onlyDb = "services: {db: {image: 'db:1', volumes: ['rows:/db']}}\nvolumes: {rows: {}}";
+
+    assertThat(key.deploy(key.request(onlyDb).withPrune(true))).contains("cannot remove a service");
+    assertThat(key.deploy(key.request(FILE).withRules(Optional.of(1)))).contains("--rules");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "volumes: ['/var/run/docker.sock:/s']",
+        "volumes: ['/etc:/s:ro']",
+        "volumes: ['/root/.ssh:/s']",
+        "volumes: ['/srv/shop/a:/a', '/srv/shop/a/b:/b']",
+        "volumes: ['v:/d']",
+        "privileged: true",
+        "cap_add: [SYS_ADMIN]",
+        "security_opt: ['seccomp:unconfined']",
+        "network_mode: host"
+      })
+  void a_stack_whose_code_is_root_takes_no_code_from_a_key(String keys) {
+    assertThat(StackReach.of(shop.stack()))
+        .containsExactly(
+            "shop_web: the site shop.test",
+            "shop_web: the network web",
+            "shop_web: the path /srv/uploads");
+    shop.disks.oneEngine = true;
+    String file = with(keys, "volume", "v: {driver_opts: {type: none, o: bind, device: /etc}}");
+    key.asAdministrator("shop", file);
+
+    assertThat(key.deploy(file.replace("db:1", "db:2"))).contains("would be root", "shop_tool: ");
+    assertThat(key.refusal(() -> key.runs.create(ShopKey.runName("shop_web"), json(ShopKey.run("shop_web")))))
+        .contains("would be root");
+  }
+
+  @Test
+  void a_key_stops_starts_and_runs_its_services() {
+    byte[] all = json(new ServiceNames(List.of()));
+    String run = ShopKey.runName("shop_web");
+
+    assertThat(key.refusal(() -> key.stacks.stop("shop", all))).isEmpty();
+    assertThat(key.refusal(() -> key.runs.create(run, json(ShopKey.run("shop_web"))))).isEmpty();
+    assertThat(key.refusal(() -> key.runs.renew(run))).isEmpty();
+    Command<?> remove = KeyScope.of(key.proposals).onRun(run, false, ServiceCommands.remove(run));
+    assertThat(key.refusal(() -> key.proposals.submit(remove))).isEmpty();
+    assertThat(key.refusal(() -> key.stacks.start("shop", all))).isEmpty();
+    assertThat(key.refusal(() -> key.stacks.restart("shop", all))).isEmpty();
+    assertThat(key.runFile(with("init: true", "none", ""), "shop_tool")).isEmpty();
+  }
+
+  @Test
+  void a_key_has_only_its_own_runs() {
+    String admins = ShopKey.runName("shop_db");
+    shop.world.submit(OneOffCommands.create(admins, ShopKey.run("shop_db")).by("anna"));
+    byte[] web = json(ShopKey.run("shop_web"));
+
+    assertThat(key.refusal(() -> key.runs.create(admins, web))).contains("not found");
+    assertThat(key.refusal(() -> key.runs.start(admins, "t"))).contains("not found");
+    assertThat(key.refusal(() -> services().remove(admins))).contains("not found");
+    assertThat(key.refusal(() -> services().remove("shop_db"))).contains("not found");
+    assertThat(key.refusal(() -> key.runs.create("https_api", web))).contains("name of its run");
+    assertThat(key.refusal(() -> key.runs.create("x", json(ShopKey.run("shop_old_db")))))
+        .contains("not found");
+    byte[] asRoot = json(ShopKey.run("shop_web").withUser(Optional.of("0")));
+    assertThat(key.refusal(() -> key.runs.create(ShopKey.runName("shop_web"), asRoot)))
+        .contains("cannot change User");
+  }
+
+  @Test
+  void any_other_command_is_under_the_rule_too() {
+    Command<?> foreign = ServiceCommands.remove("shop_old_db");
+
+    assertThat(key.refusal(() -> key.proposals.submit(foreign))).contains("not of the key's stack");
+  }
+
+  @Test
+  void a_key_reads_its_tasks_without_their_values_and_no_others() {
+    TasksResource tasks = new TasksResource(key.proposals);
+    String foreign = shop.world.tasks("shop_old_db").get(0).key();
+
+    assertThat(EngineJson.api().toJson(tasks.list("")))
+        .contains("app:1")
+        .doesNotContain("first-token", "private/db");
+    assertThat(key.refusal(() -> tasks.inspect(foreign))).contains("not found");
+  }
+
+  private ServicesResource services() {
+    return new ServicesResource(key.proposals, shop.registry);
+  }
+}

@@ -1,0 +1,152 @@
+package dev.waggle.manager.core.commands.key;
+
+import dev.waggle.manager.adapter.rest.stack.StackFiles;
+import dev.waggle.manager.adapter.rest.stack.StackWrites;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.rest.stack.RunsResource;
+import dev.waggle.manager.adapter.rest.stack.StacksResource;
+import dev.waggle.manager.app.manager.RequestProposals;
+import dev.waggle.manager.core.commands.stack.Checkout;
+import dev.waggle.manager.core.commands.stack.Shop;
+import dev.waggle.manager.core.reading.forecast.Forecaster;
+import dev.waggle.manager.core.reading.site.SiteSource;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.ForwardedRequest;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.StackKey;
+import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.FileRunRequest;
+import dev.waggle.model.stack.RunRequest;
+import dev.waggle.model.stack.RunRequestBuilder;
+import jakarta.ws.rs.core.Response;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The key {@code ci} of the stack {@code shop}, at the leader's resources. */
+final class ShopKey implements RequestProposals.Manager {
+  static final StackKey KEY = new StackKey("shop", "client ci");
+
+  final Checkout checkout = new Checkout();
+  final Shop shop = checkout.shop;
+  final Proposals proposals =
+      new RequestProposals(
+          this,
+          new RequestProposals.Facts(
+              Optional.empty(), Optional.of(KEY.actor()), Optional.empty(), Optional.of(KEY), false),
+          any -> {});
+  final RunsResource runs = new RunsResource(proposals, shop.disks);
+  private final Forecaster forecaster =
+      standIn(Forecaster.class, (any, method, arguments) -> dryRun((Command<?>) arguments[0]));
+  private final SiteSource sites = standIn(SiteSource.class, (any, method, arguments) -> null);
+  private final StackWrites writes =
+      new StackWrites(proposals, forecaster, shop.registry, shop.disks, shop.layers, sites);
+  final StacksResource stacks =
+      new StacksResource(proposals, forecaster, shop.registry, shop.disks, shop.layers, sites);
+
+  private static <T> T standIn(Class<T> type, InvocationHandler handler) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  private Object dryRun(Command<?> command) {
+    command.decide(new Draft(read()), shop.world.now()).orThrow();
+    return null;
+  }
+
+  void asAdministrator(String stack, String yaml) {
+    shop.submit(shop.command(stack, request(yaml)));
+    shop.disks.settle(shop.world);
+  }
+
+  DeployRequest request(String yaml) {
+    return shop.request(yaml).withDirectory(Optional.of("/srv/shop"));
+  }
+
+  /** Returns the refusal, or "". The plan must say the same. */
+  String deploy(DeployRequest request) {
+    String planned = refusal(() -> writes.plan(load(request)));
+    String refusal = refusal(() -> writes.deploy(load(request)));
+    assertThat(planned).isEqualTo(refusal);
+    return refusal;
+  }
+
+  String deploy(String yaml) {
+    return deploy(request(yaml));
+  }
+
+  String runFile(String yaml, String service) {
+    FileRunRequest run = new FileRunRequest(runName(service), run(service), request(yaml));
+    return refusal(() -> writes.run(load(run.project()), run));
+  }
+
+  private StackFiles load(DeployRequest request) {
+    StackFiles files = writes.load(shop.stack(), request);
+    assertThat(files.refusal()).isEmpty();
+    return files;
+  }
+
+  static String runName(String service) {
+    return service + "-run-0123abcd";
+  }
+
+  static RunRequest run(String service) {
+    return RunRequestBuilder.builder()
+        .service(service)
+        .command(List.of("sh"))
+        .entrypoint(List.of())
+        .env(List.of())
+        .build();
+  }
+
+  /** Returns the refusal, or "". A refused request must have changed nothing. */
+  String refusal(Supplier<?> request) {
+    ClusterState before = read();
+    String why = "";
+    try {
+      assertThat(request.get()).isNotNull();
+    } catch (RejectedException refused) {
+      why = refused.getMessage();
+    }
+    if (why.isEmpty()) {
+      shop.disks.settle(shop.world);
+    } else {
+      assertThat(read().snapshot()).isEqualTo(before.snapshot());
+    }
+    return why;
+  }
+
+  static byte[] json(Object body) {
+    return EngineJson.api().toJsonBytes(body);
+  }
+
+  @Override
+  public <R> R submit(Command<R> command, Optional<ForwardedRequest> forwarded) {
+    return submit(command);
+  }
+
+  @Override
+  public <R> R submit(Command<R> command) {
+    List<R> result = new ArrayList<>();
+    shop.world.change(draft -> result.add(command.decide(draft, shop.world.now()).orThrow()));
+    return result.get(0);
+  }
+
+  @Override
+  public ClusterState read() {
+    return shop.world.state();
+  }
+
+  @Override
+  public ClusterState stale() {
+    return read();
+  }
+}
