@@ -118,6 +118,11 @@ public final class Hosts {
     }
   }
 
+  /** Adds machines with an engine, up to this number. */
+  public void add(int count) {
+    tool("up", String.valueOf(count));
+  }
+
   /**
    * Creates machines that have {@link #traffic} as a program and as an image. Adds one machine
    * without an engine, which is the nameserver for all.

@@ -20,11 +20,11 @@ class FixedFieldsTest {
   private static final String FREE =
       "Name|Mode\\..*|UpdateConfig\\..*|RollbackConfig\\..*|TaskTemplate\\.(ForceUpdate|RestartPolicy\\..*"
           + "|Resources\\.(Limits\\..*|Reservations\\.(NanoCPUs|MemoryBytes)|SwapBytes|MemorySwappiness)"
-          + "|ContainerSpec\\.(Image|Command|Args|Dir|Init|TTY|OpenStdin|StopSignal|StopGracePeriod|Env|Healthcheck\\..*))";
+          + "|ContainerSpec\\.(Image|Command|Args|Dir|Init|TTY|OpenStdin|StopSignal|StopGracePeriod|Env|Healthcheck\\..*|Mounts\\[]\\.VolumeOptions\\.NoCopy))";
 
-  /** A deploy does not store these, or takes them from the image or the name. */
+  /** No Compose file can set these, or a deploy takes them from the image or the name. */
   private static final String DERIVED =
-      "Networks\\[]|TaskTemplate\\.(Runtime|Placement\\.Platforms.*"
+      "Networks\\[]|TaskTemplate\\.(Runtime|PluginSpec|NetworkAttachmentSpec|Placement\\.Platforms.*"
           + "|ContainerSpec\\.(Mounts\\[]\\.Consistency|Secrets\\[]\\.SecretID|Configs\\[]\\.ConfigID))";
 
   private final ClusterState empty = ClusterState.empty();
@@ -50,6 +50,7 @@ class FixedFieldsTest {
     List<SpecFields.Row> rows =
         SpecFields.all().stream()
             .filter(row -> row.root() == ServiceSpec.class && !row.path().matches(DERIVED))
+            .filter(row -> !row.with().matches(".*\"(quic|both)\".*")) // stored as the default
             .toList();
 
     assertThat(rows).hasSizeGreaterThan(100);

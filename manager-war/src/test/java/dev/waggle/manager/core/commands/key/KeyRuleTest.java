@@ -98,13 +98,13 @@ class KeyRuleTest {
           volumes: ['../other:/host']            | none    | x                                       | Mounts./host
           volumes: ['./data:/data']              | none    | x                                       | Mounts./data
           volumes: ['/srv/uploads:/uploads']     | none    | x                                       | Mounts./uploads
-          volumes: ['old_data:/d']               | volume  | old_data: {}                            | Mounts./d
+          volumes: ['old_data:/d:ro']               | volume  | old_data: {}                            | Mounts./d
           volumes: ['old_next:/d']               | volume  | old_next: {}                            | Mounts./d
-          volumes: ['v:/d']                      | volume  | v: {name: shop_old_data}                | Mounts./d
-          volumes: ['v:/d']                      | volume  | v: {name: blog_data}                    | Mounts./d
+          volumes: ['vol:/d:ro']                      | volume  | vol: {name: shop_old_data}                | Mounts./d
+          volumes: ['vol:/d:ro']                      | volume  | vol: {name: blog_data}                    | Mounts./d
           volumes: ['shop_left:/d']              | volume  | shop_left: {external: true}             | Mounts./d
-          volumes: ['v:/d']                      | volume  | v: {name: 'shop_{{print 1}}'}           | Mounts./d
-          volumes: ['v:/d']                      | volume  | v: {driver_opts: {type: none, o: bind, device: /}} | Mounts./d
+          volumes: ['vol:/d:ro']                      | volume  | vol: {name: 'shop_{{print 1}}'}           | Mounts./d
+          volumes: ['vol:/d:ro']                      | volume  | vol: {driver_opts: {type: none, o: bind, device: /}} | Mounts./d
           networks: [web]                        | none    | x                                       | Networks.web
           networks: [n]                          | network | n: {name: shop_old_default}             | Networks.shop_old_default
           networks: [n]                          | network | n: {name: metrics}                      | only an overlay
@@ -114,14 +114,14 @@ class KeyRuleTest {
           secrets: [s]                           | secret  | s: {name: shop_old_pw, file: key.txt}   | not of this stack
           init: true                             | secret  | s: {name: shop_old_pw, file: .env, labels: {dev.waggle.on-change: replace}} | not of this stack
           secrets: [s]                           | secret  | s: {name: https_state, file: key.txt}   | another stack's
-          secrets: [s]                           | secret  | s: {file: login, labels: {dev.waggle.registry: r.test}} | plain secrets
+          secrets: [s]                           | secret  | s: {file: login, labels: {dev.waggle.registry: r.test}} | Secrets.shop_s
           secrets: [s]                           | secret  | s: {file: key.txt, template_driver: golang} | plain secrets
           privileged: true                       | none    | x                                       | dev.waggle.run
-          ports: ['80:80']                       | none    | x                                       | Ports.80
+          ports: [{target: 80, published: 80, mode: host}]                       | none    | x                                       | Ports.80
           hostname: db                           | none    | x                                       | Hostname
           deploy: {labels: {traefik.enable: 'true'}} | none | x                                      | traefik.enable
           deploy: {labels: {dev.waggle.one-off: shop_web}} | none | x                                | dev.waggle.one-off
-          deploy: {labels: {dev.waggle.depends-on: shop_old_db}} | none | x                          | dev.waggle.depends-on
+          deploy: {labels: {dev.waggle.depends-on: /shop_old_db}} | none | x                          | dev.waggle.depends-on
           """)
   void a_new_service_or_its_run_reaches_nothing(
       String service, String section, String definition, String why) {
@@ -172,7 +172,7 @@ class KeyRuleTest {
     shop.disks.silent.add("n3");
 
     assertThat(key.deploy(FILE.replace("app:1", "app:2"))).isEmpty();
-    assertThat(key.deploy(with("volumes: ['v:/d']", "volume", "v: {}")))
+    assertThat(key.deploy(with("volumes: ['vol:/d:ro']", "volume", "vol: {}")))
         .contains("only while all nodes answer");
   }
 
@@ -205,7 +205,7 @@ class KeyRuleTest {
     }
     assertThat(key.deploy(FILE.replace("db:1", "private/db:1"))).contains("new to the stack");
     assertThat(key.deploy(FILE.replace("db:1", uploaded))).isEmpty();
-    shop.registry.push("cache:1", 'a');
+    shop.registry.push(shop.registry.push("cache:1", 'a'), 'a');
     assertThat(key.deploy(FILE.replace("# service", "cache: {image: 'cache:1'}"))).isEmpty();
   }
 
@@ -224,7 +224,7 @@ class KeyRuleTest {
         "volumes: ['/etc:/s:ro']",
         "volumes: ['/root/.ssh:/s']",
         "volumes: ['/srv/shop/a:/a', '/srv/shop/a/b:/b']",
-        "volumes: ['v:/d']",
+        "volumes: ['vol:/d:ro']",
         "privileged: true",
         "cap_add: [SYS_ADMIN]",
         "security_opt: ['seccomp:unconfined']",
@@ -237,7 +237,7 @@ class KeyRuleTest {
             "shop_web: the network web",
             "shop_web: the path /srv/uploads");
     shop.disks.oneEngine = true;
-    String file = with(keys, "volume", "v: {driver_opts: {type: none, o: bind, device: /etc}}");
+    String file = with(keys, "volume", "vol: {driver_opts: {type: none, o: bind, device: /etc}}");
     key.asAdministrator("shop", file);
 
     assertThat(key.deploy(file.replace("db:1", "db:2"))).contains("would be root", "shop_tool: ");
