@@ -26,6 +26,7 @@ import dev.waggle.node.DiskSpace;
 import dev.waggle.protocol.Paths;
 import dev.waggle.testing.SmallDisk;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +34,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,12 +52,13 @@ class ImageCopiesIT {
   private final Swarm swarm = new Swarm(nodes);
   @TempDir Path dir;
   private FakeEngine engine;
+  private SSLContext key;
   private volatile SavedImage image;
   private StoredImageName name;
   private volatile boolean engineStalls;
 
   @BeforeEach
-  void threeManagers() throws IOException {
+  void threeManagers() throws Exception {
     image = new SavedImage(Layout.CLASSIC, LAYER);
     name = StoredImageName.of("app", image.id());
     engine = new FakeEngine(dir.resolve("engine"));
@@ -68,6 +72,8 @@ class ImageCopiesIT {
             .submit(
                 (draft, context) ->
                     Verdict.of("", Features.require(draft, context, Feature.STORED_IMAGES)));
+        // Now, because the other managers have no agents that would report their versions.
+        key = RemoteClientsIT.add(node, "ci", "127.0.0.1", Optional.of("shop"));
       } else {
         node.join(nodes.get(0), Role.MANAGER);
         swarm.awaitManager(node);
@@ -144,6 +150,57 @@ class ImageCopiesIT {
         assertThat(disk.path().resolve(Sha256.hex(layer(LAYER.length + 3 + through)))).exists();
       }
     }
+  }
+
+  @Test
+  void an_upload_is_copied_and_a_broken_one_leaves_nothing() throws IOException {
+    byte[] large = layer(20_000_000);
+    image = new SavedImage(Layout.CLASSIC, LAYER, large);
+    name = StoredImageName.of("app", image.id());
+    byte[] whole = SavedImage.upload(LAYER, large, image.config());
+    try (Wire client = Wire.unix(nodes.get(1).dataDirectory().socket())) {
+      startUpload(client, whole).out.write(whole, 0, whole.length / 2);
+      await().untilAsserted(() -> assertThat(file(1).getParent()).isNotEmptyDirectory());
+    }
+    awaitEmpty(1);
+
+    try (Wire client = Wire.unix(nodes.get(1).dataDirectory().socket())) {
+      startUpload(client, whole).out.write(whole);
+      assertThat(client.answer().text()).contains("{\"aux\":{\"Name\":\"" + name);
+      awaitHolders(3);
+      assertThat(client.get(Paths.IMAGE_UPLOAD + "?layers=1").text())
+          .contains("\"Platform\":\"linux/", Sha256.hex(LAYER), Sha256.hex(large));
+
+      image = new SavedImage(Layout.CLASSIC, large);
+      byte[] configOnly = SavedImage.upload(image.config());
+      startUpload(client, configOnly).out.write(configOnly);
+      assertThat(client.answer().text()).contains("aux");
+    }
+    assertThat(engine.seen).noneMatch(request -> request.contains("/images"));
+    aKeyUsesOnlyItsOwnNamesAndLayers();
+  }
+
+  private void aKeyUsesOnlyItsOwnNamesAndLayers() throws IOException {
+    InetSocketAddress manager = Addressing.socketAddress(swarm.leader().clusterAddress());
+    image = new SavedImage(Layout.CLASSIC, LAYER);
+    byte[] configOnly = SavedImage.upload(image.config());
+    byte[] whole = SavedImage.upload(LAYER, image.config());
+    try (Wire client = Wire.tls(manager, key)) {
+      assertThat(client.get(Paths.IMAGE_UPLOAD + "?layers=1").text()).contains("\"Layers\":[]");
+      startUpload(client, configOnly).out.write(configOnly);
+      assertThat(client.answer().text()).contains("layer 1 is neither");
+      for (byte[] body : List.of(whole, configOnly)) {
+        startUpload(client, body).out.write(body);
+        assertThat(client.answer().text()).contains("\"Name\":\"waggle.invalid/keys/shop/app:");
+      }
+    }
+  }
+
+  private Wire startUpload(Wire client, byte[] body) throws IOException {
+    return client.request(
+        "POST",
+        Paths.IMAGE_UPLOAD + "?repository=app&config=" + image.id() + "&size=" + body.length,
+        "Content-Length: " + body.length);
   }
 
   private String addAnother(int node, int number) throws IOException {

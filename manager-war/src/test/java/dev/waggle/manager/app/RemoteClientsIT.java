@@ -87,13 +87,19 @@ class RemoteClientsIT {
                       .add(
                           new ClientRequest(
                               "bob", "AAAA", Optional.empty(), List.of(), Optional.empty()),
-                          Optional.empty(), first.current()))
+                          Optional.empty(),
+                          first.current()))
           .hasMessageContaining("invalid PublicKey");
       assertThat(first.clients().list(first.current())).extracting("name").containsExactly("anna");
     }
   }
 
   private static SSLContext add(LoopbackNode leader, String name, String host) throws Exception {
+    return add(leader, name, host, Optional.empty());
+  }
+
+  static SSLContext add(LoopbackNode leader, String name, String host, Optional<String> stack)
+      throws Exception {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
     generator.initialize(256);
     KeyPair pair = generator.generateKeyPair();
@@ -103,7 +109,7 @@ class RemoteClientsIT {
             .clients()
             .add(
                 new ClientRequest(name, key, Optional.empty(), List.of(host), Optional.empty()),
-                Optional.empty(),
+                stack,
                 leader.current());
     KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, null);

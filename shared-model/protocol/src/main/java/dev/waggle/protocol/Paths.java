@@ -55,6 +55,7 @@ public final class Paths {
   public static final String VOLUMES = V1 + "/volumes";
   public static final String IMAGES = V1 + "/images";
   public static final String IMAGE_CHANGES = IMAGES + "/changes";
+  public static final String IMAGE_UPLOAD = IMAGES + "/upload";
   public static final String IMAGE_COPY = IMAGES + "/copy";
   public static final String SETTINGS = V1 + "/settings";
   public static final String ENLARGE_INGRESS = V1 + "/ingress/enlarge";

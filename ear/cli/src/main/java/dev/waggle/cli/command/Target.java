@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** Finds the swarm, for all commands. It connects only at the first request. */
@@ -30,9 +31,7 @@ public final class Target {
     }
     Optional<String> host = caller.setting("DOCKER_HOST");
     if (host.isPresent()) {
-      return hostSocket(caller)
-          .<Connection>map(Connection.Local::new)
-          .orElseGet(() -> new DialStdio(caller, host.get(), warnings::add));
+      return named(caller, host.get(), warnings::add);
     }
     Path socket = (hasLocalNode(caller) ? directory(caller) : caller.systemData()).resolve(SOCKET);
     String context = context(caller);
@@ -40,6 +39,13 @@ public final class Target {
     return context.equals("default") && Files.exists(socket)
         ? new Connection.Local(socket)
         : new DialStdio(caller, "context " + context, warnings::add);
+  }
+
+  /** Exactly what {@code docker} would reach. */
+  static Connection named(Caller caller, String name, Consumer<String> warn) {
+    return hostSocket(caller)
+        .<Connection>map(Connection.Local::new)
+        .orElseGet(() -> new DialStdio(caller, name, warn));
   }
 
   /**

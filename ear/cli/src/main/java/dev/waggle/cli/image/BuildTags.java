@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The tags of one command's builds in the manager's engine. Each build has a tag of its own until
- * it is stored, so concurrent deploys cannot swap images. Errors are ignored: a missing tag costs a
+ * The tags of one command's builds in the building engine. Each build has a tag of its own until it
+ * is stored, so concurrent deploys cannot swap images. Errors are ignored: a missing tag costs a
  * pull, and the next build removes a leftover tag.
  */
 final class BuildTags {
@@ -98,7 +98,10 @@ final class BuildTags {
   }
 
   private List<String> newestFirst() {
-    String filter = "{\"reference\":[\"%s*\",\"%s*\"]}".formatted(PREFIX, StoredImageName.PREFIX);
+    // A star matches no slash, and the names of a key's images have two more.
+    String filter =
+        "{\"reference\":[\"%1$s*\",\"%2$s*\",\"%2$s*/*/*\"]}"
+            .formatted(PREFIX, StoredImageName.PREFIX);
     return connection
         .tryGet("/images/json?filters=" + URLEncoder.encode(filter, UTF_8), TIMEOUT)
         .stream()

@@ -1,5 +1,6 @@
 package dev.waggle.cli.image;
 
+import static dev.waggle.model.image.StoredImageName.PREFIX;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.cli.command.Connection;
@@ -10,9 +11,11 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.model.image.ImageAdded;
 import dev.waggle.model.image.ImageSummary;
 import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.image.UploadTerms;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.node.LocalHttpExchange;
 import dev.waggle.protocol.Paths;
 import java.io.IOException;
@@ -22,8 +25,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
-/** Asks a manager to store an image of its engine, and reports the progress. */
+/** Asks a manager to store an image, and reports the progress. */
 record ImageApi(Connection connection, Consumer<String> progress) {
   /** Only for a connection that died silently: the manager ends a transfer that stalls. */
   private static final Duration ADD_TIMEOUT = Duration.ofHours(1);
@@ -45,31 +49,66 @@ record ImageApi(Connection connection, Consumer<String> progress) {
     }
   }
 
+  /** Empty if the manager is too old for uploads. */
+  Optional<UploadTerms> uploadTerms() {
+    try {
+      return Optional.of(
+          EngineJson.api()
+              .fromJson(connection.call("GET", Paths.IMAGE_UPLOAD, ""), UploadTerms.class));
+    } catch (ErrorResponse error) {
+      if (isTooOld(error) && !connection.isOtherProduct(error, TIMEOUT)) {
+        return Optional.empty();
+      }
+      throw refusal(error);
+    } catch (IOException e) {
+      throw connection.unreachable(e);
+    }
+  }
+
   /**
-   * Returns an image of these repositories that a manager holds: one that runs, else the newest.
+   * Returns an image of these repositories that a manager holds: one that the services run, else
+   * the newest. A key may have uploaded anything under such a name, so for an operator its image
+   * counts only if the services run it already.
    */
-  Optional<String> find(List<String> repositories) {
+  Optional<String> find(List<String> repositories, String stack, List<String> services) {
+    String keys = StoredImageName.namespace(stack);
     List<ImageSummary> found =
         connection.list(Paths.IMAGES, ImageSummary.class).stream()
             .filter(
                 image ->
-                    StoredImageName.parse(image.name())
-                        .filter(name -> repositories.contains(name.repository()))
-                        .isPresent())
+                    repositories.stream()
+                        .anyMatch(one -> isIn(one, image) || isIn(keys + one, image)))
             .filter(image -> !image.copies().isEmpty())
             .toList();
+    Predicate<ImageSummary> isTrusted =
+        image ->
+            !image.name().startsWith(PREFIX + keys)
+                || uploadTerms().flatMap(UploadTerms::stack).isPresent();
     // An image's own list of services also has those that would only roll back to it.
     List<String> running =
-        found.size() < 2
+        found.size() < 2 && found.stream().allMatch(isTrusted)
             ? List.of()
-            : connection.list("/services", Service.class).stream()
-                .map(service -> service.spec().imageOrEmpty())
-                .toList();
+            : imagesOf(stack, services);
     return found.stream()
+        .filter(isTrusted.or(image -> running.contains(image.name())))
         .max(
             Comparator.comparing((ImageSummary image) -> running.contains(image.name()))
                 .thenComparing(ImageSummary::createdAt))
         .map(ImageSummary::name);
+  }
+
+  private static boolean isIn(String repository, ImageSummary image) {
+    return image.name().startsWith(PREFIX + repository + ":");
+  }
+
+  private List<String> imagesOf(String stack, List<String> services) {
+    String filter = "{\"label\":[\"%s=%s\"]}".formatted(Labels.STACK, stack);
+    return connection
+        .list("/services?filters=" + URLEncoder.encode(filter, UTF_8), Service.class)
+        .stream()
+        .filter(service -> services.contains(service.name()))
+        .map(service -> service.spec().imageOrEmpty())
+        .toList();
   }
 
   /** Returns the stored image's name, once a majority of the managers holds it. */
@@ -83,7 +122,7 @@ record ImageApi(Connection connection, Consumer<String> progress) {
     }
   }
 
-  private ImageAdded follow(LocalHttpExchange exchange) throws IOException {
+  ImageAdded follow(LocalHttpExchange exchange) throws IOException {
     if (exchange.status() != 200) {
       throw refusal(ErrorResponse.of(exchange.answer()));
     }
@@ -104,11 +143,15 @@ record ImageApi(Connection connection, Consumer<String> progress) {
     if (connection.isOtherProduct(error, TIMEOUT)) {
       return new Failure(connection.notWaggle());
     }
-    // An older manager forwards the request, and a newer leader serves it to no other node.
-    return error.isUnknownRoute() || FrozenText.LOCAL_ROUTE.isIn(error.getMessage())
+    return isTooOld(error)
         ? new Failure(
             "this manager is too old to store images: upgrade all managers, or push the image to a registry")
         : Failure.of(error);
+  }
+
+  /** An older manager forwards the request, and a newer leader serves it to no other node. */
+  private static boolean isTooOld(ErrorResponse error) {
+    return error.isUnknownRoute() || FrozenText.LOCAL_ROUTE.isIn(error.getMessage());
   }
 
   private static String path(String source, Optional<String> repository) {

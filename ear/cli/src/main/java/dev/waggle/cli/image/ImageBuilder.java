@@ -27,21 +27,25 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Builds images on the manager's engine and stores them. Closing it removes older builds. */
+/**
+ * Builds images on the manager's or the user's engine, and stores them. Closing it removes older
+ * builds.
+ */
 public final class ImageBuilder implements AutoCloseable {
   private final Invocation call;
-  private final DockerCli docker;
   private final ImageApi api;
-  private final BuildTags tags;
   private final boolean quiet;
   private boolean legacyBuilder;
+
+  /** Chosen at the first build: a deploy that keeps all its images needs no engine. */
+  private Optional<Engine> engine = Optional.empty();
+
+  private record Engine(BuildSite site, BuildTags tags) {}
 
   public ImageBuilder(Invocation call, Connection connection, boolean quiet) {
     this.call = call;
     this.quiet = quiet;
-    docker = new DockerCli(call.caller(), connection);
     api = new ImageApi(connection, quiet ? line -> {} : call.terminal()::printProgress);
-    tags = new BuildTags(connection);
   }
 
   private record Step(Build build, BuildArguments arguments, List<String> services) {
@@ -82,8 +86,13 @@ public final class ImageBuilder implements AutoCloseable {
     }
   }
 
-  /** Returns the stored image of each of these services. Identical builds run once. */
-  public Map<String, String> build(LoadedStack stack, Set<String> services, Path project) {
+  /**
+   * Returns the stored image of each of these services. Identical builds run once.
+   *
+   * @param where the value of {@code --build-on}
+   */
+  public Map<String, String> build(
+      LoadedStack stack, Set<String> services, Path project, Optional<String> where) {
     Map<Build, Step> steps = new LinkedHashMap<>();
     Map<String, Build> builds = new LinkedHashMap<>(stack.builds());
     builds.keySet().retainAll(services);
@@ -111,29 +120,35 @@ public final class ImageBuilder implements AutoCloseable {
       String repository = base + input.map(hex -> "-" + hex).orElse("");
       Optional<String> kept =
           input.isPresent()
-              ? api.find(inputs.stream().map(hex -> base + "-" + hex).toList())
+              ? api.find(
+                  inputs.stream().map(hex -> base + "-" + hex).toList(),
+                  stack.name(),
+                  step.services())
               : Optional.empty();
       if (kept.isPresent()) {
         api.progress().accept("Keeping the image of " + names + ": its input has not changed");
         step.services().forEach(service -> stored.put(service, kept.get()));
         continue;
       }
+      BuildSite site = engine(where).site();
+      BuildTags tags = engine(where).tags();
       String tag = tags.next(repository);
       if (built.isEmpty()) {
-        api.checkBeforeBuild(tag);
+        site.check(tag);
       }
       api.progress().accept("Building " + names);
-      if (run(command(step.arguments(), tag, input, built), step.build().inline()) != 0) {
-        api.checkBeforeBuild(tag); // the manager says so if it has ended the build
+      if (run(command(site, step, tag, input, built), step.build().inline()) != 0) {
+        site.check(tag); // the manager says so if it has ended the build
         throw new Failure(
             "the build of "
                 + names
-                + " has failed, and no service was changed: see its output above");
+                + " has failed, and no service was changed: see its output above"
+                + site.advice(step.build()));
       }
       if (!input.equals(step.inputs(call.caller().environment()).stream().findFirst())) {
         throw new Failure("the files of " + names + " changed during the build: try again");
       }
-      String name = api.add(tag, Optional.of(repository));
+      String name = site.store(tag, repository);
       tags.keep(tag, StoredImageName.parse(name).orElseThrow());
       for (String service : step.services()) {
         built.put(service, tag);
@@ -143,22 +158,34 @@ public final class ImageBuilder implements AutoCloseable {
     if (legacyBuilder) {
       api.progress()
           .accept(
-              "The legacy builder leaves earlier stages and failed builds on the manager's disk: install buildx, or run \"docker image prune\" there regularly");
+              "The legacy builder leaves earlier stages and failed builds on %s's disk: install buildx, or run \"docker image prune\" there regularly"
+                  .formatted(engine(where).site().name()));
     }
     return stored;
   }
 
+  private Engine engine(Optional<String> where) {
+    if (engine.isEmpty()) {
+      BuildSite site = BuildSite.choose(where, call.caller(), api);
+      engine = Optional.of(new Engine(site, new BuildTags(site.docker().connection())));
+    }
+    return engine.get();
+  }
+
   private ProcessBuilder command(
-      BuildArguments arguments, String tag, Optional<String> input, Map<String, String> built) {
+      BuildSite site, Step step, String tag, Optional<String> input, Map<String, String> built) {
+    BuildArguments arguments = step.arguments();
     List<String> words =
         new ArrayList<>(List.of("build", "--force-rm", "--quiet=" + quiet, "--tag=" + tag));
     // A service keeps the name of an equal image, and the name with the new digest would expire.
     input.ifPresent(digest -> words.add("--label=dev.waggle.build-input=" + digest));
+    words.addAll(site.options(step.build()));
     words.addAll(arguments.words(built));
     // BuildKit draws its progress only if standard error is the terminal itself.
-    ProcessBuilder command = docker.command(words).redirectError(ProcessBuilder.Redirect.INHERIT);
+    ProcessBuilder command =
+        site.docker().command(words).redirectError(ProcessBuilder.Redirect.INHERIT);
     command.environment().putAll(arguments.environment);
-    // Another builder would not leave the image in the manager's engine.
+    // Another builder would not leave the image in the engine.
     command.environment().remove("BUILDX_BUILDER");
     // Attestations are not stored, and give each unchanged build a new id.
     command.environment().put("BUILDX_NO_DEFAULT_ATTESTATIONS", "1");
@@ -184,6 +211,10 @@ public final class ImageBuilder implements AutoCloseable {
 
   @Override
   public void close() {
-    tags.clean();
+    engine.ifPresent(
+        used -> {
+          used.tags().clean();
+          used.site().close();
+        });
   }
 }

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
-/** The options that say which services a plan or deploy builds. */
+/** The options that say which services a plan or deploy builds, and where. */
 final class BuildOptions {
   private static final String HOST_OR_DIGEST = "(localhost|[^/]*[.:A-Z][^/]*)/.*|.*@.*";
 
@@ -28,6 +28,9 @@ final class BuildOptions {
 
   @Option(names = "--from-registry")
   boolean fromRegistry;
+
+  @Option(names = "--build-on", paramLabel = "client|manager")
+  Optional<String> buildOn = Optional.empty();
 
   private final Set<String> chosen = new HashSet<>();
   private Optional<Map<String, ServiceSpec>> deployed = Optional.empty();

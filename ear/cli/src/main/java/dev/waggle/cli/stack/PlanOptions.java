@@ -153,7 +153,7 @@ final class PlanOptions extends ComposeOptions {
   private Map<String, String> images(LoadedStack loaded, Project project, ImageBuilder builder) {
     Set<String> all = loaded.builds().keySet();
     Map<String, String> images =
-        new TreeMap<>(builder.build(loaded, toBuild(loaded), project.directory()));
+        new TreeMap<>(builder.build(loaded, toBuild(loaded), project.directory(), builds.buildOn));
     all.forEach(one -> images.putIfAbsent(one, loaded.service(one).orElseThrow().imageOrEmpty()));
     return images;
   }

@@ -26,6 +26,9 @@ final class RunSource {
   @Option(names = "--build")
   boolean build;
 
+  @Option(names = "--build-on", paramLabel = "client|manager")
+  Optional<String> buildOn = Optional.empty();
+
   @Option(names = "--keep")
   boolean keep;
 
@@ -82,6 +85,7 @@ final class RunSource {
     options.name = Optional.of(stack);
     options.serviceToRun = Optional.of(service);
     options.build = build;
+    options.builds.buildOn = buildOn;
     options.resolveImage = resolveImage;
     project.alsoBuild(any -> build);
     try (ImageBuilder builder = new ImageBuilder(call, api.connection(), false)) {

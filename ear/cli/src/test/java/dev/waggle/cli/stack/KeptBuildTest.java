@@ -163,6 +163,35 @@ class KeptBuildTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "shop,,shop_db,true",
+    "shop,,shop_web,false",
+    "shop,shop,shop_web,true",
+    "blog,,shop_db,false"
+  })
+  void an_operator_keeps_a_keys_image_only_if_the_service_runs_it(
+      String namespace, String key, String runner, boolean isKept) {
+    kept = kept.replace(".invalid/", ".invalid/keys/" + namespace + "/");
+    if (key != null) {
+      user.answer(Paths.IMAGE_UPLOAD, Session.json(200, "{'Stack':'shop'}"));
+    }
+    user.answer(
+        "/services",
+        Session.json(
+            200,
+            "[{'ID':'%s','Spec':{'Name':'%s','TaskTemplate':{'ContainerSpec':{'Image':'%s'}}}}]"
+                .formatted("a".repeat(25), runner, kept)));
+    assertThat(deploy("'m1'")).isEqualTo(isKept ? kept : BUILT);
+  }
+
+  @Test
+  void a_key_keeps_an_operators_image_and_needs_no_engine() {
+    user.answer(Paths.IMAGE_UPLOAD, Session.json(200, "{'Stack':'shop'}"));
+    assertThat(deploy("'m1'")).isEqualTo(kept);
+    assertThat(home.resolve("call")).doesNotExist();
+  }
+
   @Test
   void an_image_that_no_manager_holds_is_built_again() {
     assertThat(deploy("")).isEqualTo(BUILT);

@@ -101,6 +101,8 @@ final class Handlers {
 
             // Stored images
             swarm("POST " + Paths.IMAGES, images::add),
+            swarm("GET " + Paths.IMAGE_UPLOAD, images.uploads()),
+            swarm("POST " + Paths.IMAGE_UPLOAD, images.uploads()),
             swarm("GET " + Paths.AGENT_IMAGES + "/*", images::read),
             swarm("HEAD " + Paths.AGENT_IMAGES + "/*", images::read),
             swarm("GET " + Paths.IMAGE_COPY, images::copyStatus),

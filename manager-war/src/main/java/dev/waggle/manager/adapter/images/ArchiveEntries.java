@@ -15,12 +15,12 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 /** Unpacks the files of a tar archive into a spool. Their names never reach the disk. */
 final class ArchiveEntries {
   static final long MAX_BYTES = 10_000_000_000L;
-  private static final int MAX_ENTRIES = 1_000;
+  static final int MAX_ENTRIES = 1_000;
 
   /** The library keeps long names and extended headers in memory. */
   static final int MAX_HEADER_BYTES = 32 << 10;
 
-  private static final String TOO_LARGE = "it has more than 10 GB unpacked: push it to a registry";
+  static final String TOO_LARGE = "it has more than 10 GB unpacked: push it to a registry";
   private static final String GZIP = "1f8b08";
   private static final String ZSTD = "28b52ffd";
 
@@ -66,7 +66,7 @@ final class ArchiveEntries {
     return files;
   }
 
-  private static InputStream decompressed(InputStream entry) throws IOException {
+  static InputStream decompressed(InputStream entry) throws IOException {
     InputStream in = new BufferedInputStream(entry, BlobStore.BUFFER_BYTES);
     in.mark(4);
     String magic = HexFormat.of().formatHex(in.readNBytes(4));

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
@@ -53,6 +54,9 @@ public final class BlobStore {
 
   /** The modification time of each file when this process last hashed and fsynced it. */
   private final Map<Path, FileTime> verified = new ConcurrentHashMap<>();
+
+  /** The spool files in use. An upload writes them without the lock. */
+  private final Set<Path> spooling = ConcurrentHashMap.newKeySet();
 
   private final Set<Blob> suspects = ConcurrentHashMap.newKeySet();
   private final AtomicLong hashedBytes = new AtomicLong();
@@ -182,7 +186,16 @@ public final class BlobStore {
 
   Path newSpoolFile() throws IOException {
     create();
-    return Files.createTempFile(directory, SPOOL, "");
+    Path file = directory.resolve(SPOOL + UUID.randomUUID());
+    spooling.add(file);
+    return Files.createFile(
+        file,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(WholeFile.PRIVATE)));
+  }
+
+  void deleteSpoolFile(Path file) throws IOException {
+    spooling.remove(file);
+    Files.deleteIfExists(file);
   }
 
   void append(Path file, InputStream in, MessageDigest hash) throws IOException {
@@ -276,7 +289,8 @@ public final class BlobStore {
                 && !keep.get().contains(Blob.DIGEST_PREFIX + hex);
         boolean isSuperseded =
             name.endsWith(PARTIAL) && verified.containsKey(directory.resolve(hex));
-        if (isUnlisted || isSuperseded || name.startsWith(SPOOL)) {
+        boolean isLeftOver = name.startsWith(SPOOL) && !spooling.contains(directory.resolve(name));
+        if (isUnlisted || isSuperseded || isLeftOver) {
           delete(directory.resolve(name));
         }
       }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,13 @@ public final class ImageArchives {
   public ImageContent read(InputStream archive) throws IOException {
     try (Spool spool = new Spool(store)) {
       Map<String, Blob> files = ArchiveEntries.unpack(archive, spool, this::stored, maxBytes);
-      ImageContent content = content(files, spool);
+      ImageContent content =
+          content(
+              config(files, spool),
+              digest ->
+                  files.values().stream().filter(blob -> blob.digest().equals(digest)).findAny(),
+              spool,
+              ImageArchives::incomplete);
       spool.keep(content.blobs());
       files.values().retainAll(content.layers());
       seen.putAll(files);
@@ -75,20 +82,26 @@ public final class ImageArchives {
     return Blob.DIGEST_PREFIX + name.replaceFirst("^blobs/sha256/|\\.json$", "");
   }
 
-  private static ImageContent content(Map<String, Blob> files, Spool spool) throws IOException {
-    Blob config = config(files, spool);
+  /** Finds the config's layers by their digests, and writes the manifest. */
+  static ImageContent content(
+      Blob config,
+      Function<String, Optional<Blob>> find,
+      Spool spool,
+      Function<String, IOException> missing)
+      throws IOException {
     Object json = EngineJson.api().fromJson(json(config, spool), Map.class);
     if (!(field(field(json, "rootfs"), "diff_ids") instanceof List<?> digests)
         || digests.isEmpty()) {
       throw new IOException("it has no layers, so it cannot run");
     }
+    if (digests.size() > ImageContent.MAX_LAYERS) {
+      throw new IOException(ImageContent.TOO_MANY_LAYERS);
+    }
     List<Blob> layers = new ArrayList<>();
     for (Object digest : digests) {
       layers.add(
-          files.values().stream()
-              .filter(blob -> blob.digest().equals(digest))
-              .findAny()
-              .orElseThrow(() -> incomplete("layer " + (layers.size() + 1))));
+          find.apply(String.valueOf(digest))
+              .orElseThrow(() -> missing.apply("layer " + (layers.size() + 1))));
     }
     Blob manifest = spool.write(new ByteArrayInputStream(manifest(config, layers).getBytes(UTF_8)));
     return new ImageContent(manifest, config, layers, word(json, "os"), word(json, "architecture"));

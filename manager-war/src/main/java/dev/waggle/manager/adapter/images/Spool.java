@@ -50,7 +50,7 @@ final class Spool implements AutoCloseable {
   @Override
   public void close() throws IOException {
     for (Path file : files) {
-      Files.deleteIfExists(file);
+      store.deleteSpoolFile(file);
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.core.commands.image.ImageChange;
 import dev.waggle.manager.core.commands.image.ImageCommands;
+import dev.waggle.manager.core.commands.key.OwnImages;
 import dev.waggle.manager.core.membership.cluster.ManagerView;
 import dev.waggle.manager.core.reading.lists.ImageList;
 import dev.waggle.manager.core.state.ClusterState;
@@ -47,7 +48,10 @@ public class ImagesResource {
     if (refusal.isPresent()) {
       throw new RejectedException(refusal.get());
     }
-    return ImageList.of(state);
+    return KeyScope.of(proposals)
+        .stack()
+        .map(stack -> ImageList.ofStack(state, stack, name -> OwnImages.has(state, stack, name)))
+        .orElseGet(() -> ImageList.of(state));
   }
 
   @DELETE

@@ -5,15 +5,18 @@ import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.images.Images;
 import dev.waggle.manager.adapter.images.BlobStore;
 import dev.waggle.manager.adapter.images.LayerFiles;
+import dev.waggle.manager.adapter.images.UploadedFiles;
 import dev.waggle.manager.adapter.node.DataDirectory;
 import dev.waggle.manager.adapter.rest.RejectionMapper;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.manager.PeerHttp;
 import dev.waggle.manager.core.commands.image.ImageChange;
 import dev.waggle.manager.core.commands.image.ImageCommands;
+import dev.waggle.manager.core.commands.key.OwnImages;
 import dev.waggle.manager.core.deciders.image.ImageAccess;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.deciders.image.ImageFiles;
+import dev.waggle.manager.core.deciders.schedule.PlatformFilter;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
@@ -24,6 +27,8 @@ import dev.waggle.model.image.Blob;
 import dev.waggle.model.image.ImageAdded;
 import dev.waggle.model.image.ImageContent;
 import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.image.UploadTerms;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.validation.ImageReference;
 import dev.waggle.node.DiskSpace;
@@ -35,6 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.function.UnaryOperator;
 
@@ -78,26 +84,116 @@ public final class ImageStore implements Images, AutoCloseable {
   @Override
   public ImageAdded add(String source, String repository, String actor, Progress progress)
       throws InterruptedException {
+    String name = repository(source, repository);
+    Reader fromEngine =
+        state ->
+            engine
+                .orElseThrow(
+                    () ->
+                        new Refusal(
+                            501,
+                            "this manager has no Docker Engine to read "
+                                + source
+                                + " from: use a manager that has one"))
+                .read(source, state, progress);
+    return withRoom(source, name, () -> addOnce(name, fromEngine, actor, progress));
+  }
+
+  @Override
+  public UploadTerms terms(Optional<String> stack, boolean withLayers) {
+    try {
+      ClusterState state = manager.stale();
+      requireAllowed("any");
+      Node node =
+          state
+              .nodes()
+              .get(self())
+              .orElseThrow(() -> new Refusal(503, LocalSwarm.MANAGER_NOT_READY));
+      List<Blob> layers = withLayers ? layersOf(stack, state) : List.of();
+      return new UploadTerms(
+          PlatformFilter.imagePlatform(node),
+          stack,
+          layers.stream().filter(store::isReadable).map(Blob::digest).toList());
+    } catch (RejectedException e) {
+      throw refusal(e);
+    }
+  }
+
+  /** A key that could name another stack's layer could read it, by running it. */
+  private static List<Blob> layersOf(Optional<String> stack, ClusterState state) {
+    return state.images().stream()
+        .filter(image -> stack.isEmpty() || OwnImages.has(state, stack.get(), image.key()))
+        .flatMap(image -> image.content().layers().stream())
+        .distinct()
+        .toList();
+  }
+
+  @Override
+  public ImageAdded upload(Upload upload, InputStream body, Progress progress)
+      throws InterruptedException {
+    String name = upload.stack().map(StoredImageName::namespace).orElse("") + upload.repository();
+    AtomicBoolean isRead = new AtomicBoolean();
+    return withRoom(
+        "the upload",
+        name,
+        () -> {
+          try (UploadedFiles files = new UploadedFiles(store, upload.size())) {
+            if (isRead.getAndSet(true)) {
+              throw new IOException("the disk filled up meanwhile, and has room now: try again");
+            }
+            files.receive(body);
+            Reader sent = state -> files.keep(upload.config(), layersOf(upload.stack(), state));
+            return addOnce(name, sent, upload.actor(), progress);
+          }
+        });
+  }
+
+  private interface Attempt {
+    ImageAdded run() throws IOException, InterruptedException;
+  }
+
+  /** Brings an image's files into the store, under its lock. */
+  private interface Reader {
+    ImageContent read(ClusterState state) throws IOException;
+  }
+
+  /** Tries a second time if space was short, and unused images could be removed. */
+  private ImageAdded withRoom(String source, String repository, Attempt attempt)
+      throws InterruptedException {
     try {
       ClusterState before = manager.stale();
-      NodeId self =
-          dataDirectory
-              .identity()
-              .orElseThrow(() -> new Refusal(503, LocalSwarm.IN_NO_SWARM))
-              .nodeId();
+      requireAllowed(repository);
       try {
-        return addOnce(source, repository, self, actor, progress);
+        return attempt.run();
       } catch (BlobStore.NoRoomException e) {
-        if (!madeRoom(before, self)) {
+        if (!madeRoom(before, self())) {
           throw e;
         }
-        return addOnce(source, repository, self, actor, progress);
+        return attempt.run();
       }
     } catch (RejectedException e) {
-      throw new Refusal(RejectionMapper.status(e.rejection()), e.rejection().reason());
+      throw refusal(e);
     } catch (IOException e) {
       throw new Refusal(500, "cannot store " + source + ": " + e.getMessage());
     }
+  }
+
+  private void requireAllowed(String repository) {
+    Optional<Rejection> refusal = ImageCommands.refusal(manager.stale(), repository, self());
+    if (refusal.isPresent()) {
+      throw new RejectedException(refusal.get());
+    }
+  }
+
+  private static Refusal refusal(RejectedException e) {
+    return new Refusal(RejectionMapper.status(e.rejection()), e.rejection().reason());
+  }
+
+  private NodeId self() {
+    return dataDirectory
+        .identity()
+        .orElseThrow(() -> new Refusal(503, LocalSwarm.IN_NO_SWARM))
+        .nodeId();
   }
 
   /** Removes the images that nothing needs. Returns whether any has gone since that state. */
@@ -122,31 +218,15 @@ public final class ImageStore implements Images, AutoCloseable {
     return false;
   }
 
-  private ImageAdded addOnce(
-      String source, String repository, NodeId self, String actor, Progress progress)
+  private ImageAdded addOnce(String name, Reader reader, String actor, Progress progress)
       throws IOException, InterruptedException {
     Lock lock = store.addLock();
     lock.lockInterruptibly();
     try {
-      ClusterState state = manager.stale();
-      String name = repository(source, repository);
-      Optional<Rejection> refusal = ImageCommands.refusal(state, name, self);
-      if (refusal.isPresent()) {
-        throw new RejectedException(refusal.get());
-      }
-
-      ImageContent content =
-          engine
-              .orElseThrow(
-                  () ->
-                      new Refusal(
-                          501,
-                          "this manager has no Docker Engine to read "
-                              + source
-                              + " from: use a manager that has one"))
-              .read(source, state, progress);
+      ImageContent content = reader.read(manager.stale());
       store.sync();
-      return publish(new ImageChange.Add(name, content, self, qualifyActor.apply(actor)), progress);
+      return publish(
+          new ImageChange.Add(name, content, self(), qualifyActor.apply(actor)), progress);
     } finally {
       lock.unlock();
       reconciler.wake();

@@ -91,7 +91,7 @@ class BlobStoreTest {
   @Test
   void a_sweep_spares_adds_and_foreign_files_and_needs_a_list() throws IOException {
     store.fetch(BLOB, this::source);
-    Path spool = store.newSpoolFile();
+    Path spool = new BlobStore(dir).newSpoolFile(); // as a crash leaves it
     Files.createFile(dir.resolve("notes"));
     store.addLock().lock();
     store.sweep(() -> Optional.of(Set.of()));

@@ -7,6 +7,7 @@ import dev.waggle.model.meta.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,6 +78,20 @@ public final class SavedImage {
       out.write(bytes);
     }
     return packed.toByteArray();
+  }
+
+  public byte[] config() {
+    return config.clone();
+  }
+
+  /** The body of an upload of these files. */
+  public static byte[] upload(byte[]... files) {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    for (byte[] file : files) {
+      body.writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(file.length).array());
+      body.writeBytes(file);
+    }
+    return body.toByteArray();
   }
 
   public String id() {

@@ -51,6 +51,11 @@ public record StoredImageName(String repository, String hash) {
         + "/";
   }
 
+  /** The repository as the build has named it, whether or not a key has uploaded it. */
+  public String builtAs() {
+    return repository.replaceFirst("^keys/[^/]+/", "");
+  }
+
   public static boolean isRepository(String text) {
     return parse(PREFIX + text + ":" + "0".repeat(HASH_LENGTH)).isPresent();
   }

@@ -67,12 +67,18 @@ public record WriterIdentity(
 
   /** Whether both run versions of one repository, or the same build under any name. */
   public boolean hasImageOf(WriterIdentity other) {
-    Optional<String> repository = ImageReference.repository(image);
+    Optional<String> repository = repository(image);
     Optional<String> build = StoredImageName.parse(image).map(StoredImageName::hash);
     return image.equals(other.image)
-        || (repository.isPresent() && repository.equals(ImageReference.repository(other.image)))
+        || (repository.isPresent() && repository.equals(repository(other.image)))
         || (build.isPresent()
             && build.equals(StoredImageName.parse(other.image).map(StoredImageName::hash)));
+  }
+
+  private static Optional<String> repository(String image) {
+    return StoredImageName.parse(image)
+        .map(name -> StoredImageName.PREFIX + name.builtAs())
+        .or(() -> ImageReference.repository(image));
   }
 
   private boolean isEitherBuilt(WriterIdentity other) {

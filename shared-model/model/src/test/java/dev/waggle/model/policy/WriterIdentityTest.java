@@ -28,6 +28,7 @@ class WriterIdentityTest {
     "live db pg /d,       live db pgvector /e,        true,  false",
     "live db pg:16 /d,    trial pg library/pg:17 /e,  true,  false",
     "live db 1 /d,        trial pg 1 /d,              true,  false",
+    "live a waggle.invalid/keys/live/a:00000000000000000000000000000000 /d, live b waggle.invalid/a:11111111111111111111111111111111 /e, true, false",
     "live db 1 /d,        live pg 2 /d,               false, true",
     "live db pg /d,       live pg 2 /d,               false, true",
     "live db 1 /d,        live backup 2 /source,      false, false",

@@ -168,6 +168,7 @@ public final class Routes {
           new Row("*", Paths.VOLUME_MOVE, Allow.OPERATORS, Served.HERE),
           new Row("*", Paths.VOLUME_MOVE_CHANGES, Allow.PEERS, Served.AT_LEADER_ONCE),
           new Row("POST", Paths.IMAGES, Allow.OPERATORS, Served.HERE),
+          new Row("*", Paths.IMAGE_UPLOAD, Allow.OPERATORS, Served.HERE),
           new Row("*", Paths.IMAGE_CHANGES, Allow.PEERS, Served.AT_LEADER_ONCE),
           new Row("*", Paths.IMAGE_COPY, Allow.PEERS, Served.HERE),
           new Row("*", Paths.AGENT_IMAGES + "/**", Allow.NODES, Served.HERE),

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpObject;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The client's connection, for a {@link Responder}. Used on its event loop only. */
@@ -28,6 +29,12 @@ public interface ClientConnection {
   ChannelFuture write(ByteBuf chunk);
 
   void flush();
+
+  /**
+   * Returns the next bytes of the request's body, of any total size; none at its end. Fails if the
+   * client sends nothing for the timeout of a body. One call at a time.
+   */
+  CompletableFuture<byte[]> readBody();
 
   /** Whether the head of the answer has been written. */
   boolean hasAnswerStarted();

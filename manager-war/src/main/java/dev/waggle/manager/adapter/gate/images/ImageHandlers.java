@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +25,9 @@ import java.util.concurrent.TimeUnit;
 public final class ImageHandlers implements AutoCloseable {
   private final ExecutorService adders = pool("gate-image-add", 8);
   private final ExecutorService readers = pool("gate-image-read", 4);
+  private final ExecutorService uploaders =
+      Executors.newCachedThreadPool(work -> Threads.daemon("gate-image-upload", work));
+  private final UploadHandler uploads = new UploadHandler(this::images, uploaders);
   private volatile Optional<Images> source = Optional.empty();
 
   private final BuildWatch builds =
@@ -49,6 +53,10 @@ public final class ImageHandlers implements AutoCloseable {
 
   public Handler builds() {
     return builds;
+  }
+
+  public Handler uploads() {
+    return uploads;
   }
 
   private Images images() {
@@ -98,8 +106,10 @@ public final class ImageHandlers implements AutoCloseable {
   public void close() {
     readers.shutdown();
     adders.shutdownNow();
+    uploaders.shutdownNow();
     try {
       adders.awaitTermination(2, TimeUnit.SECONDS);
+      uploaders.awaitTermination(2, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

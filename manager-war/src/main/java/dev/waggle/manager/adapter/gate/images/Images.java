@@ -4,6 +4,7 @@ import dev.waggle.manager.adapter.gate.handler.Progress;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.Blob;
 import dev.waggle.model.image.ImageAdded;
+import dev.waggle.model.image.UploadTerms;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -28,6 +29,22 @@ public interface Images {
    */
   ImageAdded add(String source, String repository, String actor, Progress progress)
       throws InterruptedException;
+
+  /**
+   * An image that a client sends.
+   *
+   * @param config the digest of the config
+   * @param size the bytes of the files that are sent, unpacked
+   * @param stack that of the sender's key; empty for an operator
+   */
+  record Upload(
+      String repository, String config, long size, Optional<String> stack, String actor) {}
+
+  /** What an operator, or a key of that stack, must know before an upload. */
+  UploadTerms terms(Optional<String> stack, boolean withLayers);
+
+  /** Like {@link #add}, for the files in the body. A key's image goes to its stack's namespace. */
+  ImageAdded upload(Upload upload, InputStream body, Progress progress) throws InterruptedException;
 
   /** The free space beside the Raft log; empty if this node has no log. */
   OptionalLong freeBytes();

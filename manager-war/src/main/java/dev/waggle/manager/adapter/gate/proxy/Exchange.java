@@ -22,6 +22,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,6 +119,11 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
   @Override
   public void flush() {
     front.flush();
+  }
+
+  @Override
+  public CompletableFuture<byte[]> readBody() {
+    return body.read();
   }
 
   @Override

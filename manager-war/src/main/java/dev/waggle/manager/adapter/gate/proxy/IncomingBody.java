@@ -16,13 +16,14 @@ import io.netty.util.ReferenceCountUtil;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A request's body as the client sends it: buffered within its limits, or streamed as fast as the
- * backend accepts it. Confined to the client connection's event loop.
+ * backend or a handler accepts it. Confined to the client connection's event loop.
  */
 final class IncomingBody {
   private static final Set<HttpMethod> WITHOUT_BODY =
@@ -37,6 +38,7 @@ final class IncomingBody {
   private @Nullable Runnable onComplete;
   private @Nullable Future<?> timeout;
   private @Nullable BackendHandler backend;
+  private @Nullable CompletableFuture<byte[]> reader;
   private boolean unlimited;
   private boolean buffering;
   private boolean sentContinue;
@@ -97,6 +99,31 @@ final class IncomingBody {
     timeout = front.loop().schedule(this::onTimeout, readTimeout.toMillis(), TimeUnit.MILLISECONDS);
     if (paused) {
       flushAndRead();
+    }
+  }
+
+  /** Streams the body to a handler. The rest waits in the kernel until the next call. */
+  CompletableFuture<byte[]> read() {
+    unlimited = true;
+    sendContinueIfExpected();
+    CompletableFuture<byte[]> next = new CompletableFuture<>();
+    reader = next;
+    serveReader();
+    if (!next.isDone()) {
+      front.readBody(exchange);
+    }
+    return next.orTimeout(readTimeout.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void serveReader() {
+    CompletableFuture<byte[]> waiting = reader;
+    if (waiting != null) {
+      byte[] bytes = outgoing.unsent();
+      outgoing.release();
+      if (bytes.length > 0 || ended) {
+        reader = null;
+        waiting.complete(bytes);
+      }
     }
   }
 
@@ -168,6 +195,7 @@ final class IncomingBody {
       exchange.finishWith(refusal.get());
     } else {
       outgoing.add(part);
+      serveReader();
       if (backend != null) {
         outgoing.sendTo(backend);
       }
@@ -181,8 +209,8 @@ final class IncomingBody {
   void flushAndRead() {
     BackendHandler conn = backend;
     if (conn == null) {
-      // No backend yet: unless the body is being buffered, the rest waits in the kernel.
-      paused = onComplete == null;
+      // No backend yet: unless the body is being buffered or read, the rest waits in the kernel.
+      paused = onComplete == null && reader == null;
       if (!paused) {
         front.readBody(exchange);
       }

@@ -29,6 +29,7 @@ import dev.waggle.model.api.RestoreRequest;
 import dev.waggle.model.api.VolumeRemoval;
 import dev.waggle.model.api.VolumeReset;
 import dev.waggle.model.image.ImageSummary;
+import dev.waggle.model.image.UploadTerms;
 import dev.waggle.protocol.AddressChange;
 import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.Followed;
@@ -283,6 +284,19 @@ final class WaggleOperations {
             JSON,
             OBJECT,
             "Lines of progress, as in a push. The last has `aux` with Name and Size, or else the add has failed.");
+    api.get(Paths.IMAGE_UPLOAD, "showUploadTerms", "Shows what a client needs to upload an image.")
+        .text("layers", "If set, also lists the layers that an upload to this manager may omit.")
+        .answers(UploadTerms.class);
+    api.post(
+            Paths.IMAGE_UPLOAD,
+            "uploadStoredImage",
+            "Stores an image. The body has its config and its new layers in any order: each file's length in 8 bytes, big-endian, and then its bytes, plain or as gzip.")
+        .text("repository", "The repository in the stored name. A key's gets keys/STACK/ in front.")
+        .text("config", "The config's digest.")
+        .text("size", "The bytes of all files in the body, unpacked.")
+        .takes("application/octet-stream", Shapes.BYTES)
+        .mayAnswer(429, "Too many uploads are running.")
+        .sends(JSON, OBJECT, "Lines of progress, as for an image of the manager's engine.");
     api.delete(Paths.IMAGES, "removeStoredImage", "Removes a stored image.")
         .text("name", "The full stored name.")
         .mayAnswer(409, "A service, a task or a rollback needs it.")

@@ -31,9 +31,6 @@ import java.util.stream.Stream;
 public final class ImageCommands {
   private static final int MAX_IMAGES = 1_000;
 
-  /** No engine runs more. */
-  private static final int MAX_LAYERS = 128;
-
   private ImageCommands() {}
 
   /** Why adding would be refused, as far as that is known before the image is read. */
@@ -119,10 +116,8 @@ public final class ImageCommands {
               Rejection.conflict(
                   "image " + name + " is stored with other content: use another repository"));
     }
-    if (content.layers().size() > MAX_LAYERS) {
-      return Optional.of(
-          Rejection.badParameter(
-              "the image has more than " + MAX_LAYERS + " layers: build it in fewer steps"));
+    if (content.layers().size() > ImageContent.MAX_LAYERS) {
+      return Optional.of(Rejection.badParameter(ImageContent.TOO_MANY_LAYERS));
     }
     return state.images().size() < MAX_IMAGES
         ? Optional.empty()

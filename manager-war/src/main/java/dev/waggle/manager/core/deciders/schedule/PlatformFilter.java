@@ -53,6 +53,12 @@ public final class PlatformFilter implements PlacementFilter {
         && (os.isEmpty() || os.equals(actual.os().orElse("")));
   }
 
+  /** The node's platform as images name it, such as {@code linux/amd64}. */
+  public static String imagePlatform(Node node) {
+    Platform own = node.description().platform();
+    return own.os().orElse("linux") + "/" + canonical(own.architecture().orElse("amd64"));
+  }
+
   /** Maps the kernel's name of an architecture to the name that images use. */
   private static String canonical(String architecture) {
     return switch (architecture) {

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Walks all routes with the key of the stack {@code x}. A new one is closed until it is named here. */
+/**
+ * Walks all routes with the key of the stack {@code x}. A new one is closed until it is named here.
+ */
 class KeyRoutesTest {
   private static final String OPEN =
       """
@@ -27,6 +29,9 @@ class KeyRoutesTest {
       GET /tasks
       GET /tasks/x
       GET /tasks/x/logs
+      GET /waggle/v1/images
+      GET /waggle/v1/images/upload
+      POST /waggle/v1/images/upload
       POST /waggle/v1/runs/x/create
       POST /waggle/v1/runs/x/renew
       POST /waggle/v1/runs/x/start/x
@@ -52,7 +57,8 @@ class KeyRoutesTest {
   private static boolean isOpen(String stack, String request) {
     String[] words = request.split(" ", -1);
     Caller key = new Caller.Key("ci", "0".repeat(64), stack);
-    return !(Routes.of(key, words[0], words[1], Routes.Preference.NOTHING) instanceof Route.Refused);
+    return !(Routes.of(key, words[0], words[1], Routes.Preference.NOTHING)
+        instanceof Route.Refused);
   }
 
   @Test

@@ -50,6 +50,8 @@ class OpenApiTest {
           "GET " + Paths.VOLUME_MOVE,
           "POST " + Paths.VOLUME_MOVE,
           "POST " + Paths.IMAGES,
+          "GET " + Paths.IMAGE_UPLOAD,
+          "POST " + Paths.IMAGE_UPLOAD,
           "GET " + Paths.IMAGE_COPY,
           "GET " + Paths.AGENT_IMAGES + "/x/x",
           "GET " + Paths.AGENT_IMAGES + "/x/manifest",

@@ -107,6 +107,7 @@ class RoutesTest {
       POST   /waggle/v1/join                      none          -
       POST   /waggle/v1/renew                     none          -
       POST   /waggle/v1/images                    none          -
+      POST   /waggle/v1/images/upload             none          -
       POST   /waggle/v1/images/changes            none          -
       POST   /waggle/v1/local-data/removal        none          -
       POST   /waggle/v1/local-data/reset          none          -
@@ -183,6 +184,8 @@ class RoutesTest {
     "POST,   /waggle/v1/renew,          L, L, L, -",
     "GET,    /waggle/v1/agent/session,  H, H, H, -",
     "POST,   /waggle/v1/images,         H, -, -, -",
+    "GET,    /waggle/v1/images/upload,  H, -, -, -",
+    "POST,   /waggle/v1/images/upload,  H, -, -, -",
     "GET,    /waggle/v1/images,         L, L, -, -",
     "DELETE, /waggle/v1/images,         L, L, -, -",
     "POST,   /waggle/v1/images/changes, L, L, -, -",

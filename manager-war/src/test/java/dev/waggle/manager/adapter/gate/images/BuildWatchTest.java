@@ -6,15 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
-import dev.waggle.manager.adapter.gate.handler.Progress;
-import dev.waggle.manager.adapter.gate.http.Refusal;
-import dev.waggle.model.id.NodeId;
-import dev.waggle.model.image.Blob;
-import dev.waggle.model.image.ImageAdded;
 import dev.waggle.protocol.Paths;
 import java.io.IOException;
-import java.io.InputStream;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -25,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(30)
-class BuildWatchTest implements Images {
+class BuildWatchTest implements NoImages {
   private static final long MB = 1_000_000;
   private static final String ENDED = "the build was ended";
 
@@ -99,33 +92,5 @@ class BuildWatchTest implements Images {
   @Override
   public OptionalLong freeBytes() {
     return OptionalLong.of(free);
-  }
-
-  @Override
-  public ImageAdded add(String source, String repository, String actor, Progress progress) {
-    throw new Refusal(404, "No such image");
-  }
-
-  @Override
-  public Optional<Blob> readable(NodeId reader, String hash, String part) {
-    return Optional.empty();
-  }
-
-  @Override
-  public InputStream open(Blob blob, long offset) {
-    return InputStream.nullInputStream();
-  }
-
-  @Override
-  public void check(Blob blob) {}
-
-  @Override
-  public boolean isLost(Blob manifest) {
-    return false;
-  }
-
-  @Override
-  public CopyStatus copyStatus(String name) {
-    return new CopyStatus(0, 0, "");
   }
 }

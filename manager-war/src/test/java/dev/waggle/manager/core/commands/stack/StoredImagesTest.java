@@ -432,6 +432,18 @@ class StoredImagesTest {
   }
 
   @Test
+  void a_key_lists_only_its_images_and_none_of_their_other_users() {
+    add(1, 2);
+    shop.rollOut(file(1, ""));
+    assertThat(ImageList.ofStack(world.state(), "shop", image(1)::equals))
+        .extracting(ImageSummary::services)
+        .containsExactly(List.of("shop_web"));
+    assertThat(ImageList.ofStack(world.state(), "blog", image(1)::equals))
+        .singleElement()
+        .matches(shared -> shared.services().isEmpty() && shared.stacks().isEmpty());
+  }
+
+  @Test
   void a_lost_holder_can_be_demoted_and_the_loss_is_shown() {
     List.of("n2", "n3").forEach(this::promote);
     add(1);
