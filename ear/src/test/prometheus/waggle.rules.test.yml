@@ -36,6 +36,21 @@ tests:
         eval_time: 30m
         exp_samples: []
 
+  - name: a client's certificate warns once, thirty days before its end
+    interval: 1m
+    input_series:
+      - series: 'waggle_certificate_days_left{job="waggle",instance="a",certificate="client ci"}'
+        values: 29x40
+      - series: 'waggle_certificate_days_left{job="waggle",instance="b",certificate="client ci"}'
+        values: 29x40
+      - series: 'waggle_certificate_days_left{job="waggle",instance="a",certificate="client anna"}'
+        values: 31x40
+    promql_expr_test:
+      - expr: count by (alertname, certificate) (ALERTS{alertstate="firing",certificate!=""})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="WaggleClientCertificateExpires",certificate="client ci"}', value: 1}
+
   - name: disks warn before builds stop, across a change of leader, but not if clean-up makes room
     interval: 1m
     input_series:

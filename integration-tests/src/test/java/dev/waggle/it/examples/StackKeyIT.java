@@ -66,6 +66,9 @@ class StackKeyIT {
         .contains("would be root", "https_api: the path /run/waggle/sock");
     assertThat(administrator(0, "waggle client add ci --stack shop --out " + keys))
         .contains("shop_web: the site shop.test", "shop_web: the network web");
+    String throughTunnel = "curl -fsS --noproxy '*' --cacert ca.pem --cert cert.pem --key key.pem";
+    assertThat(administrator(0, "cd %s; %s https://127.0.0.1:2377/_ping".formatted(keys, throughTunnel)))
+        .isEqualTo("OK");
     assertThat(administrator(0, "waggle client ls")).containsPattern("ci +valid .* shop");
   }
 
@@ -110,7 +113,7 @@ class StackKeyIT {
         .contains("was rolled back");
     assertThat(page()).contains("Second");
 
-    job(0, "mv good site/shop.py; waggle stack rollback --to 1 shop");
+    job(0, "mv good site/shop.py; waggle stack rollback shop 1");
 
     assertThat(page()).doesNotContain("Second");
   }

@@ -57,7 +57,7 @@ final class InputRecorder implements Inputs {
             case UNREADABLE -> " cannot be read; check its permissions";
           };
       notes.error(at, "the file " + at.template().orElse(path) + problem);
-      if (absent) {
+      if (absent || sources.needsAllInputs()) {
         addMissing(Input.Kind.FILE, path);
       }
     }
@@ -92,6 +92,9 @@ final class InputRecorder implements Inputs {
    */
   void refuseSentLinks() {
     escapingLinks.keySet().retainAll(files.keySet());
+    if (sources.needsAllInputs()) {
+      escapingLinks.keySet().forEach(path -> addMissing(Input.Kind.FILE, path));
+    }
     for (Node bind : escapingLinks.values()) {
       notes.error(
           bind,
@@ -100,8 +103,8 @@ final class InputRecorder implements Inputs {
   }
 
   @Override
-  public boolean needsAllVariables() {
-    return sources.needsAllVariables();
+  public boolean needsAllInputs() {
+    return sources.needsAllInputs();
   }
 
   @Override

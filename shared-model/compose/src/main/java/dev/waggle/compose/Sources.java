@@ -32,8 +32,8 @@ public interface Sources {
     return Optional.empty();
   }
 
-  /** Whether a variable without a value or a default is an error, not an empty text. */
-  default boolean needsAllVariables() {
+  /** Whether a variable without a value or default, and a file that is refused, count as missing. */
+  default boolean needsAllInputs() {
     return false;
   }
 

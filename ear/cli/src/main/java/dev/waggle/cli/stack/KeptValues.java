@@ -1,5 +1,8 @@
 package dev.waggle.cli.stack;
 
+import java.util.stream.Stream;
+import dev.waggle.compose.convert.Build;
+import dev.waggle.model.stack.KeptNames;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.model.meta.Printable;
@@ -17,9 +20,11 @@ import java.util.Set;
  * The inputs that a checkout lacks, and that the leader fills in. The client loads the files with
  * placeholders, to learn what it must send and build.
  */
-record KeptValues(long revision, List<Input> inputs) {
+record KeptValues(KeptNames names, List<Input> inputs) {
   /** A comment in a file of variables, and not empty as a secret. */
   private static final Payload FILE = Payload.owning("#".getBytes(StandardCharsets.UTF_8));
+
+  private static final String MARK = "kept--";
 
   Optional<Payload> file(String path) {
     return inputs.contains(new Input(Input.Kind.FILE, path)) ? Optional.of(FILE) : Optional.empty();
@@ -32,28 +37,43 @@ record KeptValues(long revision, List<Input> inputs) {
   }
 
   private static String placeholder(String variable) {
-    return "kept--" + variable + "--";
+    return MARK + variable + "--";
+  }
+
+  /** A CI system gives an empty variable for a secret that it does not have. */
+  void refuseBlanks(Map<String, String> shell) {
+    List<String> blank =
+        variables(inputs).stream()
+            .filter(name -> "".equals(shell.get(name)) && !names.empty().contains(name))
+            .toList();
+    if (!blank.isEmpty()) {
+      throw new Failure(
+          "an empty value would replace the kept one of %s: unset it, or deploy without --keep"
+              .formatted(Words.names(blank)));
+    }
   }
 
   /**
-   * A placeholder is no valid port or number, so errors are left to the leader. It would not refuse
-   * a variable that nobody has, and cannot tell why a file has no service.
+   * A placeholder is no valid port or number, so errors are left to the leader. But it does not learn
+   * of an input that cannot be read here, and cannot tell why a file has no service.
    */
   LoadedStack excuse(LoadedStack loaded) {
-    List<String> missing = names(loaded.missing());
-    if (loaded.specs().services().isEmpty() && missing.isEmpty()) {
-      return loaded;
-    }
-    return loaded.withNotes(
-        missing.stream()
-            .map(
-                name ->
-                    Note.info("")
-                        .withMessage(
-                            Note.Level.ERROR,
-                            "the variable %s is not set here, and was never deployed: set it, or deploy once from where it is"
-                                .formatted(name)))
-            .toList());
+    List<Note> errors =
+        loaded.missing().stream()
+            .filter(input -> !input.name().contains(MARK))
+            .map(KeptValues::neverDeployed)
+            .toList();
+    return loaded.specs().services().isEmpty() && variables(loaded.missing()).isEmpty()
+        ? loaded
+        : loaded.withNotes(errors);
+  }
+
+  private static Note neverDeployed(Input input) {
+    String text =
+        input.kind() == Input.Kind.FILE
+            ? "the file %s cannot be sent from here, and is not kept: provide it, or deploy once from where it is"
+            : "the variable %s is not set here, and was never deployed: set it, or deploy once from where it is";
+    return Note.info("").withMessage(Note.Level.ERROR, text.formatted(Printable.line(input.name())));
   }
 
   /** Names what is kept, but for the variables that this shell has. */
@@ -64,25 +84,26 @@ record KeptValues(long revision, List<Input> inputs) {
             .map(it -> Printable.line(it.name()))
             .toList();
     return "Keeping from revision %s: %s"
-        .formatted(revision, used.isEmpty() ? "nothing is missing here" : String.join(", ", used));
+        .formatted(names.revision(), used.isEmpty() ? "nothing is missing here" : String.join(", ", used));
   }
 
-  void refuseInBuilds(LoadedStack loaded, Set<String> services) {
-    loaded
-        .builds()
-        .forEach(
-            (service, build) -> {
-              List<String> used =
-                  names(inputs).stream().filter(name -> build.mentions(placeholder(name))).toList();
-              if (services.contains(service) && !used.isEmpty()) {
-                throw new Failure(
-                    "the build of %s needs %s, and no kept value leaves the swarm: set that here"
-                        .formatted(service, Words.names(used)));
-              }
-            });
+  /** An argument without a value may have had one from {@code .env}, and no revision stores that. */
+  void refuseInBuild(String service, Build build, Map<String, String> shell) {
+    List<String> needed =
+        Stream.concat(
+                variables(inputs).stream().filter(name -> build.mentions(placeholder(name))),
+                build.args().values().stream()
+                    .filter(arg -> arg.in(shell).isEmpty())
+                    .flatMap(arg -> arg.variable().stream()))
+            .toList();
+    if (!needed.isEmpty()) {
+      throw new Failure(
+          "the build of %s needs %s, and no kept value leaves the swarm: set that here"
+              .formatted(service, Words.names(needed)));
+    }
   }
 
-  private static List<String> names(List<Input> all) {
+  private static List<String> variables(List<Input> all) {
     return all.stream().filter(it -> it.kind() == Input.Kind.VARIABLE).map(Input::name).toList();
   }
 }

@@ -1,5 +1,6 @@
 package dev.waggle.cli.stack;
 
+import dev.waggle.compose.convert.Build;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
@@ -127,7 +128,10 @@ final class PlanOptions extends ComposeOptions {
       report(loaded, terminal); // otherwise the plan prints the notes
     }
     if (willBuild && project.kept().isPresent()) {
-      project.kept().orElseThrow().refuseInBuilds(loaded, toBuild(loaded));
+      KeptValues kept = project.kept().orElseThrow();
+      Map<String, Build> needed = new TreeMap<>(loaded.builds());
+      needed.keySet().retainAll(toBuild(loaded));
+      needed.forEach((service, one) -> kept.refuseInBuild(service, one, call.caller().environment()));
       api.requireValidFiles(
           stack, request.withImages(Optional.of(BuildOptions.placeholders(loaded))));
     }

@@ -1,5 +1,7 @@
 package dev.waggle.cli.stack;
 
+import dev.waggle.model.validation.SpecValidator;
+import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.cli.command.Caller;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Target;
@@ -141,8 +143,8 @@ final class Project implements Sources {
             input.kind() == Input.Kind.FILE
                 ? !piped.containsKey(input.name()) && readDisk(input.name(), 0) == Absent.MISSING
                 : !defined.contains(input.name()) && !input.name().startsWith("COMPOSE_");
-    KeptValues values =
-        new KeptValues(names.revision(), names.inputs().stream().filter(isLacking).toList());
+    KeptValues values = new KeptValues(names, names.inputs().stream().filter(isLacking).toList());
+    values.refuseBlanks(caller.environment());
     kept = Optional.of(values);
     return values;
   }
@@ -152,7 +154,7 @@ final class Project implements Sources {
   }
 
   @Override
-  public boolean needsAllVariables() {
+  public boolean needsAllInputs() {
     return kept.isPresent();
   }
 
@@ -201,6 +203,14 @@ final class Project implements Sources {
 
   /** Returns the files and variables that the last load has read. */
   StackSource usedSources() {
+    // A kept value may be what names them.
+    for (Input input : kept.map(values -> values.names().inputs()).orElse(List.of())) {
+      if (input.kind() == Input.Kind.VARIABLE) {
+        variable(input.name());
+      } else if (ProjectPaths.isInside(input.name()) && !isOutside(input.name())) {
+        read(input.name(), SpecValidator.CONFIG_LIMIT);
+      }
+    }
     return request.withFiles(files).withVariables(variables);
   }
 

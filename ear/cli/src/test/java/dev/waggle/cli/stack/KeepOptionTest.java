@@ -89,6 +89,43 @@ class KeepOptionTest {
   }
 
   @Test
+  void an_argument_that_only_an_env_file_could_fill_is_refused() throws IOException {
+    session.file("big.yaml", FILE.replace("image: nginx", "build: {context: ., args: [URL]}"));
+
+    assertThat(session.type("deploy --keep shop")).isEqualTo(1);
+    assertThat(session.err).contains("the build of shop_web needs URL");
+  }
+
+  @Test
+  void an_empty_variable_does_not_replace_a_kept_one() {
+    session.environment.put("PW", "");
+
+    assertThat(session.type("deploy --keep shop")).isEqualTo(1);
+    assertThat(session.err).contains("would replace the kept one of PW");
+  }
+
+  @Test
+  void an_optional_file_that_cannot_be_sent_is_refused() throws IOException {
+    session.file("big.yaml", FILE.replace("web.env", "[{path: large.env, required: false}]"));
+    session.file("large.env", "#".repeat(2 << 20));
+
+    assertThat(session.type("deploy --keep shop")).isEqualTo(1);
+    assertThat(session.err).contains("the file large.env cannot be sent");
+  }
+
+  @Test
+  void what_only_a_kept_value_names_is_sent_too() throws IOException {
+    session.file("big.yaml", FILE.replace("web.env", "'${PORT}.env'").replace("${WHO}", "a"));
+    session.file("web.env", "A=1");
+    session.environment.put("WHO", "me");
+
+    DeployRequest sent = deploy("");
+
+    assertThat(sent.files()).containsKey("web.env");
+    assertThat(sent.variables()).containsKey("WHO");
+  }
+
+  @Test
   void an_older_leader_is_named() {
     session.answer("kept", Session.error(404, "page not found"));
 

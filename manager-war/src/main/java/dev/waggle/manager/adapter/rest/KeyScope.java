@@ -1,5 +1,8 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.model.spec.container.ContainerSpec;
+import java.util.TreeMap;
+import java.util.Map;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
@@ -82,18 +85,17 @@ public record KeyScope(Optional<StackKey> key) {
   }
 
   private static ServiceSpec withoutValues(ServiceSpec spec) {
-    return spec.withTaskTemplate(spec.taskTemplate().map(KeyScope::withoutValues));
+    Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
+    labels.keySet().removeIf(key -> !key.matches("(com\\.docker\\.stack|dev\\.waggle)\\..*"));
+    return spec.withLabels(labels)
+        .withTaskTemplate(spec.taskTemplate().map(KeyScope::withoutValues));
   }
 
+  /** Keeps what clients need to list tasks and to read their logs. */
   private static TaskSpec withoutValues(TaskSpec task) {
-    return task.withContainerSpec(
-        task.containerSpec()
-            .map(
-                container ->
-                    container
-                        .withEnv(Optional.empty())
-                        .withCommand(Optional.empty())
-                        .withArgs(Optional.empty())
-                        .withHealthcheck(Optional.empty())));
+    ContainerSpec container = task.containerOrEmpty();
+    return task.withLogDriver(Optional.empty())
+        .withContainerSpec(
+            TaskSpec.EMPTY.containerOrEmpty().withImage(container.image()).withTty(container.tty()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest;
 
+import java.util.Map;
 import dev.waggle.manager.adapter.rest.list.CachedList;
 import dev.waggle.manager.adapter.rest.list.JsonCache;
 import dev.waggle.manager.core.reading.lists.TaskAnswers;
@@ -34,9 +35,11 @@ public class TasksResource {
   @GET
   public List<Task> list(@QueryParam("filters") @DefaultValue("") String filters) {
     ClusterState state = proposals.read();
-    List<Task> tasks = TaskList.of(state, FilterParameter.parse(filters)).orThrow();
+    Map<String, List<String>> wanted = FilterParameter.parse(filters);
+    List<Task> tasks = TaskList.of(state, wanted).orThrow();
     KeyScope scope = KeyScope.of(proposals);
     if (scope.key().isPresent()) {
+      wanted.getOrDefault("service", List.of()).forEach(name -> scope.service(state, name));
       return tasks.stream()
           .filter(task -> scope.sees(state, task))
           .map(task -> KeyScope.withoutValues(TaskAnswers.forApi(state, task)))

@@ -27,7 +27,7 @@ public interface Inputs {
   Optional<Payload> bindSource(Node at, String path, int maxBytes);
 
   /** Whether a variable without a value or a default is an error, not an empty text. */
-  default boolean needsAllVariables() {
+  default boolean needsAllInputs() {
     return false;
   }
 

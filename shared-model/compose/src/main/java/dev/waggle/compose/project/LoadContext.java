@@ -114,7 +114,7 @@ final class LoadContext {
     }
     template.required.forEach((name, message) -> inputs.missingVariable(at, name, message));
     for (String name : template.unset) {
-      if (inputs.needsAllVariables() && !name.isEmpty()) {
+      if (inputs.needsAllInputs() && !name.isEmpty()) {
         inputs.missingVariable(at, name, "");
         // Warn once per line, because YAML aliases can repeat a line under many keys.
       } else if (reported.size() <= Notes.MAX_PER_LEVEL

@@ -8,6 +8,7 @@ import java.util.Optional;
  *
  * @param compose the choice of files, as in {@link StackSource}; likewise the next three
  * @param profiles also those that a variable has chosen
+ * @param empty the variables whose kept value is empty
  */
 public record KeptNames(
     long revision,
@@ -15,4 +16,5 @@ public record KeptNames(
     List<String> envFiles,
     List<String> profiles,
     Optional<String> directory,
-    List<Input> inputs) {}
+    List<Input> inputs,
+    List<String> empty) {}

@@ -12,18 +12,20 @@ import java.util.Optional;
  * @param composeFiles the files that were read as YAML: the only ones that are ever returned
  * @param names the DNS names of the files' services, deployed or not, by the name of their network.
  *     Empty from older versions
+ * @param setByKey the inputs whose values a stack's key has chosen. Present for each deploy of a key
  */
 public record KeptSource(
     StackSource source,
     List<String> composeFiles,
     List<PayloadOrigin> supplies,
-    Optional<Map<String, List<String>>> names) {
+    Optional<Map<String, List<String>>> names,
+    Optional<List<Input>> setByKey) {
   public static final KeptSource NONE =
       new KeptSource(
           new StackSource(List.of(), List.of(), List.of(), Optional.empty(), Map.of(), Map.of()),
           List.of(),
           List.of(),
-          Optional.empty());
+          Optional.empty(), Optional.empty());
 
   public KeptSource {
     composeFiles = List.copyOf(composeFiles);
@@ -32,6 +34,14 @@ public record KeptSource(
   }
 
   public KeptSource withNames(Optional<Map<String, List<String>>> others) {
-    return new KeptSource(source, composeFiles, supplies, others);
+    return new KeptSource(source, composeFiles, supplies, others, setByKey);
+  }
+
+  public KeptSource withSource(StackSource other) {
+    return new KeptSource(other, composeFiles, supplies, names, setByKey);
+  }
+
+  public KeptSource withSetByKey(Optional<List<Input>> inputs) {
+    return new KeptSource(source, composeFiles, supplies, names, inputs);
   }
 }

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest.stack;
 
+import dev.waggle.manager.core.commands.key.KeySource;
 import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.Sources;
@@ -92,8 +93,13 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
     return load(stack, request.withDirectory(stack.directory()));
   }
 
-  public void checkForKey() {
+  KeySource source() {
+    return new KeySource(stack, request, loaded.kept(), ComposeLoader::fileVariables);
+  }
+
+  void checkForKey() {
     KeyFiles.check(stack, loaded.specs(), loaded.binds(), loaded.places());
+    source().requireOwnInputs();
   }
 
   /** Asks the registries for new images with only the request's logins, not the swarm's. */

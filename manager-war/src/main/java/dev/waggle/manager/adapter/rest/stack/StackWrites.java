@@ -1,5 +1,10 @@
 package dev.waggle.manager.adapter.rest.stack;
 
+import dev.waggle.manager.core.commands.key.Guard;
+import dev.waggle.manager.core.state.decision.StackKey;
+import dev.waggle.model.stack.Input;
+import java.util.function.BiFunction;
+import java.util.Optional;
 import dev.waggle.manager.adapter.rest.KeyScope;
 import dev.waggle.manager.adapter.rest.stack.StacksResource.CreatedRun;
 import dev.waggle.manager.adapter.rest.stack.StacksResource.PlannedStack;
@@ -40,32 +45,44 @@ public record StackWrites(
   }
 
   public PlannedStack plan(StackFiles files) {
-    DesiredStack wanted = checked(files).desired(engine, disks, images);
-    return dryRun(files.command(wanted), evidence(files, wanted));
+    return withDesired(files, this::dryRun);
   }
 
   public StackDeployed deploy(StackFiles files) {
-    DesiredStack wanted = checked(files).desired(engine, disks, images);
-    return submit(files.stack().name(), files.command(wanted), evidence(files, wanted));
+    return withDesired(files, (command, guard) -> submit(files.stack().name(), command, guard));
+  }
+
+  private <T> T withDesired(StackFiles files, BiFunction<StackCommand, Guard, T> action) {
+    if (isKey()) {
+      files.checkForKey();
+      files.source().requireSameChoice();
+    }
+    DesiredStack wanted = files.desired(engine, disks, images);
+    Optional<List<Input>> marks = files.source().marks(isKey());
+    StackCommand command =
+        files.command(wanted.withSource(wanted.source().map(kept -> kept.withSetByKey(marks))));
+    return action.apply(command, guard(files, wanted));
   }
 
   public CreatedRun run(StackFiles files, FileRunRequest request) {
-    FileRun run = checked(files).run(request, engine, disks);
+    if (isKey()) {
+      files.checkForKey();
+    }
+    FileRun run = files.run(request, engine, disks);
     Command<ServiceId> create = KeyScope.of(proposals).onRun(request.name(), true, run.command());
-    return new CreatedRun(
-        proposals.submit(guarded(create, evidence(files, run.wanted()))), run.warnings());
+    return new CreatedRun(proposals.submit(guard(files, run.wanted()).on(create)), run.warnings());
   }
 
-  StackDeployed submit(String name, StackCommand command, Evidence evidence) {
+  StackDeployed submit(String name, StackCommand command, Guard guard) {
     sites.askBefore(name, false);
-    return proposals.submit(guarded(command, evidence)).answer();
+    return proposals.submit(guard.on(command)).answer();
   }
 
-  PlannedStack dryRun(StackCommand command, Evidence evidence) {
+  PlannedStack dryRun(StackCommand command, Guard guard) {
     List<StackPlan> plans = new ArrayList<>();
     Command<Boolean> recording =
         (draft, context) -> Verdict.accepted(plans.add(command.plan(draft, context)));
-    Plan forecast = forecaster.plan(guarded(recording, evidence));
+    Plan forecast = forecaster.plan(guard.on(recording));
     return new PlannedStack(plans.get(0), forecast);
   }
 
@@ -73,18 +90,16 @@ public record StackWrites(
     return proposals.key().isPresent();
   }
 
-  private StackFiles checked(StackFiles files) {
-    if (isKey()) {
-      files.checkForKey();
-    }
-    return files;
+  /** For a command without files. */
+  Guard guard() {
+    return new Guard(proposals.key(), Evidence.NONE, List.of());
   }
 
-  private Evidence evidence(StackFiles files, DesiredStack wanted) {
-    return isKey() ? files.evidence(wanted, engine) : Evidence.NONE;
-  }
-
-  private <R> Command<R> guarded(Command<R> command, Evidence evidence) {
-    return isKey() ? new KeyRule<>(proposals.key().orElseThrow(), evidence, command) : command;
+  /** Whoever keeps a key's values may do no more with them than that key. */
+  private Guard guard(StackFiles files, DesiredStack wanted) {
+    List<Input> inherited = isKey() ? List.of() : files.source().inherited();
+    Optional<StackKey> key =
+        inherited.isEmpty() ? proposals.key() : Optional.of(new StackKey(files.stack().name(), ""));
+    return new Guard(key, key.isEmpty() ? Evidence.NONE : files.evidence(wanted, engine), inherited);
   }
 }

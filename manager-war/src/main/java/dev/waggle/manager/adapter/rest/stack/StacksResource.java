@@ -124,7 +124,7 @@ public class StacksResource {
   public PlannedStack planRollback(@PathParam("stack") String name, byte[] body) {
     RollbackRequest request = Fields.strict(body, RollbackRequest.class);
     PlannedStack planned =
-        writes.dryRun(StackCommand.rollback(name, request.withCheck(Optional.empty()), new LogCodec()), Evidence.NONE);
+        writes.dryRun(StackCommand.rollback(name, request.withCheck(Optional.empty()), new LogCodec()), writes.guard());
     RestoredImages images =
         new RestoredImages(existing(name), planned.stack(), SentLogins.of(request.registryAuth()));
     Registries registries = new Registries(engine, ROLLBACK_LOOKUP_TIMEOUT);
@@ -136,7 +136,7 @@ public class StacksResource {
   @Path("rollback")
   public StackDeployed rollback(@PathParam("stack") String name, byte[] body) {
     RollbackRequest request = Fields.strict(body, RollbackRequest.class);
-    return writes.submit(name, StackCommand.rollback(name, request, new LogCodec()), Evidence.NONE);
+    return writes.submit(name, StackCommand.rollback(name, request, new LogCodec()), writes.guard());
   }
 
   @POST

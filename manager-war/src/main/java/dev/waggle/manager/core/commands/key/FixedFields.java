@@ -49,6 +49,8 @@ record FixedFields(Ownership own) {
   private static final Set<String> FREE_LABELS =
       Stream.of(
               Label.REPLACE_UNHEALTHY,
+              Label.SITE_CHECK,
+              Label.SITE_GRACE,
               Label.AUTOSCALE,
               Label.AUTOSCALE_CPU,
               Label.AUTOSCALE_MEMORY,

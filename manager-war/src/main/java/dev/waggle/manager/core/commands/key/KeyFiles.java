@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.key;
 
+import dev.waggle.model.policy.Labels;
 import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.model.spec.PayloadSpec;
@@ -24,7 +25,7 @@ public final class KeyFiles {
   public static void check(
       Stack stack, StackSpecs specs, List<WrittenBind> binds, Map<String, Note> places) {
     StackReach.requireNoRoot(stack);
-    KeyRefusals refusals = new KeyRefusals(places);
+    KeyRefusals refusals = new KeyRefusals(places, List.of());
     for (WrittenBind bind : binds) {
       if (bind.relative().filter(path -> isOfProject(stack, path)).isEmpty()
           && !isDeployed(stack, specs, bind)) {
@@ -43,6 +44,17 @@ public final class KeyFiles {
                     spec instanceof SecretSpec ? "secret" : "config",
                     spec.nameOrEmpty(),
                     "it is not of this stack: declare it external"));
+    // The lookup of an image would send it to the registry that its label names.
+    specs.secrets().stream()
+        .filter(
+            spec ->
+                !Labels.registry(spec)
+                    .equals(
+                        StackPayloads.current(stack.state(), true, spec.nameOrEmpty())
+                            .flatMap(Labels::registry)))
+        .forEach(
+            spec ->
+                refusals.ofObject("secret", spec.nameOrEmpty(), "a key cannot change a registry's login"));
     refusals.throwIfAny();
   }
 

@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.commands.key;
 
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.stack.Input;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.site.TraefikLabels;
@@ -33,10 +35,19 @@ final class KeyRefusals {
           Map.entry("Resources", "deploy"));
 
   private final Map<String, Note> places;
+  private final String advice;
   private final List<Note> errors = new ArrayList<>();
 
-  KeyRefusals(Map<String, Note> places) {
+  /**
+   * @param inherited as in {@link Guard}
+   */
+  KeyRefusals(Map<String, Note> places, List<Input> inherited) {
     this.places = places;
+    this.advice =
+        inherited.isEmpty()
+            ? "An administrator must deploy it once"
+            : "This deploy keeps what a key has set, and so may do no more than that: give %s yourself"
+                .formatted(Printable.line(Words.names(inherited.stream().map(Input::name).toList())));
   }
 
   /**
@@ -64,7 +75,7 @@ final class KeyRefusals {
   void add(Note place, String why) {
     Note error =
         place.withMessage(
-            Note.Level.ERROR, Printable.line(why) + ". An administrator must deploy it once");
+            Note.Level.ERROR, Printable.line(why) + ". " + advice);
     // One line of a site makes several labels.
     if (errors.size() < MAX
         && errors.stream()

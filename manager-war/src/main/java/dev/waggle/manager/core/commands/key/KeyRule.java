@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.key;
 
+import java.util.List;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -14,21 +15,25 @@ import java.util.Optional;
  * compares the state before and after the command, so it holds whatever the command is. A refusal
  * is thrown, and the draft is dropped with it.
  */
-public record KeyRule<R>(StackKey key, Evidence evidence, Command<R> command)
-    implements Command<R> {
+public record KeyRule<R>(Guard guard, Command<R> command) implements Command<R> {
 
   /** Puts the command under the rule, unless it is already. */
   public static <R> Command<R> guard(StackKey key, Command<R> command) {
-    return command instanceof KeyRule<R> ? command : new KeyRule<>(key, Evidence.NONE, command);
+    return command instanceof KeyRule<R>
+        ? command
+        : new Guard(Optional.of(key), Evidence.NONE, List.of()).on(command);
   }
 
   @Override
   public Verdict<R> decide(Draft draft, DecisionContext context) {
+    StackKey given = guard.key().orElseThrow();
+    // A run is marked with its maker, and a dry run has none.
+    StackKey key = new StackKey(given.stack(), draft.actor().orElse(given.actor()));
     Stack before = new Stack(draft.state(), key.stack());
     R result = draft.onBehalfOf(key.actor(), () -> command.decide(draft, context)).orThrow();
-    ClusterState after = draft.state();
-    Ownership own = new Ownership(key, before, after, evidence.scan());
-    KeyRefusals refusals = new KeyRefusals(evidence.places());
+    Evidence evidence = guard.evidence();
+    Ownership own = new Ownership(key, before, draft.state(), evidence.scan());
+    KeyRefusals refusals = new KeyRefusals(evidence.places(), guard.inherited());
     boolean runsNewCode = new ServiceChanges(own, evidence.pullable(), refusals).check();
     runsNewCode |= new ObjectChanges(own, refusals).check();
     if (runsNewCode) {

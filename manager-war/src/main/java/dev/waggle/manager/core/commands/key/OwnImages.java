@@ -16,7 +16,8 @@ public final class OwnImages {
    */
   public static boolean has(ClusterState state, String stack, String image) {
     Optional<String> repository =
-        ImageReference.repository(image).filter(any -> !StoredImageName.isReserved(image));
+        ImageReference.repository(image)
+            .filter(name -> !StoredImageName.isReserved(image) && !isOfOthers(state, stack, name));
     return StoredImageName.parse(image)
             .filter(name -> name.repository().startsWith(StoredImageName.namespace(stack)))
             .isPresent()
@@ -27,5 +28,13 @@ public final class OwnImages {
                     own.equals(image)
                         || (repository.isPresent()
                             && repository.equals(ImageReference.repository(own))));
+  }
+
+  /** Stacks may share a repository, and differ in their tags. */
+  private static boolean isOfOthers(ClusterState state, String stack, String repository) {
+    return state.services().stream()
+        .filter(service -> !service.isOneOff() && !service.stack().equals(Optional.of(stack)))
+        .flatMap(service -> ImageReference.repository(service.spec().imageOrEmpty()).stream())
+        .anyMatch(repository::equals);
   }
 }

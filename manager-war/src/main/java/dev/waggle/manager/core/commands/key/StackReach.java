@@ -43,12 +43,12 @@ public final class StackReach {
 
   private final List<Item> items = new ArrayList<>();
   private final FixedFields fixed;
-  private final HostPaths paths;
+  private final RootPaths paths;
 
   private StackReach(Stack stack) {
     StackKey key = new StackKey(stack.name(), "");
     fixed = new FixedFields(new Ownership(key, stack, stack.state(), DataScan.NONE));
-    paths = new HostPaths(stack);
+    paths = new RootPaths(stack);
     stack.services().forEach(this::add);
   }
 
@@ -98,7 +98,7 @@ public final class StackReach {
   }
 
   private void add(Service service, Mount mount) {
-    HostPaths.of(service, mount)
+    RootPaths.of(service, mount)
         .ifPresentOrElse(
             path -> add(service, "the path " + path, paths.isRoot(path, mount.isWritable())),
             () -> mount.source().ifPresent(name -> add(service, "the volume " + name, false)));

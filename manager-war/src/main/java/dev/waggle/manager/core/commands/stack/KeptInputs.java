@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.stack;
 
+import java.util.ArrayList;
 import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Rejection;
@@ -53,17 +54,20 @@ public final class KeptInputs {
         source.profiles(),
         source.directory(),
         files,
-        hidden(kept));
+        inputs(kept, true));
   }
 
-  private static List<Input> hidden(KeptSource kept) {
+  /** Returns all inputs but the Compose files, perhaps without those that only fill secrets. */
+  public static List<Input> inputs(KeptSource kept, boolean withSecrets) {
     return Stream.of(
             kept.source().files().keySet().stream()
                 .filter(path -> !kept.composeFiles().contains(path))
                 .map(path -> new Input(Input.Kind.FILE, path)),
             kept.source().variables().keySet().stream()
                 .map(name -> new Input(Input.Kind.VARIABLE, name)),
-            kept.supplies().stream().map(PayloadOrigin::input))
+            kept.supplies().stream()
+                .filter(supply -> withSecrets || !supply.secret())
+                .map(PayloadOrigin::input))
         .flatMap(inputs -> inputs)
         .distinct()
         .toList();
@@ -75,35 +79,50 @@ public final class KeptInputs {
   /** Says what {@link #complete} can add. */
   public static KeptNames names(Stack stack, EnvFiles envFiles) {
     KeptSource kept = kept(stack, envFiles);
-    StackSource source = kept.source();
-    if (source.compose().isEmpty()) {
+    if (kept.source().compose().isEmpty()) {
       throw new RejectedException(
           Rejection.badParameter(
               "stack %s has no revision with files, so there is nothing to keep: deploy it once without --keep"
                   .formatted(stack.name())));
     }
+    return names(stack.newestNumber(), kept);
+  }
+
+  public static KeptNames names(long revision, KeptSource kept) {
+    StackSource source = kept.source();
     String chosen = source.variables().getOrDefault("COMPOSE_PROFILES", "");
     return new KeptNames(
-        stack.newestNumber(),
+        revision,
         source.compose().stream().filter(file -> !file.equals(StackSource.ONLY_FILE)).toList(),
         source.envFiles(),
         source.profiles().isEmpty()
             ? Stream.of(chosen.split(",")).map(String::strip).filter(it -> !it.isEmpty()).toList()
             : source.profiles(),
         source.directory(),
-        hidden(kept));
+        inputs(kept, true),
+        source.variables().keySet().stream()
+            .filter(name -> "".equals(source.variables().get(name)))
+            .toList());
+  }
+
+  /** Adds the variables of the source's env files to those of its shell. */
+  public static KeptSource evaluated(Dialect dialect, KeptSource kept, EnvFiles envFiles) {
+    Map<String, String> values = new TreeMap<>(envFiles.apply(dialect, kept.source()));
+    values.putAll(kept.source().variables());
+    return kept.withSource(kept.source().withVariables(values));
   }
 
   /**
    * Returns the newest source, with all its variables evaluated. A deploy with {@code --only}
    * stores nothing of the other services, so their inputs come from the revisions before it.
    */
-  private static KeptSource kept(Stack stack, EnvFiles envFiles) {
+  public static KeptSource kept(Stack stack, EnvFiles envFiles) {
     Optional<KeptSource> newest = Optional.empty();
     Map<String, Payload> files = new TreeMap<>();
     Map<String, String> variables = new TreeMap<>();
     Map<Input, List<PayloadOrigin>> supplies = new LinkedHashMap<>();
     Set<String> composeFiles = new LinkedHashSet<>();
+    List<Input> setByKey = new ArrayList<>();
     for (StackRevision revision : stack.revisions()) {
       KeptSource kept = revision.source().orElse(null);
       if (kept == null) {
@@ -111,8 +130,8 @@ public final class KeptInputs {
       }
       newest = newest.or(revision::source);
       Map<String, String> values =
-          new HashMap<>(envFiles.apply(revision.summary().dialect(), kept.source()));
-      values.putAll(kept.source().variables());
+          new HashMap<>(evaluated(revision.summary().dialect(), kept, envFiles).source().variables());
+      kept.setByKey().ifPresent(setByKey::addAll);
       values.keySet().removeIf(name -> supplies.containsKey(new Input(Input.Kind.VARIABLE, name)));
       values.forEach(variables::putIfAbsent);
       kept.source().files().forEach(files::putIfAbsent);
@@ -128,7 +147,7 @@ public final class KeptInputs {
         newest.orElse(KeptSource.NONE).source().withFiles(files).withVariables(variables),
         List.copyOf(composeFiles),
         supplies.values().stream().flatMap(List::stream).toList(),
-        Optional.empty());
+        Optional.empty(), Optional.of(setByKey));
   }
 
   /** Adds the stored inputs that the request keeps. The loader reports any that are gone. */
@@ -153,7 +172,16 @@ public final class KeptInputs {
     files.keySet().removeIf(path -> !keep.contains(new Input(Input.Kind.FILE, path)));
     variables.keySet().removeIf(name -> !keep.contains(new Input(Input.Kind.VARIABLE, name)));
     files.putAll(request.files());
-    variables.putAll(request.variables());
+    // A line of an env file stays one, so that it follows a new value of what it refers to.
+    Map<String, String> shell = new TreeMap<>(variables);
+    shell.keySet().retainAll(shellOf(stack).keySet());
+    shell.putAll(request.variables());
+    Dialect dialect = request.dialect().orElseGet(stack::dialect);
+    if (!variables.isEmpty()) {
+      StackSource withFiles = request.source().withFiles(files).withVariables(shell);
+      variables.keySet().removeAll(envFiles.apply(dialect, withFiles).keySet());
+    }
+    variables.putAll(shell);
     secrets.keySet().retainAll(keep);
     secrets
         .keySet()
@@ -162,5 +190,14 @@ public final class KeptInputs {
                 (input.kind() == Input.Kind.FILE ? request.files() : request.variables())
                     .containsKey(input.name()));
     return new Completed(request.source().withFiles(files).withVariables(variables), secrets);
+  }
+
+  private static Map<String, String> shellOf(Stack stack) {
+    return stack.revisions().stream()
+        .flatMap(revision -> revision.source().stream())
+        .findFirst()
+        .orElse(KeptSource.NONE)
+        .source()
+        .variables();
   }
 }

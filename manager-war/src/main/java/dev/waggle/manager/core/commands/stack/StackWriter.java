@@ -61,6 +61,7 @@ record StackWriter(
             draft, context, before, wanted, new ArrayList<>(), new ArrayList<>(wanted.notes()));
     SiteOwners sites = new SiteOwners(before, wanted);
     sites.requireProxy();
+    KeyedStacks.check(before, wanted);
     wanted.networks().forEach(writer::writeNetwork);
     wanted.payloads().forEach(writer::writePayload);
     ServicesWriter services =

@@ -83,7 +83,7 @@ class FixedFieldsTest {
                 .filter(label -> isFreeAt("Labels", "{'" + label.key() + "':'x'}"))
                 .map(label -> label.key().substring(Label.PREFIX.length())))
         .containsExactlyInAnyOrder(
-            ("replace-unhealthy depends-on cron cron.zone cron.overlap cron.late cron.alias cron.verify"
+            ("site.check site.grace replace-unhealthy depends-on cron cron.zone cron.overlap cron.late cron.alias cron.verify"
                     + " timeout volumes.binds own-names autoscale autoscale.cpu autoscale.memory"
                     + " autoscale.down-after")
                 .split(" "));

@@ -1,5 +1,12 @@
 package dev.waggle.manager.core.commands.key;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.time.Instant;
+import dev.waggle.model.object.RemoteClient;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.Input;
+import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.manager.adapter.rest.KeyScope;
 import static dev.waggle.manager.core.commands.key.ShopKey.json;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -114,7 +121,7 @@ class KeyRuleTest {
           secrets: [s]                           | secret  | s: {name: shop_old_pw, file: key.txt}   | not of this stack
           init: true                             | secret  | s: {name: shop_old_pw, file: .env, labels: {dev.waggle.on-change: replace}} | not of this stack
           secrets: [s]                           | secret  | s: {name: https_state, file: key.txt}   | another stack's
-          secrets: [s]                           | secret  | s: {file: login, labels: {dev.waggle.registry: r.test}} | Secrets.shop_s
+          secrets: [s]                           | secret  | s: {file: login, labels: {dev.waggle.registry: r.test}} | registry's login
           secrets: [s]                           | secret  | s: {file: key.txt, template_driver: golang} | plain secrets
           privileged: true                       | none    | x                                       | dev.waggle.run
           ports: [{target: 80, published: 80, mode: host}]                       | none    | x                                       | Ports.80
@@ -210,6 +217,74 @@ class KeyRuleTest {
   }
 
   @Test
+  void a_tag_of_a_repository_that_another_stack_uses_is_not_the_stack_s() {
+    key.asAdministrator("blog", "services: {web: {image: 'app:blog'}}");
+
+    assertThat(key.deploy(FILE.replace("app:1", "app:blog"))).contains("new to the stack");
+  }
+
+  @Test
+  void what_a_key_has_set_gives_an_administrator_s_deploy_no_further_reach() {
+    String real = FILE.replace("/srv/uploads:", "${DATA}:");
+    DeployRequest planting =
+        key.request("x-a: ${DATA}\n" + FILE).withVariables(Map.of("DATA", "/srv/other"));
+    Optional<KeptSource> before = shop.stack().newest().orElseThrow().source();
+    assertThat(key.deploy(planting)).isEmpty();
+    assertThat(shop.stack().newest().orElseThrow().source()).isEqualTo(before);
+    shop.files.put("key.txt", "second");
+    assertThat(key.deploy(planting.withFiles(key.request("x-a: ${DATA}\n" + FILE).files()))).isEmpty();
+    shop.disks.fill("/srv/other", "n1", "n2", "n3");
+
+    DeployRequest keeping = key.request(real).withKeep(List.of(new Input(Input.Kind.VARIABLE, "DATA")));
+
+    assertThat(key.deployAsAdministrator(keeping)).contains("Mounts./uploads", "give DATA yourself");
+    assertThat(key.deployAsAdministrator(keeping.withVariables(Map.of("DATA", "/srv/other")))).isEmpty();
+  }
+
+  @Test
+  void a_key_chooses_no_other_files_or_profiles() {
+    shop.files.put("dev.yaml", "services: {db: {command: go}}");
+
+    assertThat(key.deploy(key.request(FILE).withCompose(List.of("compose.yaml", "dev.yaml"))))
+        .contains("cannot change the choice");
+    shop.files.put(".env", "TOKEN=a\nCOMPOSE_PROFILES=debug");
+    assertThat(key.deploy(FILE)).contains("cannot change the choice");
+  }
+
+  @Test
+  void a_kept_login_of_all_stacks_fills_no_other_secret() {
+    String login = "login: {file: login, labels: {dev.waggle.registry: r.test}}";
+    shop.files.put("login", "user:token");
+    key.asAdministrator("shop", FILE.replace("# secret", login));
+    shop.files.remove("login");
+    List<Input> keep = List.of(new Input(Input.Kind.FILE, "login"));
+
+    assertThat(key.deploy(key.request(FILE.replace("# secret", login)).withKeep(keep))).isEmpty();
+    assertThat(key.deploy(key.request(with("secrets: [s]", "secret", "s: {file: login}")).withKeep(keep)))
+        .contains("login is kept for shop_login");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"volumes: ['new_data:/d:ro']", "networks: [new_default]"})
+  void a_later_stack_does_not_get_what_a_key_has_named_first(String keys) {
+    shop.world.change(
+        draft -> {
+          Cluster cluster = draft.state().cluster().orElseThrow();
+          RemoteClient ci =
+              new RemoteClient("ci", "k/shop", "", List.of(), Instant.EPOCH, Instant.EPOCH, false);
+          draft.put(cluster.withBookkeeping(cluster.bookkeeping().withClients(List.of(ci))));
+        });
+    assertThat(key.deploy(with(keys, "volume", "new_data: {}").replace("# network", "new_default: {}")))
+        .isEmpty();
+
+    assertThatThrownBy(
+            () ->
+                key.asAdministrator(
+                    "shop_new", "services: {db: {image: db, volumes: ['data:/d']}}\nvolumes: {data: {}}"))
+        .hasMessageContaining("is of the stack shop, which has a key");
+  }
+
+  @Test
   void a_key_prunes_only_what_it_could_create_and_keeps_the_rules() {
     String onlyDb = "services: {db: {image: 'db:1', volumes: ['rows:/db']}}\nvolumes: {rows: {}}";
 
@@ -223,6 +298,8 @@ class KeyRuleTest {
         "volumes: ['/var/run/docker.sock:/s']",
         "volumes: ['/etc:/s:ro']",
         "volumes: ['/root/.ssh:/s']",
+        "volumes: ['/opt/containerd:/s']",
+        "volumes: ['/srv/shop:/s']",
         "volumes: ['/srv/shop/a:/a', '/srv/shop/a/b:/b']",
         "volumes: ['vol:/d:ro']",
         "privileged: true",

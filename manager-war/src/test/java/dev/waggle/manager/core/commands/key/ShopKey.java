@@ -79,6 +79,12 @@ final class ShopKey implements RequestProposals.Manager {
     return refusal;
   }
 
+  String deployAsAdministrator(DeployRequest request) {
+    StackWrites root =
+        new StackWrites(this, forecaster, shop.registry, shop.disks, shop.layers, sites);
+    return refusal(() -> root.deploy(root.load(shop.stack(), request)));
+  }
+
   String deploy(String yaml) {
     return deploy(request(yaml));
   }

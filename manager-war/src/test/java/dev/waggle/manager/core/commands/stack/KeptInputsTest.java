@@ -79,6 +79,20 @@ class KeptInputsTest {
     assertThat(Shop.lines(plan.changes())).containsExactly("update shop_web Image User");
   }
 
+  @Test
+  void a_kept_line_follows_a_new_value_of_what_it_refers_to() {
+    String file = "services: {web: {image: '${IMAGE}'}}";
+    shop.files.put(".env", "TAG=1\nIMAGE=web:${TAG}");
+    shop.deploy(file);
+    shop.files.clear();
+
+    for (String tag : List.of("2", "3")) {
+      List<Input> all = KeptInputs.names(shop.stack(), ComposeLoader::fileVariables).inputs();
+      shop.deploy(shop.request(file).withKeep(all).withVariables(Map.of("TAG", tag)));
+      assertThat(shop.image("shop_web")).isEqualTo("web:" + tag);
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

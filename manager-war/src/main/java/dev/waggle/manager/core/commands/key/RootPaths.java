@@ -9,14 +9,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Says which of a node's paths make root of the code that mounts them. */
-record HostPaths(Stack stack) {
-  /** A directory below a home, or below one of the top that is not the system's. */
+record RootPaths(Stack stack) {
+  /** What is below a home, or in a directory of the top that is not the system's. */
   private static final Pattern DATA =
       Pattern.compile(
-          "(/var/www|/(home|Users)/[^/]+/[^/]+|/(?!(bin|boot|dev|etc|home|lib\\w*|proc|run|sbin|snap|sys|tmp|usr|var|Users)/)[^/]+/[^/]+|/data)(/.*)?");
+          "(/var/www|/var/backups/[^/]+|/(home|Users)/[^/]+/[^/]+|/(root|srv|opt|mnt|media)/[^/]+"
+              + "|/(?!(bin|boot|dev|etc|home|lib\\w*|media|mnt|nix|opt|proc|root|run|sbin|snap|srv|sys|tmp|usr|var|Users)(/|$))[^/]+)(/.*)?");
 
-  /** A dot leads elsewhere, or to a user's keys. A template may name any path. */
-  private static final Pattern DOUBTFUL = Pattern.compile(".*(/\\.|\\{\\{).*|.*\\.sock");
+  /** A dot leads elsewhere or to a user's keys, a template to any path, and root runs the rest. */
+  private static final Pattern DOUBTFUL =
+      Pattern.compile(
+          ".*(/\\.|\\{\\{).*|.*\\.sock|(/opt/(waggle|containerd|cni)[^/]*|(/root|/home/[^/]+)/bin)(/.*)?");
 
   private static final Pattern PUBLIC =
       Pattern.compile("/etc/(localtime|timezone)|/(usr/share/zoneinfo|etc/ssl/certs)(/[\\w/+-]*)?");
@@ -38,7 +41,12 @@ record HostPaths(Stack stack) {
     }
     return !DATA.matcher(path).matches()
         || DOUBTFUL.matcher(path).matches()
-        || (writable && holdsMount(path));
+        || (writable && (holdsMount(path) || holdsProject(path)));
+  }
+
+  /** Code could edit the Compose file that an administrator deploys next. */
+  private boolean holdsProject(String directory) {
+    return stack.directory().filter(project -> LocalData.isWithin(project, directory)).isPresent();
   }
 
   /** Code could replace a mount's source below it by a link to any path of the node. */
