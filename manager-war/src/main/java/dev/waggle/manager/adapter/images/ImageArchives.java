@@ -90,7 +90,7 @@ public final class ImageArchives {
       Function<String, IOException> missing)
       throws IOException {
     Object json = EngineJson.api().fromJson(json(config, spool), Map.class);
-    if (!(field(field(json, "rootfs"), "diff_ids") instanceof List<?> digests)
+    if (!(soleField(soleField(json, "rootfs"), "diff_ids") instanceof List<?> digests)
         || digests.isEmpty()) {
       throw new IOException("it has no layers, so it cannot run");
     }
@@ -150,6 +150,16 @@ public final class ImageArchives {
 
   static @Nullable Object field(@Nullable Object json, String name) {
     return json instanceof Map<?, ?> fields ? fields.get(name) : null;
+  }
+
+  /** Engines ignore the case of a key, and could read other layers than were checked here. */
+  private static @Nullable Object soleField(@Nullable Object json, String name) throws IOException {
+    if (json instanceof Map<?, ?> fields
+        && fields.keySet().stream().filter(key -> name.equalsIgnoreCase(key.toString())).count()
+            > 1) {
+      throw new IOException("its config has " + name + " twice: build it again");
+    }
+    return field(json, name);
   }
 
   private static String word(Object config, String name) throws IOException {

@@ -24,6 +24,8 @@ public record LayerFiles(BlobStore store) implements ImageFiles {
   private static final long MAX_LAYER_BYTES = 2L << 30;
 
   private static final int MAX_FILES = 50_000;
+  private static final int MAX_PATH = 300;
+  private static final int MAX_EXTRA_HEADERS = 100;
   private static final String WHITEOUT = "/.wh.";
 
   @Override
@@ -60,12 +62,17 @@ public record LayerFiles(BlobStore store) implements ImageFiles {
     for (TarArchiveEntry entry; (entry = tar.getNextEntry()) != null; ) {
       raw.remaining = entry.getSize() + header;
       String path = ProjectPaths.resolve("/", entry.getName());
+      // A key may have written the layer. Holes can have any size, and global headers add up.
+      if (entry.isSparse() || entry.getExtraPaxHeaders().size() > MAX_EXTRA_HEADERS) {
+        return;
+      }
       if (path.contains(WHITEOUT)) {
         String removed = path.replace(WHITEOUT, "/");
         files.remove(removed);
         files.subMap(removed + "/", removed + "/" + Character.MAX_VALUE).clear();
       } else if (entry.getSize() > 0
           && files.size() < MAX_FILES
+          && path.length() <= MAX_PATH
           && directories.stream().anyMatch(directory -> ProjectPaths.contains(directory, path))) {
         files.put(path, FileDigests.of(tar));
       }

@@ -11,10 +11,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LayerFilesTest {
   private final BlobStore store;
@@ -51,6 +54,26 @@ class LayerFilesTest {
     Map<String, String> digests = files.digests(List.of(base, top), List.of("/lib"));
     assertThat(digests).containsOnlyKeys("/lib/a", "/lib/same");
     assertThat(digests.get("/lib/a")).isEqualTo(digests.get("/lib/same"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"name", "headers", "sparse"})
+  void a_layer_that_would_exhaust_the_leader_is_not_listed(String trouble) throws IOException {
+    TarArchiveEntry entry =
+        new TarArchiveEntry("lib/" + "a".repeat(trouble.equals("name") ? 2_000 : 1));
+    if (trouble.equals("headers")) {
+      IntStream.range(0, 101).forEach(i -> entry.addPaxHeader("h" + i, "x"));
+    }
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (TarArchiveOutputStream tar = new TarArchiveOutputStream(packed)) {
+      tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+      if (trouble.equals("sparse")) {
+        String header = "24 GNU.sparse.size=9999\n25 GNU.sparse.map=9998,1\n";
+        SavedImage.put(tar, new TarArchiveEntry("pax", (byte) 'x'), header.getBytes(UTF_8));
+      }
+      SavedImage.put(tar, entry, new byte[1]);
+    }
+    assertThat(files.digests(List.of(stored(packed.toByteArray())), List.of("/lib"))).isEmpty();
   }
 
   @Test

@@ -25,6 +25,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UploadedFilesTest {
   private static final byte[] BASE = layer(200_000);
@@ -90,13 +92,21 @@ class UploadedFilesTest {
     assertRefused("10 GB", upload(TOP));
   }
 
-  @Test
-  void a_malformed_config_is_not_quoted() throws IOException {
-    byte[] config = json("{'Env':hunter2}");
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "{'Env':hunter2} | malformed",
+        "{'rootfs':{'diff_ids':['a']},'RootFS':{}} | twice",
+        "{'rootfs':{'diff_ids':['a'],'DIFF_IDS':['b']}} | twice"
+      })
+  void a_bad_config_is_refused_and_not_quoted(String text, String reason) throws IOException {
+    byte[] config = json(text);
     try (UploadedFiles files = new UploadedFiles(store, announced)) {
       files.receive(new ByteArrayInputStream(upload(config)));
       assertThatThrownBy(() -> files.keep(blob(config).digest(), List.of()))
-          .hasMessageContaining("malformed")
+          .hasMessageContaining(reason)
           .hasMessageNotContaining("hunter2");
     }
   }

@@ -56,6 +56,11 @@ public record StoredImageName(String repository, String hash) {
     return repository.replaceFirst("^keys/[^/]+/", "");
   }
 
+  /** The {@link #namespace} that it is in; empty text if there is none. */
+  public String keyPrefix() {
+    return repository.substring(0, repository.length() - builtAs().length());
+  }
+
   public static boolean isRepository(String text) {
     return parse(PREFIX + text + ":" + "0".repeat(HASH_LENGTH)).isPresent();
   }

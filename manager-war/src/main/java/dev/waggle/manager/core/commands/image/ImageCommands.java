@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 public final class ImageCommands {
   private static final int MAX_IMAGES = 1_000;
 
+  /** For each stack, so that its key cannot stop the deploys of the others. */
+  private static final int MAX_OF_KEYS = 300;
+
   private ImageCommands() {}
 
   /** Why adding would be refused, as far as that is known before the image is read. */
@@ -56,7 +59,7 @@ public final class ImageCommands {
           ClusterState state = draft.state();
           Optional<Rejection> refusal =
               refusal(state, repository, new NodeId(context.leaderNode()))
-                  .or(() -> conflict(state, name.toString(), content))
+                  .or(() -> conflict(state, name, content))
                   .or(() -> Features.require(draft, context, Feature.STORED_IMAGES));
           if (refusal.isPresent()) {
             return Verdict.refused(refusal.get());
@@ -107,8 +110,8 @@ public final class ImageCommands {
   }
 
   private static Optional<Rejection> conflict(
-      ClusterState state, String name, ImageContent content) {
-    Optional<StoredImage> known = state.images().get(name);
+      ClusterState state, StoredImageName name, ImageContent content) {
+    Optional<StoredImage> known = state.images().get(name.toString());
     if (known.isPresent()) {
       return known.get().content().equals(content)
           ? Optional.empty()
@@ -118,6 +121,16 @@ public final class ImageCommands {
     }
     if (content.layers().size() > ImageContent.MAX_LAYERS) {
       return Optional.of(Rejection.badParameter(ImageContent.TOO_MANY_LAYERS));
+    }
+    String keys = StoredImageName.PREFIX + name.keyPrefix();
+    if (!name.keyPrefix().isEmpty()
+        && state.images().stream().filter(one -> one.key().startsWith(keys)).count()
+            >= MAX_OF_KEYS) {
+      return Optional.of(
+          Rejection.conflict(
+              "the keys of a stack store at most "
+                  + MAX_OF_KEYS
+                  + " images: wait until unused ones expire after a day, or ask an administrator to remove some with \"waggle image rm\""));
     }
     return state.images().size() < MAX_IMAGES
         ? Optional.empty()

@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -429,6 +430,16 @@ class StoredImagesTest {
     demote("n1", "n1", "n2", "n3");
     assertThat(stored(1).holders()).containsExactly(nodeId("n2"));
     assertThat(ImageCopies.toFetch(world.state(), nodeId("n1"))).isEmpty();
+  }
+
+  @Test
+  void the_keys_of_one_stack_cannot_fill_the_store() {
+    LongConsumer upload =
+        number -> world.submit(ImageCommands.add("keys/shop/r" + number, content(1), nodeId("n1")));
+    LongStream.range(0, 300).forEach(upload);
+    upload.accept(0);
+    assertThatThrownBy(() -> upload.accept(300)).hasMessageContaining("at most 300");
+    world.submit(ImageCommands.add("keys/shop_old/r", content(1), nodeId("n1")));
   }
 
   @Test
