@@ -111,15 +111,15 @@ class StacksSimTest {
             .withFiles(
                 Map.of("compose.yaml", Payload.of(FILE.formatted(edition, secret).getBytes(UTF_8))))
             .withVariables(Map.of("KEY", "alpine:" + edition));
-    return StackFiles.load(
+    StackFiles files = StackFiles.load(
             new Stack(state, "shop"),
             DeployRequest.of(source)
                 .withPrune(true)
-                .withResolveImage(Optional.of(DeployRequest.ResolveImage.NEVER)))
-        .command(
+                .withResolveImage(Optional.of(DeployRequest.ResolveImage.NEVER)));
+    return files.command(files.desired(
             new LocalHost(Optional.empty(), "sim", Path.of("")),
             (nodes, query) -> Inventory.NONE,
-            new LayerFiles(new BlobStore(Path.of("no images"))));
+            new LayerFiles(new BlobStore(Path.of("no images")))));
   }
 
   private record Whole(Simulation world) implements PolicyCheck {

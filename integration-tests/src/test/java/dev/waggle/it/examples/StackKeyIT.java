@@ -67,7 +67,9 @@ class StackKeyIT {
     assertThat(administrator(0, "waggle client add ci --stack shop --out " + keys))
         .contains("shop_web: the site shop.test", "shop_web: the network web");
     String throughTunnel = "curl -fsS --noproxy '*' --cacert ca.pem --cert cert.pem --key key.pem";
-    assertThat(administrator(0, "cd %s; %s https://127.0.0.1:2377/_ping".formatted(keys, throughTunnel)))
+    assertThat(
+            administrator(
+                0, "cd %s; %s https://127.0.0.1:2377/_ping".formatted(keys, throughTunnel)))
         .isEqualTo("OK");
     assertThat(administrator(0, "waggle client ls")).containsPattern("ci +valid .* shop");
   }
@@ -148,7 +150,8 @@ class StackKeyIT {
         .containsPattern("waggle_certificate_days_left\\{certificate=\"client ci\".* 28\\.9");
 
     administrator(0, "waggle client renew ci --for 1s; sleep 2");
-    assertThat(job(1, "waggle stack history shop")).contains("expired at", "waggle client renew ci");
+    assertThat(job(1, "waggle stack history shop"))
+        .contains("expired at", "waggle client renew ci");
     administrator(0, "waggle client renew ci");
 
     assertThat(job(0, "waggle stack history shop")).doesNotContain("warning");
@@ -186,7 +189,8 @@ class StackKeyIT {
                 .formatted(
                     example.hosts().address(follower, 2377),
                     keys,
-                    line.replace("--rollback-on-failure", "--rollback-on-failure --resolve-image never")));
+                    line.replace(
+                        "--rollback-on-failure", "--rollback-on-failure --resolve-image never")));
     assertThat(output).doesNotContain(PASSWORD);
     return output;
   }

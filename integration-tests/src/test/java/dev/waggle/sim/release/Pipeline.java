@@ -62,12 +62,12 @@ final class Pipeline implements PolicyCheck {
     try {
       operator.attempt(
           message,
-          state ->
-              StackFiles.load(new Stack(state, Shop.NAME), request)
-                  .command(
+          state -> {
+              StackFiles files = StackFiles.load(new Stack(state, Shop.NAME), request);
+              return files.command(files.desired(
                       world.registry(),
                       (nodes, query) -> Inventory.NONE,
-                      new LayerFiles(new BlobStore(Path.of("no images")))));
+                      new LayerFiles(new BlobStore(Path.of("no images")))));});
     } catch (RejectedException refused) {
       String why = refused.getMessage();
       world.trace().line("operator", why);

@@ -32,7 +32,9 @@ public interface Sources {
     return Optional.empty();
   }
 
-  /** Whether a variable without a value or default, and a file that is refused, count as missing. */
+  /**
+   * Whether a variable without a value or default, and a file that is refused, count as missing.
+   */
   default boolean needsAllInputs() {
     return false;
   }

@@ -1,20 +1,19 @@
 package dev.waggle.cli.stack;
 
-import java.util.stream.Stream;
-import dev.waggle.compose.convert.Build;
-import dev.waggle.model.stack.KeptNames;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.compose.LoadedStack;
+import dev.waggle.compose.convert.Build;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Input;
+import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.Note;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The inputs that a checkout lacks, and that the leader fills in. The client loads the files with
@@ -54,8 +53,8 @@ record KeptValues(KeptNames names, List<Input> inputs) {
   }
 
   /**
-   * A placeholder is no valid port or number, so errors are left to the leader. But it does not learn
-   * of an input that cannot be read here, and cannot tell why a file has no service.
+   * A placeholder is no valid port or number, so errors are left to the leader. But it does not
+   * learn of an input that cannot be read here, and cannot tell why a file has no service.
    */
   LoadedStack excuse(LoadedStack loaded) {
     List<Note> errors =
@@ -73,7 +72,8 @@ record KeptValues(KeptNames names, List<Input> inputs) {
         input.kind() == Input.Kind.FILE
             ? "the file %s cannot be sent from here, and is not kept: provide it, or deploy once from where it is"
             : "the variable %s is not set here, and was never deployed: set it, or deploy once from where it is";
-    return Note.info("").withMessage(Note.Level.ERROR, text.formatted(Printable.line(input.name())));
+    return Note.info("")
+        .withMessage(Note.Level.ERROR, text.formatted(Printable.line(input.name())));
   }
 
   /** Names what is kept, but for the variables that this shell has. */
@@ -84,10 +84,13 @@ record KeptValues(KeptNames names, List<Input> inputs) {
             .map(it -> Printable.line(it.name()))
             .toList();
     return "Keeping from revision %s: %s"
-        .formatted(names.revision(), used.isEmpty() ? "nothing is missing here" : String.join(", ", used));
+        .formatted(
+            names.revision(), used.isEmpty() ? "nothing is missing here" : String.join(", ", used));
   }
 
-  /** An argument without a value may have had one from {@code .env}, and no revision stores that. */
+  /**
+   * An argument without a value may have had one from {@code .env}, and no revision stores that.
+   */
   void refuseInBuild(String service, Build build, Map<String, String> shell) {
     List<String> needed =
         Stream.concat(

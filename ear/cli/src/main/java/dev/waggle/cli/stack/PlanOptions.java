@@ -1,12 +1,12 @@
 package dev.waggle.cli.stack;
 
-import dev.waggle.compose.convert.Build;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.image.ImageBuilder;
 import dev.waggle.cli.local.DockerLogins;
 import dev.waggle.compose.LoadedStack;
+import dev.waggle.compose.convert.Build;
 import dev.waggle.model.site.Site;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
@@ -131,7 +131,8 @@ final class PlanOptions extends ComposeOptions {
       KeptValues kept = project.kept().orElseThrow();
       Map<String, Build> needed = new TreeMap<>(loaded.builds());
       needed.keySet().retainAll(toBuild(loaded));
-      needed.forEach((service, one) -> kept.refuseInBuild(service, one, call.caller().environment()));
+      needed.forEach(
+          (service, one) -> kept.refuseInBuild(service, one, call.caller().environment()));
       api.requireValidFiles(
           stack, request.withImages(Optional.of(BuildOptions.placeholders(loaded))));
     }

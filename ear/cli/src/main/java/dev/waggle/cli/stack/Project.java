@@ -1,7 +1,5 @@
 package dev.waggle.cli.stack;
 
-import dev.waggle.model.validation.SpecValidator;
-import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.cli.command.Caller;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Target;
@@ -13,7 +11,9 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptNames;
+import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.StackSource;
+import dev.waggle.model.validation.SpecValidator;
 import java.io.BufferedInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;

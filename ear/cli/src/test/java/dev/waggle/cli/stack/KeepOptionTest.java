@@ -82,7 +82,8 @@ class KeepOptionTest {
 
   @Test
   void no_build_gets_a_kept_value_or_its_placeholder() throws IOException {
-    session.file("big.yaml", FILE.replace("image: nginx", "build: {context: ., args: ['A=${WHO}']}"));
+    session.file(
+        "big.yaml", FILE.replace("image: nginx", "build: {context: ., args: ['A=${WHO}']}"));
 
     assertThat(session.type("deploy --keep shop")).isEqualTo(1);
     assertThat(session.err).contains("the build of shop_web needs WHO");

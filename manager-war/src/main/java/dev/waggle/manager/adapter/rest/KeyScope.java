@@ -1,8 +1,5 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.model.spec.container.ContainerSpec;
-import java.util.TreeMap;
-import java.util.Map;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
@@ -15,9 +12,12 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Narrows a resource to the stack of the caller's key. For other callers it changes nothing. */
@@ -96,6 +96,9 @@ public record KeyScope(Optional<StackKey> key) {
     ContainerSpec container = task.containerOrEmpty();
     return task.withLogDriver(Optional.empty())
         .withContainerSpec(
-            TaskSpec.EMPTY.containerOrEmpty().withImage(container.image()).withTty(container.tty()));
+            TaskSpec.EMPTY
+                .containerOrEmpty()
+                .withImage(container.image())
+                .withTty(container.tty()));
   }
 }

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest;
 
-import java.util.Map;
 import dev.waggle.manager.adapter.rest.list.CachedList;
 import dev.waggle.manager.adapter.rest.list.JsonCache;
 import dev.waggle.manager.core.reading.lists.TaskAnswers;
@@ -19,6 +18,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import java.util.Map;
 
 /** {@code /tasks}. */
 @RestResource

@@ -84,7 +84,8 @@ final class Usage {
         source.withFiles(files).withVariables(variables),
         List.copyOf(composeFiles),
         supplies.stream().filter(supply -> isRestorable(supply.input(), secretOnly)).toList(),
-        Optional.empty(), Optional.empty());
+        Optional.empty(),
+        Optional.empty());
   }
 
   /**

@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param composeFiles the files that were read as YAML: the only ones that are ever returned
  * @param names the DNS names of the files' services, deployed or not, by the name of their network.
  *     Empty from older versions
- * @param setByKey the inputs whose values a stack's key has chosen. Present for each deploy of a key
+ * @param setByKey the inputs whose values a stack's key has chosen. Present for each deploy of a
+ *     key
  */
 public record KeptSource(
     StackSource source,
@@ -25,12 +26,14 @@ public record KeptSource(
           new StackSource(List.of(), List.of(), List.of(), Optional.empty(), Map.of(), Map.of()),
           List.of(),
           List.of(),
-          Optional.empty(), Optional.empty());
+          Optional.empty(),
+          Optional.empty());
 
   public KeptSource {
     composeFiles = List.copyOf(composeFiles);
     supplies = List.copyOf(supplies);
     names = names.map(Copies::ofLists);
+    setByKey = setByKey.map(List::copyOf);
   }
 
   public KeptSource withNames(Optional<Map<String, List<String>>> others) {

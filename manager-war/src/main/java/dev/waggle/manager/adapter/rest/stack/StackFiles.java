@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest.stack;
 
-import dev.waggle.manager.core.commands.key.KeySource;
 import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.Sources;
@@ -14,6 +13,7 @@ import dev.waggle.manager.core.commands.data.deploy.HidingVolumes;
 import dev.waggle.manager.core.commands.data.deploy.StackData;
 import dev.waggle.manager.core.commands.key.Evidence;
 import dev.waggle.manager.core.commands.key.KeyFiles;
+import dev.waggle.manager.core.commands.key.KeySource;
 import dev.waggle.manager.core.commands.key.OwnImages;
 import dev.waggle.manager.core.commands.stack.FailedLookups;
 import dev.waggle.manager.core.commands.stack.FileRun;

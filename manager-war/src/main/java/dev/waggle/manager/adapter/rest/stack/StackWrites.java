@@ -1,19 +1,16 @@
 package dev.waggle.manager.adapter.rest.stack;
 
-import dev.waggle.manager.core.commands.key.Guard;
-import dev.waggle.manager.core.state.decision.StackKey;
-import dev.waggle.model.stack.Input;
-import java.util.function.BiFunction;
-import java.util.Optional;
 import dev.waggle.manager.adapter.rest.KeyScope;
 import dev.waggle.manager.adapter.rest.stack.StacksResource.CreatedRun;
 import dev.waggle.manager.adapter.rest.stack.StacksResource.PlannedStack;
 import dev.waggle.manager.core.commands.key.Evidence;
+import dev.waggle.manager.core.commands.key.Guard;
 import dev.waggle.manager.core.commands.key.KeyRule;
 import dev.waggle.manager.core.commands.stack.FileRun;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.manager.core.reading.forecast.Forecaster;
@@ -21,15 +18,18 @@ import dev.waggle.manager.core.reading.forecast.Plan;
 import dev.waggle.manager.core.reading.site.SiteSource;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.decision.StackKey;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.FileRunRequest;
+import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
 import java.util.ArrayList;
 import java.util.List;
-import dev.waggle.manager.core.deciders.image.ImageFiles;
+import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Plans and submits a stack's commands. For a key it gathers what {@link KeyRule} needs. */
 public record StackWrites(
@@ -100,6 +100,7 @@ public record StackWrites(
     List<Input> inherited = isKey() ? List.of() : files.source().inherited();
     Optional<StackKey> key =
         inherited.isEmpty() ? proposals.key() : Optional.of(new StackKey(files.stack().name(), ""));
-    return new Guard(key, key.isEmpty() ? Evidence.NONE : files.evidence(wanted, engine), inherited);
+    return new Guard(
+        key, key.isEmpty() ? Evidence.NONE : files.evidence(wanted, engine), inherited);
   }
 }

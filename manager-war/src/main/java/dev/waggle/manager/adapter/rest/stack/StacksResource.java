@@ -1,11 +1,8 @@
 package dev.waggle.manager.adapter.rest.stack;
 
 import dev.waggle.compose.ComposeLoader;
-import dev.waggle.model.stack.KeptNames;
-import dev.waggle.manager.core.commands.key.Evidence;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Fields;
-import dev.waggle.manager.core.commands.stack.FileRun;
 import dev.waggle.manager.core.commands.stack.KeptInputs;
 import dev.waggle.manager.core.commands.stack.RestoredImages;
 import dev.waggle.manager.core.commands.stack.StackCommand;
@@ -21,13 +18,12 @@ import dev.waggle.manager.core.reading.forecast.Forecaster;
 import dev.waggle.manager.core.reading.forecast.Plan;
 import dev.waggle.manager.core.reading.site.SiteSource;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.FileRunRequest;
+import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.RevisionChanges;
 import dev.waggle.model.stack.RevisionSummary;
@@ -48,7 +44,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -95,28 +90,20 @@ public class StacksResource {
   @Path("plan")
   public Response plan(@PathParam("stack") String name, byte[] body) {
     return withFiles(
-        name,
-        Fields.strict(body, DeployRequest.class).withCheck(Optional.empty()),
-        writes::plan);
+        name, Fields.strict(body, DeployRequest.class).withCheck(Optional.empty()), writes::plan);
   }
 
   @POST
   @Path("deploy")
   public Response deploy(@PathParam("stack") String name, byte[] body) {
-    return withFiles(
-        name,
-        Fields.strict(body, DeployRequest.class),
-        writes::deploy);
+    return withFiles(name, Fields.strict(body, DeployRequest.class), writes::deploy);
   }
 
   @POST
   @Path("run")
   public Response run(@PathParam("stack") String name, byte[] body) {
     FileRunRequest request = Fields.strict(body, FileRunRequest.class);
-    return withFiles(
-        name,
-        request.project(),
-        files -> writes.run(files, request));
+    return withFiles(name, request.project(), files -> writes.run(files, request));
   }
 
   @POST
@@ -124,7 +111,9 @@ public class StacksResource {
   public PlannedStack planRollback(@PathParam("stack") String name, byte[] body) {
     RollbackRequest request = Fields.strict(body, RollbackRequest.class);
     PlannedStack planned =
-        writes.dryRun(StackCommand.rollback(name, request.withCheck(Optional.empty()), new LogCodec()), writes.guard());
+        writes.dryRun(
+            StackCommand.rollback(name, request.withCheck(Optional.empty()), new LogCodec()),
+            writes.guard());
     RestoredImages images =
         new RestoredImages(existing(name), planned.stack(), SentLogins.of(request.registryAuth()));
     Registries registries = new Registries(engine, ROLLBACK_LOOKUP_TIMEOUT);
@@ -136,7 +125,8 @@ public class StacksResource {
   @Path("rollback")
   public StackDeployed rollback(@PathParam("stack") String name, byte[] body) {
     RollbackRequest request = Fields.strict(body, RollbackRequest.class);
-    return writes.submit(name, StackCommand.rollback(name, request, new LogCodec()), writes.guard());
+    return writes.submit(
+        name, StackCommand.rollback(name, request, new LogCodec()), writes.guard());
   }
 
   @POST

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.commands.key;
 
-import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackFields;
 import dev.waggle.model.id.ConfigId;
@@ -22,6 +21,7 @@ import dev.waggle.model.spec.service.ResourceRequirements;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.validation.SpecNormalizer;
 import java.util.List;
@@ -104,8 +104,7 @@ record FixedFields(Ownership own) {
                     .withHostname(Optional.empty())
                     .withMounts(
                         container.mountsOrEmpty().stream()
-                            .map(
-                                m -> ofFirstSlot(deployed, m))
+                            .map(m -> ofFirstSlot(deployed, m))
                             .toList()));
     // Further constraints only choose among the nodes that the service may run on.
     TaskSpec actual =
@@ -195,7 +194,8 @@ record FixedFields(Ownership own) {
         .withEnv(Optional.empty())
         .withHealthcheck(Optional.empty())
         .withLabels(all.labels().map(this::withoutStack))
-        .withHosts(all.hosts().map(lines -> without(lines, it -> it.startsWith(Ipv4.NOWHERE + " "))))
+        .withHosts(
+            all.hosts().map(lines -> without(lines, it -> it.startsWith(Ipv4.NOWHERE + " "))))
         .withMounts(without(all.mountsOrEmpty(), own::isOwn))
         .withSecrets(
             without(all.secretsOrEmpty(), this::isOwn).stream()

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.commands.key;
 
-import dev.waggle.model.policy.Labels;
 import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.volume.Mount;
@@ -54,7 +54,8 @@ public final class KeyFiles {
                             .flatMap(Labels::registry)))
         .forEach(
             spec ->
-                refusals.ofObject("secret", spec.nameOrEmpty(), "a key cannot change a registry's login"));
+                refusals.ofObject(
+                    "secret", spec.nameOrEmpty(), "a key cannot change a registry's login"));
     refusals.throwIfAny();
   }
 

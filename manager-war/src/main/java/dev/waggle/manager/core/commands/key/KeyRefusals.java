@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.commands.key;
 
-import dev.waggle.model.meta.Words;
-import dev.waggle.model.stack.Input;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.site.TraefikLabels;
+import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.Note;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,8 @@ final class KeyRefusals {
         inherited.isEmpty()
             ? "An administrator must deploy it once"
             : "This deploy keeps what a key has set, and so may do no more than that: give %s yourself"
-                .formatted(Printable.line(Words.names(inherited.stream().map(Input::name).toList())));
+                .formatted(
+                    Printable.line(Words.names(inherited.stream().map(Input::name).toList())));
   }
 
   /**
@@ -73,9 +74,7 @@ final class KeyRefusals {
   }
 
   void add(Note place, String why) {
-    Note error =
-        place.withMessage(
-            Note.Level.ERROR, Printable.line(why) + ". " + advice);
+    Note error = place.withMessage(Note.Level.ERROR, Printable.line(why) + ". " + advice);
     // One line of a site makes several labels.
     if (errors.size() < MAX
         && errors.stream()

@@ -1,13 +1,12 @@
 package dev.waggle.manager.core.commands.key;
 
-import java.util.List;
 import dev.waggle.manager.core.deciders.stack.Stack;
-import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.StackKey;
 import dev.waggle.manager.core.state.decision.Verdict;
+import java.util.List;
 import java.util.Optional;
 
 /**

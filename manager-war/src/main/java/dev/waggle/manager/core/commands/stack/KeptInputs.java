@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.commands.stack;
 
-import java.util.ArrayList;
 import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Rejection;
@@ -16,6 +15,7 @@ import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.RevisionText;
 import dev.waggle.model.stack.StackSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -130,7 +130,8 @@ public final class KeptInputs {
       }
       newest = newest.or(revision::source);
       Map<String, String> values =
-          new HashMap<>(evaluated(revision.summary().dialect(), kept, envFiles).source().variables());
+          new HashMap<>(
+              evaluated(revision.summary().dialect(), kept, envFiles).source().variables());
       kept.setByKey().ifPresent(setByKey::addAll);
       values.keySet().removeIf(name -> supplies.containsKey(new Input(Input.Kind.VARIABLE, name)));
       values.forEach(variables::putIfAbsent);
@@ -147,7 +148,8 @@ public final class KeptInputs {
         newest.orElse(KeptSource.NONE).source().withFiles(files).withVariables(variables),
         List.copyOf(composeFiles),
         supplies.values().stream().flatMap(List::stream).toList(),
-        Optional.empty(), Optional.of(setByKey));
+        Optional.empty(),
+        Optional.of(setByKey));
   }
 
   /** Adds the stored inputs that the request keeps. The loader reports any that are gone. */

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.commands.stack;
 
-import java.util.TreeSet;
 import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -13,6 +12,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.volume.VolumeOptions;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,7 +28,8 @@ final class KeyedStacks {
         .flatMap(cluster -> cluster.bookkeeping().clients().stream())
         .flatMap(client -> client.stack().stream())
         .distinct()
-        .filter(other -> before.name().startsWith(other + "_") || other.startsWith(before.name() + "_"))
+        .filter(
+            other -> before.name().startsWith(other + "_") || other.startsWith(before.name() + "_"))
         .forEach(other -> check(before, wanted, new Stack(before.state(), other)));
   }
 

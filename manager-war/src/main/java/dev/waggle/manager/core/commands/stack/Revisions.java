@@ -80,15 +80,15 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
 
   /**
    * An edit may change no spec, but the editor and the reserved names must have it. With {@code
-   * --only} the files may be ahead of the other services. Another checkout is no edit, and
-   * a key changes no revision of somebody else.
+   * --only} the files may be ahead of the other services. Another checkout is no edit, and a key
+   * changes no revision of somebody else.
    */
   private void refreshSource(StackRevision old, KeptSource sent) {
     StackSource files = sent.source().withDirectory(old.source().orElse(sent).source().directory());
-    StackRevision next =
-        old.withSource(
-            Optional.of(sent.withSource(files)));
-    if (sent.setByKey().isEmpty() && !files.compose().contains(StackSource.ONLY_FILE) && !next.equals(old)) {
+    StackRevision next = old.withSource(Optional.of(sent.withSource(files)));
+    if (sent.setByKey().isEmpty()
+        && !files.compose().contains(StackSource.ONLY_FILE)
+        && !next.equals(old)) {
       draft.put(next.withBytes(old.bytes() + codec.bytes(next) - codec.bytes(old)));
       trim();
     }

@@ -1,17 +1,11 @@
 package dev.waggle.manager.core.commands.key;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.time.Instant;
-import dev.waggle.model.object.RemoteClient;
-import dev.waggle.model.object.Cluster;
-import dev.waggle.model.stack.KeptSource;
-import dev.waggle.model.stack.Input;
-import dev.waggle.model.stack.DeployRequest;
-import dev.waggle.manager.adapter.rest.KeyScope;
 import static dev.waggle.manager.core.commands.key.ShopKey.json;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.rest.KeyScope;
 import dev.waggle.manager.adapter.rest.ServicesResource;
 import dev.waggle.manager.adapter.rest.TasksResource;
 import dev.waggle.manager.core.commands.service.OneOffCommands;
@@ -19,7 +13,13 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.commands.stack.Shop;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.RemoteClient;
+import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.Input;
+import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.ServiceNames;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -232,13 +232,17 @@ class KeyRuleTest {
     assertThat(key.deploy(planting)).isEmpty();
     assertThat(shop.stack().newest().orElseThrow().source()).isEqualTo(before);
     shop.files.put("key.txt", "second");
-    assertThat(key.deploy(planting.withFiles(key.request("x-a: ${DATA}\n" + FILE).files()))).isEmpty();
+    assertThat(key.deploy(planting.withFiles(key.request("x-a: ${DATA}\n" + FILE).files())))
+        .isEmpty();
     shop.disks.fill("/srv/other", "n1", "n2", "n3");
 
-    DeployRequest keeping = key.request(real).withKeep(List.of(new Input(Input.Kind.VARIABLE, "DATA")));
+    DeployRequest keeping =
+        key.request(real).withKeep(List.of(new Input(Input.Kind.VARIABLE, "DATA")));
 
-    assertThat(key.deployAsAdministrator(keeping)).contains("Mounts./uploads", "give DATA yourself");
-    assertThat(key.deployAsAdministrator(keeping.withVariables(Map.of("DATA", "/srv/other")))).isEmpty();
+    assertThat(key.deployAsAdministrator(keeping))
+        .contains("Mounts./uploads", "give DATA yourself");
+    assertThat(key.deployAsAdministrator(keeping.withVariables(Map.of("DATA", "/srv/other"))))
+        .isEmpty();
   }
 
   @Test
@@ -260,7 +264,9 @@ class KeyRuleTest {
     List<Input> keep = List.of(new Input(Input.Kind.FILE, "login"));
 
     assertThat(key.deploy(key.request(FILE.replace("# secret", login)).withKeep(keep))).isEmpty();
-    assertThat(key.deploy(key.request(with("secrets: [s]", "secret", "s: {file: login}")).withKeep(keep)))
+    assertThat(
+            key.deploy(
+                key.request(with("secrets: [s]", "secret", "s: {file: login}")).withKeep(keep)))
         .contains("login is kept for shop_login");
   }
 
@@ -274,13 +280,16 @@ class KeyRuleTest {
               new RemoteClient("ci", "k/shop", "", List.of(), Instant.EPOCH, Instant.EPOCH, false);
           draft.put(cluster.withBookkeeping(cluster.bookkeeping().withClients(List.of(ci))));
         });
-    assertThat(key.deploy(with(keys, "volume", "new_data: {}").replace("# network", "new_default: {}")))
+    assertThat(
+            key.deploy(
+                with(keys, "volume", "new_data: {}").replace("# network", "new_default: {}")))
         .isEmpty();
 
     assertThatThrownBy(
             () ->
                 key.asAdministrator(
-                    "shop_new", "services: {db: {image: db, volumes: ['data:/d']}}\nvolumes: {data: {}}"))
+                    "shop_new",
+                    "services: {db: {image: db, volumes: ['data:/d']}}\nvolumes: {data: {}}"))
         .hasMessageContaining("is of the stack shop, which has a key");
   }
 
@@ -318,7 +327,9 @@ class KeyRuleTest {
     key.asAdministrator("shop", file);
 
     assertThat(key.deploy(file.replace("db:1", "db:2"))).contains("would be root", "shop_tool: ");
-    assertThat(key.refusal(() -> key.runs.create(ShopKey.runName("shop_web"), json(ShopKey.run("shop_web")))))
+    assertThat(
+            key.refusal(
+                () -> key.runs.create(ShopKey.runName("shop_web"), json(ShopKey.run("shop_web")))))
         .contains("would be root");
   }
 

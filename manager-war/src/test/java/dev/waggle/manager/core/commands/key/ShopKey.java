@@ -1,11 +1,11 @@
 package dev.waggle.manager.core.commands.key;
 
-import dev.waggle.manager.adapter.rest.stack.StackFiles;
-import dev.waggle.manager.adapter.rest.stack.StackWrites;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.stack.RunsResource;
+import dev.waggle.manager.adapter.rest.stack.StackFiles;
+import dev.waggle.manager.adapter.rest.stack.StackWrites;
 import dev.waggle.manager.adapter.rest.stack.StacksResource;
 import dev.waggle.manager.app.manager.RequestProposals;
 import dev.waggle.manager.core.commands.stack.Checkout;
@@ -23,12 +23,10 @@ import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.FileRunRequest;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.stack.RunRequestBuilder;
-import jakarta.ws.rs.core.Response;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -42,7 +40,11 @@ final class ShopKey implements RequestProposals.Manager {
       new RequestProposals(
           this,
           new RequestProposals.Facts(
-              Optional.empty(), Optional.of(KEY.actor()), Optional.empty(), Optional.of(KEY), false),
+              Optional.empty(),
+              Optional.of(KEY.actor()),
+              Optional.empty(),
+              Optional.of(KEY),
+              false),
           any -> {});
   final RunsResource runs = new RunsResource(proposals, shop.disks);
   private final Forecaster forecaster =

@@ -1,16 +1,16 @@
 package dev.waggle.manager.core.commands.stack;
 
-import dev.waggle.compose.ComposeLoader;
-import dev.waggle.model.stack.StackPlan;
-import dev.waggle.model.stack.Input;
-import dev.waggle.model.stack.KeptNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.Input;
+import dev.waggle.model.stack.KeptNames;
+import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackSource;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,8 @@ class KeptInputsTest {
   void a_checkout_keeps_single_variables_and_what_only_has_left_out() {
     String file = FILE + "  job: {image: job, environment: [TOKEN], env_file: job.env}";
     shop.files.putAll(
-        Map.of(".env", "PW=1\nTAG=1\nTOKEN=t\nCOMPOSE_PROFILES=a", "key.txt", "k", "job.env", "A=b"));
+        Map.of(
+            ".env", "PW=1\nTAG=1\nTOKEN=t\nCOMPOSE_PROFILES=a", "key.txt", "k", "job.env", "A=b"));
     shop.deploy(file.replace(", all: {file: .env}", ""));
     shop.files.put(StackSource.ONLY_FILE, "services: {job: {profiles: [--only]}, web: {user: a}}");
     shop.deploy(

@@ -22,7 +22,7 @@ class WriteArchitectureTest {
 
   /** These make a copy of a service to show, measure or read it. They never store the copy. */
   private static final String READERS =
-      ".*\\.(ServicesResource|ServiceForms|PastServices|Capacity|TaskFactory)";
+      ".*\\.(ServicesResource|KeyScope|ServiceForms|PastServices|Capacity|TaskFactory)";
 
   private static final ArchRule ONE_PATH =
       noClasses()

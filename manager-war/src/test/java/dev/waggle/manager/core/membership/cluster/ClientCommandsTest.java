@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.membership.cluster;
 
-import dev.waggle.model.object.RemoteClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.CommandRunner;
@@ -9,6 +8,7 @@ import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RemoteClient;
 import dev.waggle.model.spec.Role;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,7 +94,8 @@ class ClientCommandsTest {
   void a_client_is_warned_for_thirty_days_and_renewed_unless_it_was_revoked() {
     runner.done(add("anna", "k"));
     RemoteClient anna = ClientRules.named(cluster(), "anna").orElseThrow();
-    assertThat(ClientRules.expiryWarning(anna, anna.createdAt().plus(Duration.ofDays(59)))).isEmpty();
+    assertThat(ClientRules.expiryWarning(anna, anna.createdAt().plus(Duration.ofDays(59))))
+        .isEmpty();
     assertThat(ClientRules.expiryWarning(anna, anna.createdAt().plus(Duration.ofDays(61))))
         .hasValueSatisfying(text -> assertThat(text).contains("waggle client renew anna"));
 
