@@ -63,8 +63,8 @@ final class Pipeline implements PolicyCheck {
       operator.attempt(
           message,
           state -> {
-              StackFiles files = StackFiles.load(new Stack(state, Shop.NAME), request);
-              return files.command(files.desired(
+              StackFiles sent = StackFiles.load(new Stack(state, Shop.NAME), request);
+              return sent.command(sent.desired(
                       world.registry(),
                       (nodes, query) -> Inventory.NONE,
                       new LayerFiles(new BlobStore(Path.of("no images")))));});
