@@ -111,12 +111,14 @@ class StacksSimTest {
             .withFiles(
                 Map.of("compose.yaml", Payload.of(FILE.formatted(edition, secret).getBytes(UTF_8))))
             .withVariables(Map.of("KEY", "alpine:" + edition));
-    StackFiles files = StackFiles.load(
+    StackFiles files =
+        StackFiles.load(
             new Stack(state, "shop"),
             DeployRequest.of(source)
                 .withPrune(true)
                 .withResolveImage(Optional.of(DeployRequest.ResolveImage.NEVER)));
-    return files.command(files.desired(
+    return files.command(
+        files.desired(
             new LocalHost(Optional.empty(), "sim", Path.of("")),
             (nodes, query) -> Inventory.NONE,
             new LayerFiles(new BlobStore(Path.of("no images")))));

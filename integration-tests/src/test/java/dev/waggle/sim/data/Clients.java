@@ -66,8 +66,9 @@ final class Clients {
     StackCommand command;
     try {
       command =
-          files.command(files.desired(
-              world.registry(), fleet, new LayerFiles(new BlobStore(Path.of("no images")))));
+          files.command(
+              files.desired(
+                  world.registry(), fleet, new LayerFiles(new BlobStore(Path.of("no images")))));
     } catch (RejectedException refused) {
       world.trace().line("operator", what + ": " + refused.getMessage());
       return () -> false;

@@ -63,11 +63,13 @@ final class Pipeline implements PolicyCheck {
       operator.attempt(
           message,
           state -> {
-              StackFiles sent = StackFiles.load(new Stack(state, Shop.NAME), request);
-              return sent.command(sent.desired(
-                      world.registry(),
-                      (nodes, query) -> Inventory.NONE,
-                      new LayerFiles(new BlobStore(Path.of("no images")))));});
+            StackFiles sent = StackFiles.load(new Stack(state, Shop.NAME), request);
+            return sent.command(
+                sent.desired(
+                    world.registry(),
+                    (nodes, query) -> Inventory.NONE,
+                    new LayerFiles(new BlobStore(Path.of("no images")))));
+          });
     } catch (RejectedException refused) {
       String why = refused.getMessage();
       world.trace().line("operator", why);

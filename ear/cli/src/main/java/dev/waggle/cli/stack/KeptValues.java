@@ -54,13 +54,20 @@ record KeptValues(KeptNames names, List<Input> inputs) {
 
   /**
    * A placeholder is no valid port or number, so errors are left to the leader. But it does not
-   * learn of an input that cannot be read here, and cannot tell why a file has no service.
+   * build, does not learn of an input that cannot be read here, and cannot tell why a file has no
+   * service.
    */
   LoadedStack excuse(LoadedStack loaded) {
+    String advice = ". If it has a kept variable, set that here";
     List<Note> errors =
-        loaded.missing().stream()
-            .filter(input -> !input.name().contains(MARK))
-            .map(KeptValues::neverDeployed)
+        Stream.concat(
+                loaded.missing().stream()
+                    .filter(input -> !input.name().contains(MARK))
+                    .map(KeptValues::neverDeployed),
+                loaded.notes().stream()
+                    .filter(
+                        note -> note.isError() && note.key().matches("services\\..*\\.build\\..*"))
+                    .map(note -> note.withMessage(Note.Level.ERROR, note.text() + advice)))
             .toList();
     return loaded.specs().services().isEmpty() && variables(loaded.missing()).isEmpty()
         ? loaded

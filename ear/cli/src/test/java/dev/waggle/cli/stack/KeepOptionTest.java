@@ -90,6 +90,14 @@ class KeepOptionTest {
   }
 
   @Test
+  void a_build_does_not_lose_a_switch_that_a_kept_variable_sets() throws IOException {
+    session.file("big.yaml", FILE.replace("image: nginx", "build: {context: ., pull: '${WHO}'}"));
+
+    assertThat(session.type("deploy --keep shop")).isEqualTo(1);
+    assertThat(session.err).contains("services.web.build.pull", "set that here");
+  }
+
+  @Test
   void an_argument_that_only_an_env_file_could_fill_is_refused() throws IOException {
     session.file("big.yaml", FILE.replace("image: nginx", "build: {context: ., args: [URL]}"));
 

@@ -50,7 +50,7 @@ public final class Checkout {
 
   public final Shop shop = new Shop();
   final PolicyWorld world = shop.world;
-  final Map<String, String> files = new TreeMap<>();
+  public final Map<String, String> files = new TreeMap<>();
   final Map<String, String> variables = new TreeMap<>();
 
   /** The client's machine: a node's name, or any other. */
@@ -122,7 +122,7 @@ public final class Checkout {
     return waits.isEmpty() ? "" : ", waiting " + waits;
   }
 
-  private DeployRequest request(String stack, int rules) {
+  public DeployRequest request(String stack, int rules) {
     Map<String, Payload> sent = new TreeMap<>();
     files.forEach((path, text) -> sent.put(path, Shop.bytes(text)));
     StackSource source =
