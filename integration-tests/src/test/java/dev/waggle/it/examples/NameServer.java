@@ -57,5 +57,6 @@ record NameServer(Process process) implements AutoCloseable {
   @Override
   public void close() {
     process.destroy();
+    process.onExit().join(); // it writes its database once more
   }
 }
