@@ -33,7 +33,7 @@ class HelpTest {
   @ParameterizedTest
   @CsvSource({
     "cl, client clean",
-    "client r, revoke",
+    "client r, renew revoke",
     "client add anna --o, --out",
     "client ls --, --data-dir",
     "clean --, --data-dir --engine --force",

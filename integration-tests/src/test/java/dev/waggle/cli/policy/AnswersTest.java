@@ -94,8 +94,8 @@ class AnswersTest {
     var report =
         new Outage.OfNodes(
             List.of(
-                new Outage("FIRST", managers, rows, 3, List.of("ADVICE"), List.of()),
-                new Outage("SECOND", managers, List.of(), 0, List.of("ADVICE"), List.of())),
+                new Outage("FIRST", managers, rows, 3, List.of(), List.of("ADVICE")),
+                new Outage("SECOND", managers, List.of(), 0, List.of(), List.of("ADVICE"))),
             4);
 
     assertThat(String.join("\n", read(report, OutagesAnswer.class).lines()))
