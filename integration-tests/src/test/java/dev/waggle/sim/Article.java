@@ -158,6 +158,9 @@ final class Article {
                     Optional.of(true),
                     Optional.of(Duration.ofMinutes(1)),
                     Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
                     Optional.empty())
                 .command());
     world.pass(POLICIES);

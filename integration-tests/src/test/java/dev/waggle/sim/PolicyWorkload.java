@@ -82,6 +82,9 @@ final class PolicyWorkload {
                       Optional.empty(),
                       Optional.empty(),
                       Optional.empty(),
+                      Optional.empty(),
+                      Optional.empty(),
+                      Optional.empty(),
                       Optional.empty())
                   .command());
       work.workers().forEach(host -> operator.availability(host, Availability.PAUSE));

@@ -133,6 +133,7 @@ final class AgentLoop
     this.epochs = new EpochChoice(config.dataDir(), tasks, swarm);
     this.listeners = new ListenerWatch(ports.listeners());
     runner.use(new DriverValues(swarm::secretValue));
+    runner.beforeRemoval(ports.logs()::beforeRemoval);
     engine.restoreContainerIds(stored);
     ports.networks().onReport(() -> inbox.add(() -> {})); // wakes the loop to publish the report
   }
@@ -223,7 +224,9 @@ final class AgentLoop
     swarm.report(tasks);
     Map<TaskId, LocalTask> all = tasks.tasks();
     ports.meter().measure(all.values(), swarm::sendUsage);
-    Optional<DiskShortage> shortage = disks.shortage(isSpaceAwaited(all), nowMillis());
+    boolean isSpaceAwaited = isSpaceAwaited(all);
+    ports.logs().step(all, isSpaceAwaited ? engineDirectories() : List.of());
+    Optional<DiskShortage> shortage = disks.shortage(isSpaceAwaited, nowMillis());
     images.step(all, engineDirectories().stream().findFirst(), shortage.isPresent());
     volumes.step(all, swarm.hasSession(), engine.trouble().isEmpty());
     boolean healthy = publishStatus(shortage);
@@ -284,6 +287,7 @@ final class AgentLoop
       latest.get().credentials().ifPresent(keys -> dial(latest.get(), keys));
     }
     member = latest;
+    latest.ifPresent(m -> ports.logs().onMember(m.identity().nodeId()));
     engine.watchNode(latest.map(m -> m.identity().nodeId()));
   }
 
@@ -310,6 +314,7 @@ final class AgentLoop
     images.sweeper().onSwarmLeft();
     pulls.core().onSwarmLeft();
     volumes.core().onSwarmLeft();
+    ports.logs().onSwarmLeft();
     runner.runBlocking(ports.releaseVolumes());
     link = Optional.empty();
     enqueue(tasks.onSwarmLeft(now()));
@@ -440,6 +445,10 @@ final class AgentLoop
     } else if (message instanceof ManagerMessage.Pulls orders) {
       pulls.core().onOrders(orders, tasks.work());
     } else if (!(message instanceof ManagerMessage.Networks table)) {
+      if (message instanceof ManagerMessage.Complete complete
+          && AssignmentReducer.isAdmitted(tasks.work(), complete.set().fence())) {
+        complete.set().logs().ifPresent(ports.logs()::onRules);
+      }
       enqueue(tasks.onMessage(message, now()));
       volumes.core().onMessage(message, tasks.work(), nowMillis());
       member.ifPresent(m -> epochs.onLeaderMessage(m.identity().nodeId(), now()));

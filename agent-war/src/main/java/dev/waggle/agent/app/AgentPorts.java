@@ -4,6 +4,7 @@ import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
+import dev.waggle.agent.app.logs.LogKeeper;
 import dev.waggle.agent.app.network.NetworkCoordinator;
 import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.task.ListenerWatch;
@@ -34,7 +35,8 @@ record AgentPorts(
     Runnable releaseVolumes,
     UsageMeter meter,
     ListenerWatch.Reader listeners,
-    Optional<CsiStorage> storage) {
+    Optional<CsiStorage> storage,
+    LogKeeper logs) {
 
   /** Creates a client for the managers of a swarm. */
   interface Dialer {

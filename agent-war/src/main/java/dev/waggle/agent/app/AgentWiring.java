@@ -25,7 +25,9 @@ import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.adapter.store.NetworkFile;
 import dev.waggle.agent.app.exec.ContainerCalls;
 import dev.waggle.agent.app.exec.MoveCalls;
+import dev.waggle.agent.app.logs.LogKeeper;
 import dev.waggle.agent.app.logs.LogSender;
+import dev.waggle.agent.app.logs.SearchCalls;
 import dev.waggle.agent.app.network.GateRequests;
 import dev.waggle.agent.app.network.LeaseReconciler;
 import dev.waggle.agent.app.network.NetworkCoordinator;
@@ -51,6 +53,7 @@ import dev.waggle.protocol.data.DataFrame;
 import dev.waggle.protocol.data.MoveStep;
 import dev.waggle.protocol.exec.ExecFrame;
 import dev.waggle.protocol.logs.LogQuestion;
+import dev.waggle.protocol.logs.LogSearch;
 import dev.waggle.protocol.network.NetworkMode;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -86,6 +89,7 @@ public class AgentWiring {
   private volatile Optional<NetworkReconciler> networks = Optional.empty();
   private volatile Optional<LeaseReconciler> leases = Optional.empty();
   private volatile Optional<UsageMeter> usage = Optional.empty();
+  private volatile Optional<LogKeeper> keptLogs = Optional.empty();
   private volatile Optional<GateSocket> socket = Optional.empty();
   private volatile Optional<DockerEngine> dockerEngine = Optional.empty();
 
@@ -169,7 +173,10 @@ public class AgentWiring {
         runtime instanceof DockerEngine docker ? docker::provide : network -> {};
     listen(
         AgentSocket.in(config.dataDir()), new GateRequests(coordinator, leaseReconciler, provider));
-    LogSender logs = new LogSender((TaskOutput.Source) runtime, config.dataDir().resolve("agent"));
+    TaskOutput.Source output = (TaskOutput.Source) runtime;
+    LogSender logs = new LogSender(output, config.dataDir().resolve("agent"));
+    LogKeeper keeper = new LogKeeper(config.dataDir(), output);
+    keptLogs = Optional.of(keeper);
     ContainerCalls containers =
         new ContainerCalls(
             runtime instanceof TaskContainers own ? Optional.of(own) : Optional.empty());
@@ -183,6 +190,8 @@ public class AgentWiring {
             Map.of(
                 LogQuestion.CALL_TYPE,
                 logs,
+                LogSearch.CALL_TYPE,
+                new SearchCalls(keeper, output),
                 ExecFrame.CALL_TYPE,
                 containers,
                 DataFrame.CALL_TYPE,
@@ -230,7 +239,8 @@ public class AgentWiring {
                 task -> dockerEngine.flatMap(docker -> docker.listeners(task)),
                 dockerEngine
                     .map(any -> Path.of(config.engine().getPath()))
-                    .map(at -> new EngineStorage(at, new EnginePlugins(at)))));
+                    .map(at -> new EngineStorage(at, new EnginePlugins(at))),
+                keeper));
     agent = Optional.of(started);
     started.start();
     if (!Hosting.shared()) {
@@ -273,6 +283,8 @@ public class AgentWiring {
     running.ifPresent(AgentSupervisor::close);
     usage.ifPresent(UsageMeter::close);
     usage = Optional.empty();
+    keptLogs.ifPresent(LogKeeper::close);
+    keptLogs = Optional.empty();
     socket.ifPresent(GateSocket::close);
     socket = Optional.empty();
     leases.ifPresent(LeaseReconciler::close);

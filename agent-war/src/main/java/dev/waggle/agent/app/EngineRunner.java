@@ -36,6 +36,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
@@ -68,6 +69,7 @@ final class EngineRunner implements AutoCloseable {
   private volatile TaskInputs taskInputs = TaskInputs.NOTHING;
   private volatile DriverValues drivers = new DriverValues(wanted -> SecretValue.NO_LEADER);
   private volatile TaskMounts mounts = TaskMounts.NONE;
+  private volatile BiConsumer<LocalTask, Runnable> beforeRemoval = (task, stop) -> {};
 
   /**
    * @param nanoCpus the node's share of the machine's processors, in billionths; empty for all
@@ -107,6 +109,13 @@ final class EngineRunner implements AutoCloseable {
   }
 
   /**
+   * Sets what runs before a container is removed. It is given a way to stop that, and may block.
+   */
+  void beforeRemoval(BiConsumer<LocalTask, Runnable> action) {
+    beforeRemoval = action;
+  }
+
+  /**
    * Begins an action.
    *
    * @param whenDone receives the outcome exactly once on a runner thread, even after {@link
@@ -124,8 +133,10 @@ final class EngineRunner implements AutoCloseable {
     } else if (action instanceof TaskAction.Prepare) {
       operation.run(
           blockingPool, () -> pull(assigned, whenDone), () -> prepare(assigned, inputs, operation));
-    } else if (action instanceof TaskAction.Stop || action instanceof TaskAction.Remove) {
-      operation.run(blockingPool, () -> stop(assigned, action), operation::end);
+    } else if (action instanceof TaskAction.Stop) {
+      operation.run(blockingPool, () -> stop(assigned), operation::end);
+    } else if (action instanceof TaskAction.Remove) {
+      operation.run(blockingPool, () -> remove(task), operation::end);
     } else if (action instanceof TaskAction.Start) {
       start(assigned, inputs, operation);
     } else {
@@ -217,12 +228,14 @@ final class EngineRunner implements AutoCloseable {
         });
   }
 
-  private StepOutcome stop(AssignedTask task, TaskAction action) {
-    if (action instanceof TaskAction.Remove) {
-      engine.remove(TaskRef.of(task), StopRule.of(task));
-      return StepOutcome.done();
-    }
+  private StepOutcome stop(AssignedTask task) {
     return new StepOutcome.Done(engine.stop(TaskRef.of(task), StopRule.of(task)));
+  }
+
+  private StepOutcome remove(LocalTask task) {
+    beforeRemoval.accept(task, () -> stop(task.assigned()));
+    engine.remove(TaskRef.of(task.assigned()), StopRule.of(task.assigned()));
+    return StepOutcome.done();
   }
 
   private StepOutcome acceptOrInspect(AssignedTask task, TaskAction action, TaskInputs inputs) {

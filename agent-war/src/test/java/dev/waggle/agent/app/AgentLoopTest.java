@@ -5,13 +5,13 @@ import static dev.waggle.agent.core.TestTasks.fence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.process.ProcessEngine;
 import dev.waggle.agent.adapter.managerlink.PlainManagers;
 import dev.waggle.agent.adapter.managerlink.TestManager;
 import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.ImageFile;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
+import dev.waggle.agent.app.logs.LogKeeper;
 import dev.waggle.agent.app.network.NetworkCoordinator;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.image.Answers;
@@ -95,7 +95,7 @@ class AgentLoopTest {
   private volatile Runnable whileDialing = () -> {};
   private volatile Optional<List<Listener>> listeners = Optional.of(List.of());
   private TestManager manager;
-  private Engine engine;
+  private ProcessEngine engine;
   private AgentSupervisor loop;
 
   @BeforeEach
@@ -138,7 +138,8 @@ class AgentLoopTest {
                 () -> {},
                 meter,
                 task -> listeners,
-                Optional.empty()));
+                Optional.empty(),
+                new LogKeeper(data, engine)));
     started.start();
     return started;
   }

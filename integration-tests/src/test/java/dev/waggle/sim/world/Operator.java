@@ -268,6 +268,9 @@ public final class Operator {
                     Optional.of(true),
                     Optional.of(idle),
                     Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
                     Optional.empty())
                 .command());
   }

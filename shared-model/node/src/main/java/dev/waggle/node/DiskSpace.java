@@ -95,6 +95,12 @@ public final class DiskSpace {
     return Math.min(LOW_BYTES, diskBytes / 10);
   }
 
+  /** Compares sizes, because subvolumes of one disk have different devices. */
+  public static boolean mayShareDisk(Path engine, Path data) {
+    long size = engine.toFile().getTotalSpace();
+    return size == 0 || size == data.toFile().getTotalSpace();
+  }
+
   public static boolean isLow(Path path) {
     long min = lowMark(path.toFile().getTotalSpace());
     return free(path).orElse(min) < min;

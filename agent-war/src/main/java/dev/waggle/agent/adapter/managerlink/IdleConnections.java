@@ -5,6 +5,7 @@ import dev.waggle.node.HttpHead;
 import dev.waggle.node.Threads;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.Paths;
+import dev.waggle.protocol.logs.LogSearch;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -181,7 +182,7 @@ public final class IdleConnections {
       }
       connect(plain, manager);
       Socket call = identity.handshake().wrap(plain);
-      upgrade(call, Paths.CALL);
+      upgrade(call, Paths.CALL + "?" + LogSearch.OFFER + "=1");
       call.setSoTimeout(0);
       Callee callee = callees.get((byte) call.getInputStream().read());
       if (callee == null || !idleSockets.remove(plain)) {

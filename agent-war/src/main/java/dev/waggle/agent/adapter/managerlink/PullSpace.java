@@ -22,19 +22,13 @@ public final class PullSpace {
     this(
         () ->
             connections.isManager()
-                    && engine.get().stream().anyMatch(path -> mayShareDisk(path, data))
+                    && engine.get().stream().anyMatch(path -> DiskSpace.mayShareDisk(path, data))
                 ? DiskSpace.free(data).orElse(Long.MAX_VALUE)
                 : Long.MAX_VALUE);
   }
 
   PullSpace(LongSupplier freeBytes) {
     this.freeBytes = freeBytes;
-  }
-
-  /** Compares sizes, because subvolumes of one disk have different devices. */
-  private static boolean mayShareDisk(Path engine, Path data) {
-    long size = engine.toFile().getTotalSpace();
-    return size == 0 || size == data.toFile().getTotalSpace();
   }
 
   /** Sets aside twice the size: the engine stores the download, and then unpacks it. */

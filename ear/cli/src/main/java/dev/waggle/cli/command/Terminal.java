@@ -62,6 +62,10 @@ public record Terminal(
     err.println("waggle: " + Printable.line(line));
   }
 
+  public void printWarning(String line) {
+    err.println("warning: " + Printable.line(line));
+  }
+
   public void printErr(List<Note> notes) {
     notes.forEach(
         note -> err.println(note.level().apiName() + ": " + Printable.line(note.format())));

@@ -1,11 +1,12 @@
 package dev.waggle.cli.policy;
 
 import dev.waggle.cli.command.Failure;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.policy.ByteSize;
 import dev.waggle.model.policy.GoDuration;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,10 +17,11 @@ enum Setting {
   CLEANUP_AFTER("cleanup-after", "CleanupAfter", "48h", "how long such an image must be unused"),
   IPV6("ipv6", "IPv6", "on", "published ports answer on IPv6, too"),
   ENCRYPT("encrypt", "Encrypt", "on", "deploys create encrypted networks"),
+  KEEP_LOGS("keep-logs", "KeepLogs", "on", "nodes keep the logs of removed tasks"),
+  LOGS_MAX_AGE("logs-max-age", "LogsMaxAge", "30d", "how long they keep them"),
+  LOGS_MAX_SIZE("logs-max-size", "LogsMaxSize", "5GB", "how much of them a node keeps"),
   GRACE(
       "grace", "Grace", "90s", "how long a silent node keeps its tasks while its machine is alive");
-
-  private static final Pattern DAYS = Pattern.compile("^(\\d{1,6})d");
 
   /** The API counts nanoseconds in 64 bits. */
   private static final Duration MAX_DURATION = Duration.ofNanos(Long.MAX_VALUE);
@@ -31,6 +33,9 @@ enum Setting {
       Optional<Duration> cleanupAfter,
       Optional<Boolean> ipv6,
       Optional<Boolean> encrypt,
+      Optional<Boolean> keepLogs,
+      Optional<Duration> logsMaxAge,
+      Optional<Long> logsMaxSize,
       Optional<Duration> grace) {}
 
   final String word;
@@ -62,20 +67,28 @@ enum Setting {
       case CLEANUP_AFTER -> values.cleanupAfter();
       case IPV6 -> values.ipv6();
       case ENCRYPT -> values.encrypt();
+      case KEEP_LOGS -> values.keepLogs();
+      case LOGS_MAX_AGE -> values.logsMaxAge();
+      case LOGS_MAX_SIZE -> values.logsMaxSize();
       case GRACE -> values.grace();
     };
   }
 
-  /** Returns a Boolean or a Duration. The leader checks the range. */
+  /** Returns a Boolean, a Duration or a number of bytes. The leader checks the range. */
   Object parse(String text) {
-    boolean isSwitch = this != CLEANUP_AFTER && this != GRACE;
-    String lower = text.toLowerCase(Locale.ROOT);
-    Optional<?> value = isSwitch ? onOrOff(lower) : duration(lower);
+    return switch (this) {
+      case CLEANUP_AFTER, GRACE, LOGS_MAX_AGE ->
+          required(
+              GoDuration.withDays(text).filter(time -> time.compareTo(MAX_DURATION) <= 0),
+              "a duration");
+      case LOGS_MAX_SIZE -> required(ByteSize.parse(text), "a size");
+      default -> required(onOrOff(text.toLowerCase(Locale.ROOT)), "on or off");
+    };
+  }
+
+  private Object required(Optional<?> value, String kind) {
     return value.orElseThrow(
-        () ->
-            Failure.usage(
-                "%s needs %s, like %s=%s"
-                    .formatted(word, isSwitch ? "on or off" : "a duration", word, example)));
+        () -> Failure.usage("%s needs %s, like %s=%s".formatted(word, kind, word, example)));
   }
 
   private static Optional<Boolean> onOrOff(String text) {
@@ -86,14 +99,11 @@ enum Setting {
     };
   }
 
-  private static Optional<Duration> duration(String text) {
-    String inHours =
-        DAYS.matcher(text).replaceFirst(days -> Long.parseLong(days.group(1)) * 24 + "h");
-    return GoDuration.parse(inHours).filter(time -> time.compareTo(MAX_DURATION) <= 0);
-  }
-
   /** Formats a value as the user would type it: {@code on}, {@code 7d}, {@code 90s}. */
   static String format(Object value) {
+    if (value instanceof Long bytes) {
+      return Words.bytes(bytes).replace(" ", "");
+    }
     if (!(value instanceof Duration time)) {
       return value.equals(true) ? "on" : "off";
     }

@@ -17,7 +17,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Stops and removes a stack, and with {@code -v} its volumes. It can be repeated at any step. */
+/**
+ * Stops and removes a stack, and with {@code -v} its volumes and kept logs. It can be repeated at
+ * any step.
+ */
 @Command(name = "stack down")
 public final class DownCommand extends StackCommand.WithTimeout {
   /** Services first, because they use the others. */
@@ -54,6 +57,9 @@ public final class DownCommand extends StackCommand.WithTimeout {
         found = true;
         remove(api, terminal, kind, one);
       }
+      if (kind.equals("service") && volumes) {
+        deleteLogs(name, api, terminal);
+      }
       if (kind.equals("service") && exit == Exit.DONE) {
         awaitRuns(api, services);
       }
@@ -62,6 +68,16 @@ public final class DownCommand extends StackCommand.WithTimeout {
       terminal.printErr("there is no stack " + name + " to remove");
     }
     return Math.max(exit, doomed.map(all -> all.delete(api, terminal)).orElse(Exit.DONE));
+  }
+
+  /** After the services, so that no later task keeps its log. */
+  private static void deleteLogs(String stack, StackApi api, Terminal terminal) {
+    if (api.deleteLogs(stack)) {
+      terminal.print("Removed the kept logs.");
+    } else {
+      terminal.printWarning(
+          "the leader is too old to delete kept logs: if a node has some, they stay until they expire");
+    }
   }
 
   /** What another stack or a container uses stays, as under Compose. */

@@ -6,21 +6,23 @@ import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.policy.GoDuration;
 import dev.waggle.node.Threads;
-import java.time.DateTimeException;
+import dev.waggle.protocol.logs.LogSearch;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,6 +31,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "stack logs")
 public final class LogsCommand extends StackCommand {
+  /** How many lines of each task both a search and the logs that follow it may have. */
+  private static final int OVERLAP_LINES = 100;
+
   @Mixin final StackChoice stack = new StackChoice();
 
   @Parameters(paramLabel = "SERVICE")
@@ -43,8 +48,7 @@ public final class LogsCommand extends StackCommand {
   @Matches(regex = "all|\\d{1,9}", expected = "a number, or all")
   String tail = "all";
 
-  @Option(names = "--since", paramLabel = "TIME")
-  String since = "0";
+  @Mixin final SearchOptions search = new SearchOptions();
 
   @Option(names = {"-t", "--timestamps"})
   boolean timestamps;
@@ -59,40 +63,114 @@ public final class LogsCommand extends StackCommand {
   @Option(names = "--no-color")
   boolean noColour;
 
+  @Option(names = "--show-node")
+  boolean showNode;
+
+  private final Map<String, String> nodeNames = new ConcurrentHashMap<>();
+
+  private record Next(ServiceLog log, LogLine line) {}
+
   @Override
   int run(Invocation call, StackApi api) {
-    String query = "follow=%s&tail=%s&since=%s".formatted(follow, tail, sinceSeconds());
-    List<Service> services = stack.services(call, api, names);
-    int width = services.stream().mapToInt(ServiceLog::taskWidth).max().orElse(0);
-    Predicate<ServiceLog.Line> print = line -> print(line, width, call.terminal());
+    LogSearch.Lines wanted = search.lines(Instant.now());
+    if (follow && search.until.isPresent()) {
+      throw Failure.usage("--follow has no end: leave out it or --until");
+    }
+    if (!search.isSearch() || !search(call, api, wanted)) {
+      List<Service> services = stack.services(call, api, names);
+      if (search.needsNewManager()) {
+        throw new Failure("the manager is too old for --grep and --until: upgrade the managers");
+      }
+      Predicate<LogLine> print = printer(services, call.terminal());
+      withLogs(
+          api, services, tail, wanted, logs -> follow ? follow(logs, print) : merge(logs, print));
+    }
+    return call.terminal().out().checkError() ? Exit.REFUSED : Exit.DONE;
+  }
+
+  /** Returns false if the manager is too old for it. */
+  private boolean search(Invocation call, StackApi api, LogSearch.Lines wanted) {
+    String name = stack.name(call);
+    FoundLines found = new FoundLines(api, name, names);
+    String query = SearchOptions.query(wanted) + "&tail=" + tail;
+    Consumer<String> warn = call.terminal()::printWarning;
+    if (follow) {
+      List<Service> services = stack.services(call, api, names);
+      Predicate<LogLine> print = printer(services, call.terminal());
+      FollowedLines later = new FollowedLines(wanted);
+      return withLogs(
+          api,
+          services,
+          Integer.toString(tail.matches("0+") ? 0 : OVERLAP_LINES),
+          wanted,
+          logs -> {
+            boolean isKnown = found.read(query, print.and(later::onFound), warn);
+            if (isKnown && !call.terminal().out().checkError()) {
+              follow(logs, line -> later.select(line).stream().allMatch(print));
+            }
+            return isKnown;
+          });
+    }
+    // Only a try, because a search needs no leader.
+    Optional<List<Service>> deployed = api.tryServicesOf(name);
+    Predicate<LogLine> print = printer(deployed.orElse(List.of()), call.terminal());
+    boolean isKnown = found.read(query, print, warn);
+    if (isKnown && !call.terminal().out().checkError()) {
+      deployed.ifPresent(found::requireKnownNames);
+    }
+    return isKnown;
+  }
+
+  private boolean withLogs(
+      StackApi api,
+      List<Service> services,
+      String lines,
+      LogSearch.Lines wanted,
+      Predicate<List<ServiceLog>> read) {
+    String query =
+        "follow=%s&tail=%s&since=%s"
+            .formatted(follow, lines, SearchOptions.seconds(wanted.sinceNanos()));
     List<ServiceLog> logs = new ArrayList<>();
     try {
       // One at a time: over ssh each is a login.
-      services.forEach(service -> logs.add(new ServiceLog(api, service, query)));
-      if (follow) {
-        follow(logs, print);
-      } else {
-        merge(logs, print);
-      }
-      return call.terminal().out().checkError() ? Exit.REFUSED : Exit.DONE;
+      services.forEach(
+          service -> logs.add(new ServiceLog(api, service, query, id -> nodeName(api, id))));
+      return read.test(logs);
     } finally {
       logs.forEach(ServiceLog::close);
     }
   }
 
+  /** A stack's key may not read nodes, and sees their ids. */
+  private String nodeName(StackApi api, String id) {
+    return showNode
+        ? nodeNames.computeIfAbsent(
+            id,
+            first ->
+                api.tryGet("/nodes/" + id)
+                    .map(
+                        json ->
+                            Printable.line(EngineJson.api().fromJson(json, Node.class).hostname()))
+                    .orElse(id))
+        : id;
+  }
+
   /** Prints lines in the order of time. Returns false as soon as {@code print} does. */
-  private static boolean merge(List<ServiceLog> logs, Predicate<ServiceLog.Line> print) {
-    PriorityQueue<ServiceLog.Line> next =
-        new PriorityQueue<>(Comparator.comparing(ServiceLog.Line::time));
-    logs.forEach(log -> log.next().ifPresent(next::add));
-    while (!next.isEmpty() && print.test(next.element())) {
-      next.remove().log().next().ifPresent(next::add);
+  private static boolean merge(List<ServiceLog> logs, Predicate<LogLine> print) {
+    PriorityQueue<Next> next = new PriorityQueue<>(Comparator.comparing(it -> it.line().time()));
+    Consumer<ServiceLog> read = log -> log.next().ifPresent(line -> next.add(new Next(log, line)));
+    logs.forEach(read);
+    while (!next.isEmpty() && print.test(next.element().line())) {
+      read.accept(next.remove().log());
     }
     return next.isEmpty();
   }
 
-  /** Prints lines as they come, until all logs have ended or one fails. */
-  private static void follow(List<ServiceLog> logs, Predicate<ServiceLog.Line> print) {
+  /**
+   * Prints lines as they come, until all logs have ended or one fails. Returns as {@link #merge}
+   * does.
+   */
+  private static boolean follow(List<ServiceLog> logs, Predicate<LogLine> print) {
     CompletableFuture<Optional<RuntimeException>> end = new CompletableFuture<>();
     AtomicInteger open = new AtomicInteger(logs.size());
     for (ServiceLog log : logs) {
@@ -111,15 +189,25 @@ public final class LogsCommand extends StackCommand {
     if (!logs.isEmpty() && end.join().isPresent()) {
       throw end.join().get();
     }
+    return open.get() == 0;
   }
 
-  private boolean print(ServiceLog.Line line, int width, Terminal terminal) {
-    if (index.isEmpty() || line.task().endsWith("." + index.get())) {
-      String task = line.task() + (line.hasEnded() ? " (ended)" : "");
-      String prefix = noPrefix ? "" : task + " ".repeat(Math.max(0, width - task.length())) + " | ";
+  private Predicate<LogLine> printer(List<Service> services, Terminal terminal) {
+    int width = services.stream().mapToInt(ServiceLog::taskWidth).max().orElse(0);
+    return line -> print(line, width, terminal);
+  }
+
+  private boolean print(LogLine line, int width, Terminal terminal) {
+    if (index.isEmpty() || line.replica().endsWith("." + index.get())) {
+      String node = showNode && !line.node().isEmpty() ? "@" + line.node() : "";
+      String task = line.replica() + node + (line.hasEnded() ? " (ended)" : "");
+      String prefix =
+          noPrefix
+              ? ""
+              : task + " ".repeat(Math.max(0, width + node.length() - task.length())) + " | ";
       if (terminal.coloured() && !noColour) {
         prefix =
-            "\033[" + (32 + Math.floorMod(line.task().hashCode(), 5)) + "m" + prefix + "\033[0m";
+            "\033[" + (32 + Math.floorMod(line.replica().hashCode(), 5)) + "m" + prefix + "\033[0m";
       }
       terminal
           .out()
@@ -128,23 +216,5 @@ public final class LogsCommand extends StackCommand {
                   .getBytes(ISO_8859_1));
     }
     return !terminal.out().checkError();
-  }
-
-  private String sinceSeconds() {
-    if (since.matches("\\d+(\\.\\d+)?")) {
-      return since;
-    }
-    try {
-      DateTimeFormatter format = DateTimeFormatter.ISO_DATE_TIME.withZone(ZoneId.systemDefault());
-      Instant time =
-          GoDuration.parse(since)
-              .map(Instant.now()::minus)
-              .orElseGet(
-                  () ->
-                      format.parse(since.contains("T") ? since : since + "T00:00", Instant::from));
-      return String.format(Locale.ROOT, "%d.%09d", time.getEpochSecond(), time.getNano());
-    } catch (DateTimeException e) {
-      throw Failure.usage("--since needs a duration or a time, like 10m or 2026-01-02T13:23:37Z");
-    }
   }
 }

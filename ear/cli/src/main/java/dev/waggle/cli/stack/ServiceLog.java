@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,9 +20,12 @@ import java.util.regex.Pattern;
 final class ServiceLog {
   private static final Pattern LINE =
       Pattern.compile("(\\S+) \\S*?(?<=[ ,])com\\.docker\\.swarm\\.task\\.id=(\\w+)\\S* ");
+  private static final Pattern NODE =
+      Pattern.compile("(?<=[ ,])com\\.docker\\.swarm\\.node\\.id=(\\w+)");
 
   private final StackApi api;
   private final Service service;
+  private final UnaryOperator<String> nodeNames;
   private final Duplex connection;
   private final DataInputStream stream;
   private final Map<String, Replica> replicas = new HashMap<>();
@@ -29,13 +33,10 @@ final class ServiceLog {
   private record Replica(String slot, boolean hasEnded) {}
 
   /**
-   * @param task such as {@code web.2}; without a slot, the start of the task's id follows the dot
-   * @param hasEnded whether the replica had ended when its first line came
-   * @param text one character for each byte, so that no byte changes
+   * @param nodeNames maps a node's id to what the lines show of it
    */
-  record Line(ServiceLog log, String time, String task, boolean hasEnded, String text) {}
-
-  ServiceLog(StackApi api, Service service, String query) {
+  ServiceLog(StackApi api, Service service, String query, UnaryOperator<String> nodeNames) {
+    this.nodeNames = nodeNames;
     this.api = api;
     this.service = service;
     try {
@@ -52,7 +53,7 @@ final class ServiceLog {
     }
   }
 
-  Optional<Line> next() {
+  Optional<LogLine> next() {
     try {
       boolean tty = service.spec().taskTemplateOrEmpty().containerOrEmpty().tty().orElse(false);
       return (tty
@@ -72,16 +73,22 @@ final class ServiceLog {
     return Optional.of(line.toString()).filter(text -> !text.isEmpty());
   }
 
-  private Line parse(String raw) {
+  private LogLine parse(String raw) {
     String text = raw.endsWith("\n") ? raw.substring(0, raw.length() - 1) : raw;
     String name = StackChoice.shortName(service);
     Matcher head = LINE.matcher(text);
     if (!head.lookingAt()) {
-      return new Line(this, "", name, false, text);
+      return new LogLine("", "", name, "", false, text);
     }
     Replica replica = replica(head.group(2));
-    String task = name + "." + replica.slot();
-    return new Line(this, head.group(1), task, replica.hasEnded(), text.substring(head.end()));
+    Matcher node = NODE.matcher(head.group());
+    return new LogLine(
+        head.group(1),
+        head.group(2),
+        name + "." + replica.slot(),
+        node.find() ? nodeNames.apply(node.group(1)) : "",
+        replica.hasEnded(),
+        text.substring(head.end()));
   }
 
   static int taskWidth(Service service) {
@@ -89,7 +96,7 @@ final class ServiceLog {
     return (StackChoice.shortName(service) + slot).length();
   }
 
-  /** The tasks of a job are meant to end, so they get no mark. */
+  /** Says whether the task had ended when its first line came. */
   private Replica replica(String id) {
     if (!replicas.containsKey(id) && !service.spec().isJob()) {
       for (Task task : api.tasksOf(service.id().value())) {

@@ -272,9 +272,31 @@ final class StackApi {
   }
 
   <T> List<T> list(String path, String filter, String value, Class<T> element) {
-    String filters = URLEncoder.encode("{\"%s\":[\"%s\"]}".formatted(filter, value), UTF_8);
     return EngineJson.api()
-        .listFromJson(call("GET", path + "?filters=" + filters, "").getBytes(UTF_8), element);
+        .listFromJson(call("GET", filtered(path, filter, value), "").getBytes(UTF_8), element);
+  }
+
+  private static String filtered(String path, String filter, String value) {
+    return path
+        + "?filters="
+        + URLEncoder.encode("{\"%s\":[\"%s\"]}".formatted(filter, value), UTF_8);
+  }
+
+  /** Empty after any failure. */
+  Optional<List<Service>> tryServicesOf(String stack) {
+    return tryGet(filtered("/services", "label", Labels.STACK + "=" + stack))
+        .map(json -> EngineJson.api().listFromJson(json, Service.class));
+  }
+
+  /** Returns false if the leader is too old to know kept logs. */
+  boolean deleteLogs(String stack) {
+    deadline = polling.start(GET_TIMEOUT);
+    HttpAnswer answer = send("DELETE", path(stack, "logs"), "", true);
+    if (answer.status() == 404) {
+      return false;
+    }
+    body(answer);
+    return true;
   }
 
   List<Service> servicesOf(String stack) {

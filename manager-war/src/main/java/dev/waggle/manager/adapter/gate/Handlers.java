@@ -13,6 +13,7 @@ import dev.waggle.manager.adapter.gate.agents.LogRequest;
 import dev.waggle.manager.adapter.gate.agents.MoveHandler;
 import dev.waggle.manager.adapter.gate.agents.NodeCalls;
 import dev.waggle.manager.adapter.gate.agents.OwnRun;
+import dev.waggle.manager.adapter.gate.agents.SearchRequest;
 import dev.waggle.manager.adapter.gate.engine.BuildPrune;
 import dev.waggle.manager.adapter.gate.engine.ClusterVolumes;
 import dev.waggle.manager.adapter.gate.engine.ContainerCreation;
@@ -96,6 +97,8 @@ final class Handlers {
             swarm("GET " + Paths.CALL, new CallOffer(calls)),
             swarm("GET /services/*/logs", new LogRequest(calls)),
             swarm("GET /tasks/*/logs", new LogRequest(calls)),
+            swarm("GET " + Paths.STACKS + "/*/logs", new SearchRequest(calls, true)),
+            swarm("GET " + Paths.V1 + "/services/*/logs", new SearchRequest(calls, false)),
             swarm("GET " + Paths.VOLUME_MOVE, moves),
             swarm("POST " + Paths.VOLUME_MOVE, moves),
 

@@ -8,6 +8,7 @@ import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.node.LeftData;
 import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.model.stack.DeletedLogs;
 import dev.waggle.model.stack.RemovedStack;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -85,6 +86,7 @@ public record Cluster(
    * @param restoration present if the swarm was restored from a backup
    * @param removedStacks the newest first. An older leader drops them, so they redeploy as new
    * @param leftData the data of removed nodes, the latest first. An older leader drops it
+   * @param deletedLogs the newest first. An older leader drops them, which only absent nodes miss
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -106,13 +108,15 @@ public record Cluster(
       Optional<Instant> earlierBackupAt,
       Optional<Restoration> restoration,
       Optional<List<RemovedStack>> removedStacks,
-      Optional<List<LeftData>> leftData)
+      Optional<List<LeftData>> leftData,
+      Optional<List<DeletedLogs>> deletedLogs)
       implements ClusterBookkeepingBuilder.With {
     public Bookkeeping {
       removedNodes = Copies.of(removedNodes);
       clients = Copies.of(clients);
       removedStacks = removedStacks.map(Copies::of);
       leftData = leftData.map(Copies::of);
+      deletedLogs = deletedLogs.map(Copies::of);
     }
 
     public Bookkeeping withTokens(String workerToken, String managerToken) {

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 public final class GoDuration {
   private static final Pattern PART = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(ms|s|m|h)");
   private static final Pattern WHOLE = Pattern.compile("(?:" + PART + "){1,4}");
+  private static final Pattern DAYS = Pattern.compile("^(\\d{1,6})[dD]");
 
   private GoDuration() {}
 
@@ -21,6 +22,11 @@ public final class GoDuration {
                 Duration.ofMillis(
                     Math.round(Double.parseDouble(part.group(1)) * unitMillis(part.group(2)))))
         .reduce(Duration::plus);
+  }
+
+  /** Also takes whole days, as in {@code 7d} and {@code 1d12h}, which Docker does not. */
+  public static Optional<Duration> withDays(String text) {
+    return parse(DAYS.matcher(text).replaceFirst(days -> Long.parseLong(days.group(1)) * 24 + "h"));
   }
 
   public static long unitMillis(String unit) {

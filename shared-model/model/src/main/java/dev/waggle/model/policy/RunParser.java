@@ -6,7 +6,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,9 +18,6 @@ final class RunParser {
   private static final Pattern WORD = Pattern.compile("(?:" + QUOTED + "|[^\\s\"']++)++");
   private static final Pattern OPTION =
       Pattern.compile("(?s)(--[a-z0-9-]{1,40}(?==|$)|-[a-zA-Z])(.*)");
-  private static final Pattern SIZE =
-      Pattern.compile("(\\d+(?:\\.\\d+)?) ?(?:([kmgt])(?:i?b)?|b?)");
-  private static final long MAX_SHM_BYTES = 1L << 50;
 
   private final Resources reserved;
   private final Deque<String> words = new ArrayDeque<>();
@@ -137,15 +133,9 @@ final class RunParser {
   }
 
   private static long size(String text) {
-    Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
-    double bytes = 0;
-    if (size.matches()) {
-      int unit = size.group(2) == null ? 0 : "kmgt".indexOf(size.group(2)) + 1;
-      bytes = Math.scalb(Double.parseDouble(size.group(1)), 10 * unit);
-    }
-    BadValue.unless(
-        bytes >= 1 && bytes <= (double) MAX_SHM_BYTES, "--shm-size takes a size such as 256m");
-    return (long) bytes;
+    Optional<Long> bytes = ByteSize.parse(text);
+    BadValue.unless(bytes.isPresent(), "--shm-size takes a size such as 256m");
+    return bytes.orElseThrow();
   }
 
   private String device(String text) {

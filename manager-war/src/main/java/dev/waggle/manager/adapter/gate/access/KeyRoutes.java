@@ -32,6 +32,7 @@ final class KeyRoutes {
               "GET " + STACK + "status",
               "GET " + STACK + "revisions",
               "GET " + STACK + "changes",
+              "GET " + STACK + "logs",
               "POST " + Paths.SITES + "/check/" + OWN,
               "GET " + Paths.SITES,
               "GET " + Paths.IMAGES,

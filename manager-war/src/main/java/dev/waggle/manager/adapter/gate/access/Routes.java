@@ -225,6 +225,9 @@ public final class Routes {
               Console.VIEWER),
           new Row(
               "GET", Paths.STACKS + "/*/changes", Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row("GET", Paths.STACKS + "/*/logs", Allow.MANAGERS, Served.HERE, Console.VIEWER),
+          new Row(
+              "GET", Paths.V1 + "/services/*/logs", Allow.MANAGERS, Served.HERE, Console.VIEWER),
           new Row(
               "*", Paths.STACKS + "/**", Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
           new Row("GET", Paths.SITES, Allow.MANAGERS, Served.HERE, Console.VIEWER),

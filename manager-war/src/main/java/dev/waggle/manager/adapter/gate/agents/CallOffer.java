@@ -5,6 +5,7 @@ import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.logs.LogSearch;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -16,6 +17,7 @@ public record CallOffer(NodeCalls calls) implements Handler {
     if (node.isEmpty() || request.isForwarded()) {
       throw new Refusal(403, "this route needs the certificate of a node that this manager knows");
     }
-    return NextHop.takenOver(client -> () -> calls.addIdle(node.get(), client));
+    boolean takesSearches = !request.value(LogSearch.OFFER).isEmpty();
+    return NextHop.takenOver(client -> () -> calls.addIdle(node.get(), client, takesSearches));
   }
 }

@@ -1,20 +1,20 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.adapter.gate.handler.Responder;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.core.agents.logs.Calls;
 import dev.waggle.manager.core.agents.logs.LogMerge;
-import dev.waggle.manager.core.agents.logs.LogQuery;
+import dev.waggle.manager.core.agents.logs.LogStream;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.protocol.Headers;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
@@ -24,15 +24,10 @@ import io.netty.util.concurrent.Future;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Streams task logs to a client. The leader's response holds a {@link LogQuery}, which says which
- * logs to fetch from the nodes. Confined to the client connection's event loop.
- */
+/** Streams task logs to a client. Confined to the client connection's event loop. */
 final class LogAnswer implements Responder, LogMerge.Output {
   private static final DockerAnswer TOO_MANY =
       DockerAnswer.error(
@@ -46,32 +41,33 @@ final class LogAnswer implements Responder, LogMerge.Output {
   private final ClientConnection client;
   private final HttpVersion protocol;
   private final Caller origin;
-  private final HttpResponse leaderHead;
+  private final HttpHeaders headers;
   private final NodeCalls calls;
-  private final LogMerge merge;
+  private final LogStream merge;
   private final long startNanos = System.nanoTime();
   private @Nullable Future<?> pollTimer;
   private @Nullable ByteBuf chunk;
   private boolean writing;
   private boolean pollQueued;
 
-  LogAnswer(ClientConnection client, ApiRequest request, NodeCalls calls, HttpResponse leaderHead) {
+  /** Makes the response's body. */
+  @FunctionalInterface
+  interface Body {
+    LogStream open(Calls calls, LogMerge.Output out, Runnable wakeUp);
+  }
+
+  LogAnswer(
+      ClientConnection client,
+      ApiRequest request,
+      NodeCalls calls,
+      HttpHeaders headers,
+      Body body) {
     this.client = client;
     this.protocol = request.head().protocolVersion();
     this.origin = request.origin();
-    this.leaderHead = leaderHead;
+    this.headers = headers;
     this.calls = calls;
-    // Check the role here: an older leader gives console users the forwarding manager's rights.
-    boolean idsOnly = !origin.has(ConsoleRole.ADMINISTRATOR);
-    byte[] order = leaderHead.headers().get(Headers.LOGS).getBytes(StandardCharsets.US_ASCII);
-    this.merge =
-        new LogMerge(
-            EngineJson.log().fromJson(order, LogQuery.class),
-            idsOnly,
-            calls.forCaller(client.loop(), origin),
-            this,
-            this::schedulePoll,
-            Instant.now());
+    this.merge = body.open(calls.forCaller(client.loop(), origin), this, this::schedulePoll);
   }
 
   /** Sends the head at once, unless there are too many readers. */
@@ -83,10 +79,7 @@ final class LogAnswer implements Responder, LogMerge.Output {
     pollTimer =
         client.loop().scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
     HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
-    head.headers()
-        .set(leaderHead.headers())
-        .remove(Headers.LOGS)
-        .remove(HttpHeaderNames.CONTENT_LENGTH);
+    head.headers().set(headers).remove(Headers.LOGS).remove(HttpHeaderNames.CONTENT_LENGTH);
     HttpUtil.setTransferEncodingChunked(head, !protocol.equals(HttpVersion.HTTP_1_0));
     client.answer(head);
     client.flush();

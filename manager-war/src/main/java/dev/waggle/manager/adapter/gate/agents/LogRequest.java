@@ -1,10 +1,16 @@
 package dev.waggle.manager.adapter.gate.agents;
 
+import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.core.agents.logs.LogMerge;
+import dev.waggle.manager.core.agents.logs.LogQuery;
+import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.protocol.Headers;
 import io.netty.handler.codec.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -34,6 +40,19 @@ public record LogRequest(NodeCalls calls) implements Handler {
     if (passedBack || !answer.headers().contains(Headers.LOGS)) {
       return Optional.empty();
     }
-    return Optional.of(NextHop.takenOver(client -> new LogAnswer(client, request, calls, answer)));
+    // Check the role here: an older leader gives console users the forwarding manager's rights.
+    boolean idsOnly = !request.origin().has(ConsoleRole.ADMINISTRATOR);
+    byte[] order = answer.headers().get(Headers.LOGS).getBytes(StandardCharsets.US_ASCII);
+    LogAnswer.Body body =
+        (own, out, wakeUp) ->
+            new LogMerge(
+                EngineJson.log().fromJson(order, LogQuery.class),
+                idsOnly,
+                own,
+                out,
+                wakeUp,
+                Instant.now());
+    return Optional.of(
+        NextHop.takenOver(client -> new LogAnswer(client, request, calls, answer.headers(), body)));
   }
 }

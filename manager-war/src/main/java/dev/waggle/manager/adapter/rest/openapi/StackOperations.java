@@ -27,8 +27,26 @@ final class StackOperations {
       "Nothing was done. For a mistake in the files the body also has Notes, and Missing: the files and variables to send.";
   private static final String CHANGED =
       "The result would not be that of the plan with this Check. Nothing was done.";
+  private static final String SEARCH =
+      "It needs no leader. Each frame is a line with its time and details, oldest first. Warnings come last, with the detail dev.waggle.warning.";
 
   private StackOperations() {}
+
+  private static void search(Operation operation) {
+    operation
+        .text("since", "Only lines since this Unix timestamp.")
+        .text("until", "Only lines up to this Unix timestamp.")
+        .text("grep", "Only lines with this plain text.")
+        .flag("ignoreCase", "Find the text in any case.")
+        .number("before", "Add this many lines of the task before each match.")
+        .number("after", "Add this many lines of the task after each match.")
+        .text("tail", "The number of found lines from the end of each task's log, or `all`.")
+        .text("task", "Only the task with this id. May be repeated.")
+        .sends(
+            "application/vnd.docker.multiplexed-stream",
+            Shapes.BYTES,
+            "Docker's frames, also for a task with a TTY.");
+  }
 
   static void addTo(OpenApi api) {
     api.section("Stacks", "Compose files, deployed in one transaction and rolled back as a whole.");
@@ -69,6 +87,22 @@ final class StackOperations {
     api.post(STACK + "restart", "restartStack", "The same, and it replaces the tasks that run.")
         .takes(ServiceNames.class)
         .answers(ServiceNames.class);
+    search(
+        api.get(
+                STACK + "logs",
+                "searchStackLogs",
+                "Searches the live and kept logs of a stack, also of a removed one. " + SEARCH)
+            .text("service", "Only this service, by its full name. May be repeated."));
+    search(
+        api.get(
+            Paths.V1 + "/services/{name}/logs",
+            "searchServiceLogs",
+            "Searches the live and kept logs of a service, also of a removed one. " + SEARCH));
+    api.delete(
+            STACK + "logs",
+            "deleteStackLogs",
+            "Deletes the kept logs of all tasks that the stack has had so far. A node that is away does so when it returns.")
+        .answersNothing(204);
     api.get(
             STACK + "progress",
             "stackProgress",

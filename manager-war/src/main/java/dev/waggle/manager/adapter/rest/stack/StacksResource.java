@@ -4,6 +4,7 @@ import dev.waggle.compose.ComposeLoader;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Fields;
 import dev.waggle.manager.core.commands.stack.KeptInputs;
+import dev.waggle.manager.core.commands.stack.LogDeletion;
 import dev.waggle.manager.core.commands.stack.RestoredImages;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.commands.stack.StackSwitch;
@@ -37,6 +38,7 @@ import dev.waggle.model.stack.StackStatus;
 import dev.waggle.node.WorkLimiter;
 import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -152,6 +154,13 @@ public class StacksResource {
     sites.askBefore(name, true);
     String chosen = proposals.submit(verb.command(name, names));
     return new ServiceNames(chosen.isEmpty() ? List.of() : List.of(chosen.split(" ", -1)));
+  }
+
+  @DELETE
+  @Path("logs")
+  public Response deleteLogs(@PathParam("stack") String name) {
+    proposals.submit(LogDeletion.of(name));
+    return Response.noContent().build();
   }
 
   @GET

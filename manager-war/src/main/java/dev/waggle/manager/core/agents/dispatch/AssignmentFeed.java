@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.agents.dispatch;
 
+import dev.waggle.manager.core.agents.logs.LogSettings;
 import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
@@ -42,13 +43,13 @@ public final class AssignmentFeed {
   /**
    * Returns the message for a later state, if any. A removed node gets only a removal notice. A new
    * epoch starts with a complete set, because the agent may have refused the previous one, and
-   * increments would not fill the gap.
+   * increments would not fill the gap. Only a complete set has the rules for logs.
    */
   public Optional<ManagerMessage> next(ClusterState state) {
     if (!state.nodes().contains(node)) {
       return Optional.of(AssignmentPlanner.removalNotice(state, term));
     }
-    if (!epoch(state).equals(epoch(lastSent))) {
+    if (!epoch(state).equals(epoch(lastSent)) || hasNewLogRules(state)) {
       return Optional.of(completeSet(state));
     }
     Optional<ManagerMessage> message =
@@ -57,6 +58,11 @@ public final class AssignmentFeed {
     message.ifPresent(sent -> sequence++);
     lastSent = state;
     return message;
+  }
+
+  private boolean hasNewLogRules(ClusterState state) {
+    return !state.cluster().equals(lastSent.cluster())
+        && !LogSettings.of(state).equals(LogSettings.of(lastSent));
   }
 
   private static Optional<Long> epoch(ClusterState state) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.agents.dispatch;
 
+import dev.waggle.manager.core.agents.logs.LogSettings;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
 import dev.waggle.manager.core.deciders.policy.UnhealthyTasks;
 import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
@@ -115,7 +116,8 @@ public final class AssignmentPlanner {
         sequence,
         tasks,
         List.copyOf(needed.secrets().values()),
-        List.copyOf(needed.configs().values()));
+        List.copyOf(needed.configs().values()),
+        Optional.of(LogSettings.of(state)));
   }
 
   /** Returns the change of the node's assignments between two states, if any. */

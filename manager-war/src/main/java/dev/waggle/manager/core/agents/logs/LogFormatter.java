@@ -3,12 +3,9 @@ package dev.waggle.manager.core.agents.logs;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.protocol.logs.LogFrame;
+import dev.waggle.protocol.logs.LogTime;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -21,16 +18,13 @@ import java.util.regex.Pattern;
  *     environment and of labels
  */
 record LogFormatter(LogQuery logQuery, boolean idsOnly) {
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z' ", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
   private static final Pattern DETAIL = Pattern.compile("[\\w.~%+-]+=[\\w.~%+-]*");
   private static final int HEADER_BYTES = 8;
 
   /** Formats the first piece of a line. Further pieces are written unchanged. */
   ByteBuffer line(String node, LogFrame first) {
     String prefix =
-        (logQuery.timestamps() ? TIME.format(Instant.EPOCH.plusNanos(first.nanos())) : "")
+        (logQuery.timestamps() ? LogTime.text(first.nanos()) + " " : "")
             + (logQuery.details() ? details(node, first) : "");
     int length = prefix.length() + first.text().remaining();
     ByteBuffer line = ByteBuffer.allocate(HEADER_BYTES + length);

@@ -9,9 +9,9 @@ import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.logs.LogFrame;
 import dev.waggle.protocol.logs.LogSelection;
+import dev.waggle.protocol.logs.LogTime;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -28,7 +28,7 @@ import java.util.Set;
  * {@code --follow}, lines are passed on as they arrive. Otherwise they are sorted by time: each
  * node sorts its own, and this class merges them. Confined to one thread.
  */
-public final class LogMerge {
+public final class LogMerge implements LogStream {
   /** How long to wait for this manager to reach the leader's index before using its state. */
   private static final long CATCH_UP_MILLIS = 5_000;
 
@@ -79,16 +79,10 @@ public final class LogMerge {
     this.calls = calls;
     this.out = out;
     this.wakeUp = wakeUp;
-    this.beganNanos = Duration.between(Instant.EPOCH, began).toNanos();
+    this.beganNanos = LogTime.nanos(began);
   }
 
-  /**
-   * Writes as much as possible. Call it when data arrives, when the output has room again, and
-   * several times a second.
-   *
-   * @param millis the time since the request began
-   * @return whether the response is complete
-   */
+  @Override
   public boolean pump(ClusterState state, long millis) {
     nowMillis = millis;
     if (state.appliedIndex() < logQuery.index() && millis < CATCH_UP_MILLIS) {
@@ -135,6 +129,7 @@ public final class LogMerge {
     }
   }
 
+  @Override
   public void close() {
     nodes.forEach(NodeLogs::closeCall);
     nodes.clear();
@@ -164,7 +159,7 @@ public final class LogMerge {
     }
   }
 
-  private static boolean mayHaveOutput(Task task) {
+  static boolean mayHaveOutput(Task task) {
     return task.nodeId().isPresent()
         && task.state().isAfter(TaskState.READY)
         && task.state() != TaskState.REJECTED;

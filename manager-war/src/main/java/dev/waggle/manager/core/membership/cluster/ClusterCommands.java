@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.membership.cluster;
 
+import dev.waggle.manager.core.agents.logs.LogSettings;
 import dev.waggle.manager.core.deciders.network.DefaultEncryption;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
@@ -141,9 +142,11 @@ public final class ClusterCommands {
     Cluster updated =
         cluster
             .withSpec(
-                // Some clients send no labels back, which must not end encryption.
-                DefaultEncryption.set(
-                    ClusterSpecs.forUpdate(spec), DefaultEncryption.isOn(draft.state())))
+                // Some clients send no labels back, which must not change Waggle's settings.
+                LogSettings.set(
+                    DefaultEncryption.set(
+                        ClusterSpecs.forUpdate(spec), DefaultEncryption.isOn(draft.state())),
+                    LogSettings.of(draft.state())))
             .withJoinTokens(tokens)
             .withBookkeeping(internal.withTokens(tokens.worker(), tokens.manager()))
             .withUpdatedAt(context.wallClock());

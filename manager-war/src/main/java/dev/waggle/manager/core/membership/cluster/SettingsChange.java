@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.membership.cluster;
 
+import dev.waggle.manager.core.agents.logs.LogSettings;
 import dev.waggle.manager.core.deciders.network.DefaultEncryption;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
@@ -9,8 +10,10 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.protocol.logs.LogRules;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A change of Waggle's own cluster settings. Empty components keep their value.
@@ -21,6 +24,9 @@ import java.util.Optional;
  * @param cleanupAfter how long such an image must have been unused; at least a minute
  * @param ipv6 whether published ports answer on IPv6
  * @param encrypt whether the overlays that deploys create are encrypted
+ * @param keepLogs whether nodes keep the logs of removed tasks; false deletes those that they have
+ * @param logsMaxAge how long; a minute to a year
+ * @param logsMaxSize how many bytes on each node; at least 1 MB
  */
 public record SettingsChange(
     Optional<Duration> grace,
@@ -28,7 +34,10 @@ public record SettingsChange(
     Optional<Boolean> cleanup,
     Optional<Duration> cleanupAfter,
     Optional<Boolean> ipv6,
-    Optional<Boolean> encrypt) {
+    Optional<Boolean> encrypt,
+    Optional<Boolean> keepLogs,
+    Optional<Duration> logsMaxAge,
+    Optional<Long> logsMaxSize) {
   private static final Duration MIN_GRACE = Duration.ofSeconds(5);
   private static final Duration MAX_GRACE = Duration.ofHours(24);
   private static final Duration MIN_CLEANUP_AFTER = Duration.ofMinutes(1);
@@ -40,16 +49,23 @@ public record SettingsChange(
       boolean cleanup,
       Duration cleanupAfter,
       boolean ipv6,
-      boolean encrypt) {
+      boolean encrypt,
+      boolean keepLogs,
+      Duration logsMaxAge,
+      long logsMaxSize) {
     public static Settings of(ClusterState state) {
       Cluster.Settings own = state.settings();
+      LogRules logs = LogSettings.of(state);
       return new Settings(
           own.grace(),
           own.rebalance(),
           own.cleanup(),
           own.cleanupAfter(),
           own.ipv6(),
-          DefaultEncryption.isOn(state));
+          DefaultEncryption.isOn(state),
+          logs.keep(),
+          logs.maxAge(),
+          logs.maxSize());
     }
   }
 
@@ -81,12 +97,22 @@ public record SettingsChange(
               }
               boolean wasOn = DefaultEncryption.isOn(draft.state());
               boolean isOn = encrypt.orElse(wasOn);
+              LogRules oldLogs = LogSettings.of(draft.state());
+              LogRules logs =
+                  new LogRules(
+                      keepLogs.orElse(oldLogs.keep()),
+                      logsMaxAge.orElse(oldLogs.maxAge()),
+                      logsMaxSize.orElse(oldLogs.maxSize()),
+                      oldLogs.deleted());
               // Always rewrite IPv6: a manager that ran an older version may have dropped it.
-              if (!after.equals(before) || ipv6.isPresent() || isOn != wasOn) {
+              if (!after.equals(before)
+                  || ipv6.isPresent()
+                  || isOn != wasOn
+                  || !logs.equals(oldLogs)) {
                 Cluster latest = draft.state().cluster().orElseThrow();
                 draft.put(
                     latest
-                        .withSpec(DefaultEncryption.set(latest.spec(), isOn))
+                        .withSpec(LogSettings.set(DefaultEncryption.set(latest.spec(), isOn), logs))
                         .withBookkeeping(latest.bookkeeping().withSettings(after))
                         .withUpdatedAt(context.wallClock()));
               }
@@ -95,15 +121,20 @@ public record SettingsChange(
   }
 
   private Optional<Rejection> validate() {
-    if (grace.isEmpty()
-        && rebalance.isEmpty()
-        && cleanup.isEmpty()
-        && cleanupAfter.isEmpty()
-        && ipv6.isEmpty()
-        && encrypt.isEmpty()) {
+    if (Stream.of(
+            grace,
+            rebalance,
+            cleanup,
+            cleanupAfter,
+            ipv6,
+            encrypt,
+            keepLogs,
+            logsMaxAge,
+            logsMaxSize)
+        .allMatch(Optional::isEmpty)) {
       return Optional.of(
           Rejection.badParameter(
-              "nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter, IPv6 or Encrypt"));
+              "nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter, IPv6, Encrypt, KeepLogs, LogsMaxAge or LogsMaxSize"));
     }
     if (grace.filter(g -> g.compareTo(MIN_GRACE) < 0 || g.compareTo(MAX_GRACE) > 0).isPresent()) {
       return Optional.of(
@@ -111,6 +142,23 @@ public record SettingsChange(
     }
     if (cleanupAfter.filter(after -> after.compareTo(MIN_CLEANUP_AFTER) < 0).isPresent()) {
       return Optional.of(Rejection.badParameter("invalid CleanupAfter: must be at least 1 minute"));
+    }
+    if (logsMaxAge
+        .filter(
+            age ->
+                age.compareTo(LogSettings.MIN_AGE) < 0
+                    || age.compareTo(LogSettings.MAX_AGE) > 0
+                    || age.getNano() != 0)
+        .isPresent()) {
+      return Optional.of(
+          Rejection.badParameter(
+              "invalid LogsMaxAge: must be whole seconds, between 1 minute and 365 days"));
+    }
+    if (logsMaxSize
+        .filter(size -> size < LogSettings.MIN_SIZE || size > LogSettings.MAX_SIZE)
+        .isPresent()) {
+      return Optional.of(
+          Rejection.badParameter("invalid LogsMaxSize: must be between 1 MB and 1 TB"));
     }
     return Optional.empty();
   }

@@ -47,6 +47,8 @@ class OpenApiTest {
           "GET /system/df",
           "GET /openapi",
           "GET " + Paths.CALL,
+          "GET " + Paths.STACKS + "/x/logs",
+          "GET " + Paths.V1 + "/services/x/logs",
           "GET " + Paths.VOLUME_MOVE,
           "POST " + Paths.VOLUME_MOVE,
           "POST " + Paths.IMAGES,

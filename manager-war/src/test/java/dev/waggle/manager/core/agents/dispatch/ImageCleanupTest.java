@@ -64,6 +64,9 @@ class ImageCleanupTest {
                     Optional.of(on),
                     Optional.of(Duration.ofHours(1)),
                     Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
                     Optional.empty())
                 .command())
         .orThrow();

@@ -169,6 +169,9 @@ class NodeLivenessTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty())
             .command());
     world.passWithProbes(89_500, true, "m1");

@@ -277,6 +277,9 @@ class StoredImagesTest {
                 Optional.of(on),
                 Optional.of(Duration.ofHours(1)),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty())
             .command());
     add(1, 2);

@@ -1,0 +1,218 @@
+package dev.waggle.agent.app.logs;
+
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.TaskOutput;
+import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.store.LogFiles;
+import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.node.DiskSpace;
+import dev.waggle.node.Threads;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.logs.LogOrigin;
+import dev.waggle.protocol.logs.LogRules;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Keeps each task's log. It copies when the task has ended, since a prune or an image's clean-up
+ * may remove the container. No report waits for that, only the container's removal. The agent's
+ * loop calls all but {@link #beforeRemoval}, and never blocks here.
+ */
+public final class LogKeeper implements AutoCloseable {
+  private static final Logger LOG = System.getLogger(LogKeeper.class.getName());
+  private static final int COPIES_AT_ONCE = 2;
+
+  /** After these a container goes without its log: a power cut may have damaged that. */
+  private static final int MAX_ATTEMPTS = 4;
+
+  private final Path data;
+  private final TaskOutput.Source engine;
+  private final InstantSource clock;
+  private final DiskPressure space;
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(work -> Threads.daemon("waggle-agent-logs", work));
+  private final Semaphore copying = new Semaphore(COPIES_AT_ONCE, true);
+  private final Semaphore background = new Semaphore(COPIES_AT_ONCE);
+  private final AtomicBoolean sweeping = new AtomicBoolean();
+  private final Map<TaskId, Progress> progress = new ConcurrentHashMap<>();
+  private Optional<NodeId> node = Optional.empty();
+  private volatile Optional<LogStore> store = Optional.empty();
+  private volatile Map<TaskId, LocalTask> tasks = Map.of();
+
+  /** How far one task's copy is. A copy holds its monitor. */
+  private static final class Progress {
+    private volatile boolean isDone;
+    private int failures;
+  }
+
+  public LogKeeper(Path data, TaskOutput.Source engine) {
+    this(data, engine, InstantSource.system(), new DiskPressure(data, DiskSpace::free));
+  }
+
+  LogKeeper(Path data, TaskOutput.Source engine, InstantSource clock, DiskPressure space) {
+    this.data = data;
+    this.engine = engine;
+    this.clock = clock;
+    this.space = space;
+  }
+
+  public void onMember(NodeId self) {
+    if (!node.equals(Optional.of(self))) {
+      onSwarmLeft();
+      node = Optional.of(self);
+      store = Optional.of(new LogStore(new LogFiles(data, self), clock, space::lackingBytes));
+    }
+  }
+
+  /** Deletes all: the users of the machine's next swarm must not read them. */
+  public void onSwarmLeft() {
+    store.ifPresent(
+        left -> {
+          left.end();
+          threads.execute(left::deleteAll);
+        });
+    store = Optional.empty();
+  }
+
+  public void onRules(LogRules rules) {
+    store.ifPresent(own -> own.setRules(rules));
+  }
+
+  /**
+   * Begins the copies and the deletions that are due.
+   *
+   * @param all must not change afterwards
+   * @param awaitedSpace the engine's directories while a task or a pull waits for space, else none
+   */
+  public void step(Map<TaskId, LocalTask> all, List<Path> awaitedSpace) {
+    space.setAwaited(awaitedSpace);
+    tasks = all;
+    progress.keySet().retainAll(all.keySet());
+    if (store.isEmpty()) {
+      return;
+    }
+    LogStore own = store.get();
+    own.whole().retainAll(all.keySet());
+    if (own.needsSweep() && sweeping.compareAndSet(false, true)) {
+      inBackground(own::sweep, () -> sweeping.set(false));
+    }
+    for (LocalTask task : all.values()) {
+      if (task.state().isTerminal()
+          && own.rules().keep()
+          && !progress.containsKey(task.id())
+          && background.tryAcquire()) {
+        Progress begun = progressOf(task);
+        inBackground(() -> copy(own, task, begun), background::release);
+      }
+    }
+  }
+
+  /**
+   * Returns when the task's container may be removed.
+   *
+   * @param stop stops the container, so that its last lines are kept, too
+   * @throws EngineFailure if the removal should be tried again
+   */
+  public void beforeRemoval(LocalTask task, Runnable stop) {
+    Optional<LogStore> own = store.filter(it -> originOf(task).filter(it::allows).isPresent());
+    if (own.isPresent() && !progressOf(task).isDone) {
+      stop.run();
+      if (!copy(own.get(), task, progressOf(task))) {
+        throw EngineFailure.temporary("cannot read the container's log yet");
+      }
+    }
+  }
+
+  /** Returns false if another attempt may do better. */
+  private boolean copy(LogStore own, LocalTask task, Progress state) {
+    Optional<LogOrigin> origin = originOf(task).filter(own::allows);
+    synchronized (state) {
+      if (state.isDone || origin.isEmpty()) {
+        return true;
+      }
+      copying.acquireUninterruptibly();
+      try {
+        new LogCopy(own, engine, TaskRef.of(task.assigned()), origin.get()).run();
+        state.isDone = true;
+        return true;
+      } catch (UncheckedIOException e) {
+        own.whole().remove(task.id());
+        own.addGap(
+            origin.get(), task.state().isTerminal() ? task.status().timestamp() : clock.instant());
+        LOG.log(Level.DEBUG, "no room for the log of task {0}: {1}", task.id(), e.getMessage());
+        return true;
+      } catch (IOException | EngineFailure e) {
+        boolean givesUp = ++state.failures >= MAX_ATTEMPTS;
+        LOG.log(
+            givesUp ? Level.WARNING : Level.DEBUG,
+            "cannot keep the whole log of task {0}: {1}",
+            task.id(),
+            e.getMessage());
+        return givesUp;
+      } finally {
+        copying.release();
+      }
+    }
+  }
+
+  private Progress progressOf(LocalTask task) {
+    return progress.computeIfAbsent(task.id(), first -> new Progress());
+  }
+
+  private void inBackground(Runnable work, Runnable afterwards) {
+    threads.execute(
+        () -> {
+          try {
+            work.run();
+          } finally {
+            afterwards.run();
+          }
+        });
+  }
+
+  /** Empty if the task has no log. */
+  static Optional<LogOrigin> originOf(LocalTask task) {
+    AssignedTask assigned = task.assigned();
+    return task.state().isBefore(TaskState.STARTING)
+        ? Optional.empty()
+        : LogOrigin.of(
+            assigned.task(), assigned.spec(), assigned.serviceName(), assigned.serviceLabels());
+  }
+
+  Optional<LogStore> store() {
+    return store;
+  }
+
+  Collection<LocalTask> tasks() {
+    return tasks.values();
+  }
+
+  /** Whether the store has all that the task's container has. */
+  boolean hasWhole(TaskId task) {
+    Progress state = progress.get(task);
+    return state != null
+        && state.isDone
+        && store.filter(it -> it.whole().contains(task)).isPresent();
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}
