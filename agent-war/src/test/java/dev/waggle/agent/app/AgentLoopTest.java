@@ -95,7 +95,8 @@ class AgentLoopTest {
   private volatile Runnable whileDialing = () -> {};
   private volatile Optional<List<Listener>> listeners = Optional.of(List.of());
   private TestManager manager;
-  private ProcessEngine engine;
+  private ProcessEngine processes;
+  private Engine engine;
   private AgentSupervisor loop;
 
   @BeforeEach
@@ -103,7 +104,8 @@ class AgentLoopTest {
     // If the node runs as root, its tasks run as "nobody" and need access to this directory.
     Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx--x--x"));
     manager = new TestManager('a');
-    engine = new ProcessEngine(data.resolve("agent/tasks"), "boot-1");
+    processes = new ProcessEngine(data.resolve("agent/tasks"), "boot-1");
+    engine = processes;
     loop = agent();
   }
 
@@ -139,7 +141,7 @@ class AgentLoopTest {
                 meter,
                 task -> listeners,
                 Optional.empty(),
-                new LogKeeper(data, engine)));
+                new LogKeeper(data, processes)));
     started.start();
     return started;
   }
