@@ -5,6 +5,7 @@ import static dev.waggle.agent.core.TestTasks.fence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.process.ProcessEngine;
 import dev.waggle.agent.adapter.managerlink.PlainManagers;
 import dev.waggle.agent.adapter.managerlink.TestManager;
