@@ -271,6 +271,10 @@ final class AgentLoop
       }
       if (stored == StoredTaskOwner.ENDED_MEMBERSHIP) {
         leave();
+      } else if (latest.isEmpty()
+          && ports.logs().hasFiles()
+          && membership.hasEnded(Optional.empty())) {
+        ports.logs().onSwarmLeft(); // the last process has ended before it had deleted them
       }
       latest.ifPresent(
           m -> enqueue(tasks.dropForeign(m.identity().nodeId(), m.identity().clusterId())));

@@ -53,6 +53,7 @@ import dev.waggle.protocol.RefusedRestores.Refusal;
 import dev.waggle.protocol.RefusedRestores.WayBack;
 import dev.waggle.protocol.StopNotice;
 import dev.waggle.protocol.TaskStatusUpdate;
+import dev.waggle.protocol.logs.LogRules;
 import dev.waggle.protocol.network.NetworkTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -238,6 +239,24 @@ class AgentLoopTest {
                         manager.heartbeats.stream()
                             .flatMap(heartbeat -> heartbeat.usage().stream()))
                     .anySatisfy(sample -> assertThat(sample.tasks()).containsOnlyKeys(id(1))));
+  }
+
+  @Test
+  void a_withdrawn_tasks_output_is_kept_until_the_leader_turns_that_off() throws IOException {
+    join();
+    awaitSession(1);
+    say(task(1, TaskState.RUNNING, "echo order 1234"));
+    awaitReport(id(1), TaskState.COMPLETE);
+    say();
+    await().atMost(BUDGET).until(() -> engine.tasksOf(NODE).isEmpty());
+    Path kept = data.resolve("agent/logs/" + NODE + "/_/web");
+    assertThat(kept).isDirectoryContaining("glob:**.gz");
+
+    LogRules off = new LogRules(false, Duration.ofDays(1), 1 << 20, List.of());
+    manager.send(
+        new ManagerMessage.Complete(
+            new AssignmentSet(fence(1, 6), 2, List.of(), List.of(), List.of(), Optional.of(off))));
+    await().atMost(BUDGET).until(() -> !Files.exists(kept));
   }
 
   private Optional<List<Listener>> reportedListeners(int number) {

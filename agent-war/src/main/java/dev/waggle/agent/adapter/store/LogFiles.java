@@ -8,8 +8,11 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.WholeFile;
 import dev.waggle.protocol.logs.LogOrigin;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -27,6 +30,7 @@ import java.util.stream.Stream;
  * of it, so there is no index that a power cut could damage.
  */
 public final class LogFiles {
+  private static final Logger LOG = System.getLogger(LogFiles.class.getName());
   private static final String NO_STACK = "_";
   private static final String NOTES = "notes.json";
   private static final Pattern PIECE =
@@ -34,20 +38,43 @@ public final class LogFiles {
           "(_|%1$s)/(%1$s)/(\\d{1,19})_(\\d{1,19})_(\\d{1,18})_(task|job)_(%2$s)_([0-9a-z]{25})\\.gz"
               .formatted(LogOrigin.NAME, LogOrigin.REPLICA));
 
-  private final Path root;
+  private final Path data;
   private final Path directory;
 
   record KeptNotes(int format, LogNotes notes) {}
 
   public LogFiles(Path data, NodeId node) {
-    root = data.resolve(AgentDirectory.NAME).resolve("logs");
-    directory = root.resolve(node.value());
+    this.data = data;
+    directory = root(data).resolve(node.value());
+  }
+
+  private static Path root(Path data) {
+    return data.resolve(AgentDirectory.NAME).resolve("logs");
+  }
+
+  /** The directories of all nodes that have kept logs here. */
+  public static List<Path> nodesIn(Path data) {
+    return Stream.ofNullable(root(data).toFile().listFiles())
+        .flatMap(Stream::of)
+        .map(File::toPath)
+        .toList();
+  }
+
+  public static void deleteTree(Path top) {
+    try {
+      for (Path path : deepestFirst(top)) {
+        Files.deleteIfExists(path);
+      }
+    } catch (IOException e) {
+      LOG.log(Level.WARNING, "cannot delete the kept logs in {0}: {1}", top, e.toString());
+    }
   }
 
   /** Lists the pieces. Deletes unfinished ones, and the logs of this machine's earlier nodes. */
   public List<LogPiece> load() throws IOException {
+    nodesIn(data).stream().filter(other -> !other.equals(directory)).forEach(LogFiles::deleteTree);
     List<LogPiece> pieces = new ArrayList<>();
-    for (Path path : deepestFirst(root)) {
+    for (Path path : deepestFirst(directory)) {
       Matcher name = PIECE.matcher(directory.relativize(path).toString());
       if (name.matches()) {
         LogOrigin origin =
@@ -61,8 +88,8 @@ public final class LogFiles {
         long first = Long.parseUnsignedLong(name.group(3));
         pieces.add(
             new LogPiece(origin, first, Long.parseUnsignedLong(name.group(4)), Files.size(path)));
-      } else if (!path.equals(root) && (!path.startsWith(directory) || PieceWriter.isTemp(path))) {
-        Files.delete(path);
+      } else if (PieceWriter.isTemp(path)) {
+        deleteTree(path);
       }
     }
     return pieces;
@@ -104,12 +131,6 @@ public final class LogFiles {
     // Fails unless the directory is empty.
     if (parent(file).toFile().delete()) {
       parent(parent(file)).toFile().delete();
-    }
-  }
-
-  public void deleteAll() throws IOException {
-    for (Path path : deepestFirst(directory)) {
-      Files.deleteIfExists(path);
     }
   }
 

@@ -11,6 +11,8 @@ final class DiskPressure {
   /** Above what stored images need free, and the mark at which a node is short of space. */
   private static final long RESERVE_BYTES = 3L << 30;
 
+  private static final long SPARED_BYTES = 50 << 20;
+
   private final Path data;
   private final Function<Path, OptionalLong> free;
   private volatile boolean isAwaited;
@@ -25,8 +27,17 @@ final class DiskPressure {
     isAwaited = engine.stream().anyMatch(path -> DiskSpace.mayShareDisk(path, data));
   }
 
+  boolean isAwaited() {
+    return isAwaited;
+  }
+
+  /** What is left while space is awaited decides no pull, and spares the quiet services' lines. */
+  long allowed(long maxSize) {
+    return isAwaited ? Math.min(maxSize, SPARED_BYTES) : maxSize;
+  }
+
   long lackingBytes() {
     long reserve = Math.min(RESERVE_BYTES, data.toFile().getTotalSpace() / 10 * 3);
-    return isAwaited ? Long.MAX_VALUE : reserve - free.apply(data).orElse(reserve);
+    return reserve - free.apply(data).orElse(reserve);
   }
 }

@@ -11,6 +11,8 @@ import dev.waggle.protocol.logs.LogSelection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * be repeated after any failure.
  */
 final class LogCopy implements LineSink {
-  private static final Duration TIMEOUT = Duration.ofMinutes(10);
-
   /** Files are what expires, is dropped and is skipped by a search, so a long log has many. */
   private static final int MAX_PIECE_BYTES = 16 << 20;
 
@@ -32,13 +32,32 @@ final class LogCopy implements LineSink {
   private final TaskOutput.Source engine;
   private final TaskRef task;
   private final LogOrigin origin;
+  private final InstantSource clock;
+  private final Instant deadline;
   private @Nullable PieceWriter writer;
+  private long newestNanos;
 
-  LogCopy(LogStore store, TaskOutput.Source engine, TaskRef task, LogOrigin origin) {
+  LogCopy(
+      LogStore store,
+      TaskOutput.Source engine,
+      TaskRef task,
+      LogOrigin origin,
+      InstantSource clock,
+      Duration timeout) {
     this.store = store;
     this.engine = engine;
     this.task = task;
     this.origin = origin;
+    this.clock = clock;
+    this.deadline = clock.instant().plus(timeout);
+  }
+
+  boolean isLate() {
+    return clock.instant().isAfter(deadline);
+  }
+
+  private Duration timeLeft() {
+    return Duration.between(clock.instant(), deadline);
   }
 
   /**
@@ -48,25 +67,27 @@ final class LogCopy implements LineSink {
    */
   void run() throws IOException {
     List<LogPiece> kept = store.of(origin);
-    long newest = kept.isEmpty() ? 0 : kept.get(kept.size() - 1).lastNanos();
-    long since = Math.max(store.expiredNanos(), newest + 1);
-    if (!kept.isEmpty() && lastLineNanos() < since) {
+    newestNanos =
+        Math.max(store.expiredNanos(), kept.isEmpty() ? 0 : kept.get(kept.size() - 1).lastNanos());
+    if (!kept.isEmpty() && lastLineNanos() <= newestNanos) {
       return;
     }
-    if (kept.isEmpty() && TimeUnit.MILLISECONDS.toNanos(origin.createdMillis()) > since) {
+    if (kept.isEmpty() && TimeUnit.MILLISECONDS.toNanos(origin.createdMillis()) > newestNanos) {
       store.whole().add(origin.task());
     }
-    LogSelection rest = new LogSelection(true, true, false, since, LogSelection.ALL);
-    boolean more = true;
-    try (EngineLines lines = new EngineLines(engine, task, rest, TIMEOUT, this)) {
-      while (more && store.allows(origin)) {
+    LogSelection rest = new LogSelection(true, true, false, newestNanos + 1, LogSelection.ALL);
+    try (EngineLines lines = new EngineLines(engine, task, rest, timeLeft(), this)) {
+      for (boolean more = true; more && !isLate() && store.allows(origin); ) {
         more = lines.read();
       }
     } finally {
-      if (more) {
-        store.whole().remove(origin.task());
-      }
       publish();
+    }
+    if (!store.allows(origin)) {
+      store.whole().remove(origin.task());
+    } else if (lastLineNanos() > newestNanos) {
+      // The stream of an engine that dies just ends, as a whole log does.
+      throw new IOException("the copy lacks the last line");
     }
   }
 
@@ -76,7 +97,7 @@ final class LogCopy implements LineSink {
     LogSelection tail = new LogSelection(true, true, false, 0, 1);
     try (EngineLines lines =
         new EngineLines(
-            engine, task, tail, TIMEOUT, (nanos, stderr, bytes, from, to) -> last.set(nanos))) {
+            engine, task, tail, timeLeft(), (nanos, stderr, bytes, from, to) -> last.set(nanos))) {
       lines.readAll();
     }
     return last.get();
@@ -97,6 +118,7 @@ final class LogCopy implements LineSink {
         writer = store.files().begin(origin);
       }
       writer.write(nanos, stderr, bytes, from, to);
+      newestNanos = Math.max(newestNanos, nanos);
     } catch (IOException e) {
       discard(e);
       throw new UncheckedIOException(e);

@@ -18,6 +18,8 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -27,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -40,6 +43,12 @@ public final class LogKeeper implements AutoCloseable {
 
   /** After these a container goes without its log: a power cut may have damaged that. */
   private static final int MAX_ATTEMPTS = 4;
+
+  private static final Duration FIRST_RETRY = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(30);
+
+  /** For a task that counts as running until it is removed. Volumes and other tasks wait for it. */
+  private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(20);
 
   private final Path data;
   private final TaskOutput.Source engine;
@@ -58,7 +67,22 @@ public final class LogKeeper implements AutoCloseable {
   /** How far one task's copy is. A copy holds its monitor. */
   private static final class Progress {
     private volatile boolean isDone;
-    private int failures;
+    private volatile Instant retryAt = Instant.MIN;
+    private Duration pause = FIRST_RETRY;
+    private int removals;
+  }
+
+  private enum Outcome {
+    DONE(""),
+    NO_ROOM("the disk does not take it"),
+    UNREADABLE("the engine does not send all of it"),
+    LATE("it takes too long to read");
+
+    private final String why;
+
+    Outcome(String why) {
+      this.why = why;
+    }
   }
 
   public LogKeeper(Path data, TaskOutput.Source engine) {
@@ -74,20 +98,27 @@ public final class LogKeeper implements AutoCloseable {
 
   public void onMember(NodeId self) {
     if (!node.equals(Optional.of(self))) {
-      onSwarmLeft();
+      store.ifPresent(LogStore::end);
       node = Optional.of(self);
-      store = Optional.of(new LogStore(new LogFiles(data, self), clock, space::lackingBytes));
+      store = Optional.of(new LogStore(new LogFiles(data, self), clock, space));
     }
+  }
+
+  public boolean hasFiles() {
+    return !LogFiles.nodesIn(data).isEmpty();
   }
 
   /** Deletes all: the users of the machine's next swarm must not read them. */
   public void onSwarmLeft() {
-    store.ifPresent(
-        left -> {
-          left.end();
-          threads.execute(left::deleteAll);
-        });
+    Optional<LogStore> left = store;
     store = Optional.empty();
+    left.ifPresent(LogStore::end);
+    List<Path> directories = LogFiles.nodesIn(data);
+    threads.execute(
+        () -> {
+          left.ifPresent(LogStore::awaitWrites);
+          directories.forEach(LogFiles::deleteTree);
+        });
   }
 
   public void onRules(LogRules rules) {
@@ -112,62 +143,86 @@ public final class LogKeeper implements AutoCloseable {
     if (own.needsSweep() && sweeping.compareAndSet(false, true)) {
       inBackground(own::sweep, () -> sweeping.set(false));
     }
+    Instant now = clock.instant();
     for (LocalTask task : all.values()) {
       if (task.state().isTerminal()
           && own.rules().keep()
-          && !progress.containsKey(task.id())
+          && progressOf(task).retryAt.isBefore(now)
           && background.tryAcquire()) {
-        Progress begun = progressOf(task);
-        inBackground(() -> copy(own, task, begun), background::release);
+        Progress state = progressOf(task);
+        state.retryAt = Instant.MAX;
+        inBackground(() -> copyEarly(own, task, state), background::release);
+      }
+    }
+  }
+
+  private void copyEarly(LogStore own, LocalTask task, Progress state) {
+    synchronized (state) {
+      if (!state.isDone && copy(own, task, state) != Outcome.DONE) {
+        state.retryAt = clock.instant().plus(state.pause);
+        state.pause = state.pause.multipliedBy(2);
       }
     }
   }
 
   /**
-   * Returns when the task's container may be removed.
+   * Returns when the task's container may be removed. It looks again after an earlier copy, whose
+   * files may have been deleted since.
    *
    * @param stop stops the container, so that its last lines are kept, too
    * @throws EngineFailure if the removal should be tried again
    */
   public void beforeRemoval(LocalTask task, Runnable stop) {
-    Optional<LogStore> own = store.filter(it -> originOf(task).filter(it::allows).isPresent());
-    if (own.isPresent() && !progressOf(task).isDone) {
-      stop.run();
-      if (!copy(own.get(), task, progressOf(task))) {
+    Optional<LogStore> own = store;
+    Optional<LogOrigin> origin = own.flatMap(it -> originOf(task).filter(it::allows));
+    if (own.isEmpty() || origin.isEmpty()) {
+      return;
+    }
+    stop.run();
+    Progress state = progressOf(task);
+    synchronized (state) {
+      Outcome outcome = copy(own.get(), task, state);
+      if (outcome == Outcome.UNREADABLE && ++state.removals < MAX_ATTEMPTS) {
         throw EngineFailure.temporary("cannot read the container's log yet");
+      }
+      if (outcome != Outcome.DONE) {
+        LOG.log(
+            Level.WARNING, "cannot keep the whole log of task {0}: {1}", task.id(), outcome.why);
+        Instant end = task.state().isTerminal() ? task.status().timestamp() : clock.instant();
+        own.get().addGap(origin.get(), end, outcome == Outcome.NO_ROOM);
       }
     }
   }
 
-  /** Returns false if another attempt may do better. */
-  private boolean copy(LogStore own, LocalTask task, Progress state) {
+  private Outcome copy(LogStore own, LocalTask task, Progress state) {
     Optional<LogOrigin> origin = originOf(task).filter(own::allows);
-    synchronized (state) {
-      if (state.isDone || origin.isEmpty()) {
-        return true;
+    if (origin.isEmpty()) {
+      return Outcome.DONE;
+    }
+    Duration timeout = task.state().isTerminal() ? TIMEOUT : SHORT_TIMEOUT;
+    LogCopy copy =
+        new LogCopy(own, engine, TaskRef.of(task.assigned()), origin.get(), clock, timeout);
+    state.isDone = false;
+    try {
+      if (!copying.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+        return Outcome.LATE;
       }
-      copying.acquireUninterruptibly();
-      try {
-        new LogCopy(own, engine, TaskRef.of(task.assigned()), origin.get()).run();
-        state.isDone = true;
-        return true;
-      } catch (UncheckedIOException e) {
-        own.whole().remove(task.id());
-        own.addGap(
-            origin.get(), task.state().isTerminal() ? task.status().timestamp() : clock.instant());
-        LOG.log(Level.DEBUG, "no room for the log of task {0}: {1}", task.id(), e.getMessage());
-        return true;
-      } catch (IOException | EngineFailure e) {
-        boolean givesUp = ++state.failures >= MAX_ATTEMPTS;
-        LOG.log(
-            givesUp ? Level.WARNING : Level.DEBUG,
-            "cannot keep the whole log of task {0}: {1}",
-            task.id(),
-            e.getMessage());
-        return givesUp;
-      } finally {
-        copying.release();
+    } catch (InterruptedException e) {
+      throw EngineFailure.interrupted(e);
+    }
+    try {
+      copy.run();
+      state.isDone = true;
+      return Outcome.DONE;
+    } catch (UncheckedIOException | IOException | EngineFailure e) {
+      LOG.log(Level.DEBUG, "cannot copy the log of task {0}: {1}", task.id(), e.getMessage());
+      own.whole().remove(task.id());
+      if (e instanceof UncheckedIOException) {
+        return Outcome.NO_ROOM;
       }
+      return copy.isLate() ? Outcome.LATE : Outcome.UNREADABLE;
+    } finally {
+      copying.release();
     }
   }
 
@@ -180,6 +235,8 @@ public final class LogKeeper implements AutoCloseable {
         () -> {
           try {
             work.run();
+          } catch (EngineFailure interrupted) {
+            LOG.log(Level.DEBUG, "the agent stops: its next start goes on with the copy");
           } finally {
             afterwards.run();
           }

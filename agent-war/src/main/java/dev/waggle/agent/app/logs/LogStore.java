@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
 
 /**
  * A node's kept logs, within their limits. Thread-safe. The synchronized methods use the disk, so
@@ -30,7 +29,7 @@ final class LogStore {
 
   private final LogFiles files;
   private final InstantSource clock;
-  private final LongSupplier lackingBytes;
+  private final DiskPressure disk;
   private final LogIndex index = new LogIndex();
 
   /** The tasks that have lost no line here. Only while they have a container does that matter. */
@@ -43,13 +42,10 @@ final class LogStore {
   private volatile boolean isLoaded;
   private volatile boolean isDeleted;
 
-  /**
-   * @param lackingBytes how much the disk should have free beyond what it has
-   */
-  LogStore(LogFiles files, InstantSource clock, LongSupplier lackingBytes) {
+  LogStore(LogFiles files, InstantSource clock, DiskPressure disk) {
     this.files = files;
     this.clock = clock;
-    this.lackingBytes = lackingBytes;
+    this.disk = disk;
     saved = files.notes();
     notes = saved;
     rules = saved.rules();
@@ -88,7 +84,7 @@ final class LogStore {
     return !isLoaded
         || !notes.under(rules, clock.instant()).equals(saved)
         || oldestNanos < expiredNanos()
-        || (oldestNanos < Long.MAX_VALUE && lackingBytes.getAsLong() > 0);
+        || (oldestNanos < Long.MAX_VALUE && (disk.isAwaited() || disk.lackingBytes() > 0));
   }
 
   /** Deletes what has expired, is no longer wanted, or does not fit. */
@@ -100,9 +96,9 @@ final class LogStore {
     }
     gone.addAll(index.takeOlderThan(expiredNanos()));
     gone.forEach(this::delete);
-    for (LogPiece piece : index.takeExcess(now.maxSize(), lackingBytes.getAsLong())) {
+    for (LogPiece piece : index.takeExcess(disk.allowed(now.maxSize()), disk.lackingBytes())) {
       delete(piece);
-      notes = notes.withGap(piece.origin(), piece.lastNanos());
+      notes = notes.withGap(piece.origin(), piece.lastNanos(), true);
     }
     oldestNanos = index.oldestNanos();
     notes = notes.under(now, clock.instant());
@@ -119,7 +115,7 @@ final class LogStore {
   /** Whether a file may be written. Older ones make room for it first. */
   synchronized boolean makeRoom() {
     sweep();
-    return oldestNanos < Long.MAX_VALUE || lackingBytes.getAsLong() <= 0;
+    return oldestNanos < Long.MAX_VALUE || disk.lackingBytes() <= 0;
   }
 
   void add(PieceWriter writer) throws IOException {
@@ -134,8 +130,8 @@ final class LogStore {
   }
 
   /** Notes that the task's log could not be kept. */
-  synchronized void addGap(LogOrigin origin, Instant until) {
-    notes = notes.withGap(origin, LogTime.nanos(until));
+  synchronized void addGap(LogOrigin origin, Instant until, boolean forSpace) {
+    notes = notes.withGap(origin, LogTime.nanos(until), forSpace);
     sweep();
   }
 
@@ -149,18 +145,19 @@ final class LogStore {
     return index.of(task);
   }
 
-  /** Keeps nothing from now on. {@link #deleteAll} must follow. */
+  /** False while the directory cannot be listed. */
+  boolean isLoaded() {
+    return isLoaded;
+  }
+
+  /** Keeps nothing from now on. */
   void end() {
     isDeleted = true;
   }
 
-  synchronized void deleteAll() {
+  /** After {@link #end}, returns when no file can be added any more. */
+  synchronized void awaitWrites() {
     index.takeOlderThan(Long.MAX_VALUE);
-    try {
-      files.deleteAll();
-    } catch (IOException e) {
-      LOG.log(Level.WARNING, "cannot delete the kept logs: {0}", e.toString());
-    }
   }
 
   /** Returns whether it has read the directory just now. */
@@ -168,13 +165,13 @@ final class LogStore {
     if (isLoaded || isDeleted) {
       return false;
     }
-    isLoaded = true;
     try {
       files.load().forEach(index::add);
+      isLoaded = true;
     } catch (IOException e) {
-      LOG.log(Level.WARNING, "cannot list the kept logs until the next start: {0}", e.toString());
+      LOG.log(Level.DEBUG, "cannot list the kept logs, will try again: {0}", e.toString());
     }
-    return true;
+    return isLoaded;
   }
 
   private void delete(LogPiece piece) {

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -32,6 +33,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.Collectors;
 
 /**
  * One search in a node's logs, merged by time. A task is opened when the merge reaches its first
@@ -117,20 +119,31 @@ final class NodeSearch implements TaskSearch.Sources {
         left.close();
       }
     }
+    if (!store.isLoaded()) {
+      warnings.add("cannot list its kept logs, so their lines are missing: check its disk");
+    }
     store.gaps().forEach(this::warnOf);
     return warnings;
   }
 
   private List<Log> logs() {
-    // The tasks first: one that is removed meanwhile has its files by then.
+    // The tasks first: one that is removed meanwhile has its files by then. A copy may end or lose
+    // a file at any time, so it stands for its container only if it is whole before and after.
+    Collection<LocalTask> tasks = keeper.tasks();
+    Set<TaskId> whole =
+        tasks.stream().map(LocalTask::id).filter(keeper::hasWhole).collect(Collectors.toSet());
+    List<LogPiece> pieces = store.find(search);
     Map<TaskId, Log> logs = new HashMap<>();
-    for (LocalTask task : keeper.tasks()) {
-      LogKeeper.originOf(task)
-          .filter(origin -> search.selects(origin) && !keeper.hasWhole(task.id()))
-          .ifPresent(it -> logs.put(task.id(), new Log(it, task.state().isTerminal(), List.of())));
+    for (LocalTask task : tasks) {
+      if (!whole.contains(task.id()) || !keeper.hasWhole(task.id())) {
+        LogKeeper.originOf(task)
+            .filter(search::selects)
+            .ifPresent(
+                it -> logs.put(task.id(), new Log(it, task.state().isTerminal(), List.of())));
+      }
     }
     Set<TaskId> inEngine = Set.copyOf(logs.keySet());
-    for (LogPiece piece : store.find(search)) {
+    for (LogPiece piece : pieces) {
       LogOrigin origin = piece.origin();
       if (!inEngine.contains(origin.task()) && TaskSearch.isInRange(piece, search.lines())) {
         logs.computeIfAbsent(origin.task(), first -> new Log(origin, true, new ArrayList<>(1)))
@@ -168,9 +181,15 @@ final class NodeSearch implements TaskSearch.Sources {
   private void warnOf(LogNotes.Gap gap) {
     if (search.selects(gap.stack(), gap.service())
         && gap.untilNanos() >= search.lines().sinceNanos()) {
+      String lines =
+          "lines of %s up to %sZ"
+              .formatted(gap.service(), LogTime.text(gap.untilNanos()).split("\\.", 2)[0]);
       warnings.add(
-          "has dropped lines of %s up to %sZ for lack of space: free its disk, or raise logs-max-size in waggle settings"
-              .formatted(gap.service(), LogTime.text(gap.untilNanos()).split("\\.", 2)[0]));
+          gap.forSpace()
+              ? "has dropped "
+                  + lines
+                  + " for lack of space: free its disk, or raise logs-max-size in waggle settings"
+              : "may lack " + lines + ", because it could not read a log to its end");
     }
   }
 

@@ -11,8 +11,12 @@ import java.util.stream.Stream;
 public record LogNotes(LogRules rules, List<Gap> gaps) {
   public static final LogNotes NONE = new LogNotes(LogRules.DEFAULT, List.of());
 
-  /** For lack of space, lines of the service up to this time were dropped before they expired. */
-  public record Gap(String stack, String service, long untilNanos) {
+  /**
+   * Lines of the service up to this time are missing, although they have not expired.
+   *
+   * @param forSpace whether they were dropped for lack of space; else they could not be read
+   */
+  public record Gap(String stack, String service, long untilNanos, boolean forSpace) {
     boolean isOf(LogOrigin origin) {
       return stack.equals(origin.stack()) && service.equals(origin.service());
     }
@@ -22,7 +26,7 @@ public record LogNotes(LogRules rules, List<Gap> gaps) {
     gaps = List.copyOf(gaps);
   }
 
-  public LogNotes withGap(LogOrigin origin, long untilNanos) {
+  public LogNotes withGap(LogOrigin origin, long untilNanos, boolean forSpace) {
     if (gaps.stream().anyMatch(gap -> gap.isOf(origin) && gap.untilNanos() >= untilNanos)) {
       return this;
     }
@@ -30,7 +34,7 @@ public record LogNotes(LogRules rules, List<Gap> gaps) {
         rules,
         Stream.concat(
                 gaps.stream().filter(gap -> !gap.isOf(origin)),
-                Stream.of(new Gap(origin.stack(), origin.service(), untilNanos)))
+                Stream.of(new Gap(origin.stack(), origin.service(), untilNanos, forSpace)))
             .toList());
   }
 

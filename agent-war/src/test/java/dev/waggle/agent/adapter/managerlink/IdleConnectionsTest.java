@@ -65,7 +65,7 @@ class IdleConnectionsTest {
         new BufferedReader(
             new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
     assertThat(request.lines().takeWhile(line -> !line.isEmpty()))
-        .contains("GET /waggle/v1/agent/call HTTP/1.1");
+        .contains("GET /waggle/v1/agent/call?search=1 HTTP/1.1");
     socket
         .getOutputStream()
         .write(("HTTP/1.1 " + status + " So\r\n\r\n" + then).getBytes(StandardCharsets.US_ASCII));

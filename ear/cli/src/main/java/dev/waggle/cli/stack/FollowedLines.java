@@ -2,6 +2,7 @@ package dev.waggle.cli.stack;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.protocol.logs.LineFilter;
 import dev.waggle.protocol.logs.LogSearch;
 import dev.waggle.protocol.logs.LogTime;
@@ -33,7 +34,7 @@ final class FollowedLines {
 
   /** Returns what to print for a followed line: nothing, or it with the lines before a match. */
   synchronized List<LogLine> select(LogLine line) {
-    if (line.time().isEmpty()) {
+    if (line.time().isEmpty() || FrozenText.INCOMPLETE_LOGS.isIn(line.text())) {
       return List.of(line);
     }
     if (line.time().compareTo(newestFound.getOrDefault(line.task(), "")) <= 0) {

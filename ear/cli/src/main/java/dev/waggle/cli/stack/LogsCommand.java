@@ -81,6 +81,9 @@ public final class LogsCommand extends StackCommand {
       if (search.needsNewManager()) {
         throw new Failure("the manager is too old for --grep and --until: upgrade the managers");
       }
+      if (search.isSearch()) {
+        call.terminal().printWarning("the manager is too old to show the lines of removed tasks");
+      }
       Predicate<LogLine> print = printer(services, call.terminal());
       withLogs(
           api, services, tail, wanted, logs -> follow ? follow(logs, print) : merge(logs, print));

@@ -125,7 +125,7 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
     if (doomed.isEmpty()) {
       return;
     }
-    terminal.print("This deletes the stack, and for good its logs and the data in:");
+    terminal.print("This deletes the stack with its logs, and for good the data in:");
     doomed.forEach(
         row -> terminal.print("  " + describe(row) + (row.old() ? " (an old copy)" : "")));
     if (!yes) {

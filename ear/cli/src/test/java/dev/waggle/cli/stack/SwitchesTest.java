@@ -323,6 +323,21 @@ class SwitchesTest {
   }
 
   @Test
+  void only_down_v_deletes_the_kept_logs_and_only_after_the_services() {
+    assertThat(user.type("down")).isZero();
+    assertThat(user.sent("logs")).isEmpty();
+    assertThat(user.type("down -v --yes")).isZero();
+    assertThat(user.err).contains("the leader is too old to delete kept logs");
+
+    user.answer("logs", json(200, "{}"));
+    user.requests.clear();
+    assertThat(user.type("down -v --yes")).isZero();
+    assertThat(user.requests)
+        .containsSubsequence("DELETE /services/" + "d".repeat(25), "DELETE logs");
+    assertThat(user.out).contains("Removed the kept logs.");
+  }
+
+  @Test
   void volumes_are_listed_and_need_consent() {
     assertThat(user.type("down -v")).isEqualTo(Exit.REFUSED);
     assertThat(user.out)
@@ -331,7 +346,7 @@ class SwitchesTest {
             volume theirs on n1 stays: it is external
             volume shop_dir on n1 stays: its files are in /srv/d
             volume shop_shared on n1 stays: blog_web uses it
-            This deletes the stack, and for good the data in:
+            This deletes the stack with its logs, and for good the data in:
               volume shop_data on n1
               volume shop_pg-3 on n1
               volume shop_db.1.x-0123456789ab on n1

@@ -75,6 +75,9 @@ public enum FrozenText {
   DISK_PRESSURE("the engine's disk has reached 85 %"),
   REFUSED_RESTORE("refused to follow a restore at <[\\w.:%\\[\\]-]{1,300}> (<[0-9TZ:-]{1,30}>)"),
 
+  // A manager's warning, which it must send to docker as a line of a task's log.
+  INCOMPLETE_LOGS("incomplete logs: <>"),
+
   // A manager's refusal. The last three matter only from older managers.
   UNLISTED_KEY("this manager does not list this node's key"),
   JOIN_WITH("join with an <\\w+> address"),

@@ -8,4 +8,8 @@ import java.time.Instant;
  *
  * @param until no task that was created up to this time keeps its log
  */
-public record DeletedLogs(String stack, Instant until) {}
+public record DeletedLogs(String stack, Instant until) {
+  public boolean covers(String otherStack, Instant time) {
+    return stack.equals(otherStack) && !time.isAfter(until);
+  }
+}

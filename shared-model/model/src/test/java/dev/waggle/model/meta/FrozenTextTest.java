@@ -72,6 +72,7 @@ class FrozenTextTest {
       LOCAL_MODE|networks are in local mode: they reach this machine only|
       DISK_PRESSURE|the engine's disk has reached 85 %|
       REFUSED_RESTORE|refused to follow a restore at {[fd00::1]:2377} ({2027-01-02T03:00:00Z})|
+      INCOMPLETE_LOGS|incomplete logs: {node host3 is down}|
       UNLISTED_KEY|this manager does not list this node's key|
       JOIN_WITH|join with an {IPv4} address|
       REGISTRY_REFUSED|the registry refused {web:1 and db:2}: |

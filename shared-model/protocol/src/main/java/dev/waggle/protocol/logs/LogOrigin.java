@@ -6,6 +6,7 @@ import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.service.TaskSpec;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -24,6 +25,10 @@ public record LogOrigin(
   public static final String REPLICA = "[a-z0-9-]{1,20}";
 
   private static final Pattern IS_NAME = Pattern.compile(NAME);
+
+  public Instant created() {
+    return Instant.ofEpochMilli(createdMillis);
+  }
 
   /** Empty for a task that logs nothing, such as an attached run. */
   public static Optional<LogOrigin> of(

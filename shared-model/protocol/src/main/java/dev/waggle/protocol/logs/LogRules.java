@@ -20,10 +20,10 @@ public record LogRules(boolean keep, Duration maxAge, long maxSize, List<Deleted
   }
 
   public boolean allows(LogOrigin origin) {
-    return keep && !isDeleted(origin.stack(), Instant.ofEpochMilli(origin.createdMillis()));
+    return keep && !isDeleted(origin.stack(), origin.created());
   }
 
   public boolean isDeleted(String stack, Instant time) {
-    return deleted.stream().anyMatch(it -> it.stack().equals(stack) && !time.isAfter(it.until()));
+    return deleted.stream().anyMatch(it -> it.covers(stack, time));
   }
 }

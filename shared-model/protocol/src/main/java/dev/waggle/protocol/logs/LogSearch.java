@@ -1,6 +1,7 @@
 package dev.waggle.protocol.logs;
 
 import dev.waggle.model.meta.Copies;
+import dev.waggle.model.stack.DeletedLogs;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,9 +11,15 @@ import java.util.Optional;
  *
  * @param services full names; none means all. Likewise the ids in {@code tasks}
  * @param tail how many of each task's last found lines to send, or {@link LogSelection#ALL}
+ * @param deleted the tombstones, which a node that has just returned may not have yet
  */
 public record LogSearch(
-    Optional<String> stack, List<String> services, List<String> tasks, Lines lines, long tail) {
+    Optional<String> stack,
+    List<String> services,
+    List<String> tasks,
+    Lines lines,
+    long tail,
+    List<DeletedLogs> deleted) {
   public static final byte CALL_TYPE = 5;
 
   /** The parameter by which an agent's idle connection says that it takes searches. */
@@ -36,6 +43,7 @@ public record LogSearch(
   public LogSearch {
     services = Copies.of(services);
     tasks = Copies.of(tasks);
+    deleted = Copies.of(deleted);
   }
 
   public boolean selects(String stackName, String service) {
@@ -45,7 +53,8 @@ public record LogSearch(
 
   public boolean selects(LogOrigin origin) {
     return selects(origin.stack(), origin.service())
-        && (tasks.isEmpty() || tasks.contains(origin.task().value()));
+        && (tasks.isEmpty() || tasks.contains(origin.task().value()))
+        && deleted.stream().noneMatch(it -> it.covers(origin.stack(), origin.created()));
   }
 
   /** What to ask of an engine. It can take the tail only if no line is filtered out later. */

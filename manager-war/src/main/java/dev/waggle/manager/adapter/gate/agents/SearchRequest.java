@@ -5,11 +5,13 @@ import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.core.agents.logs.LogSettings;
 import dev.waggle.manager.core.agents.logs.SearchMerge;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.OneOff;
+import dev.waggle.model.stack.DeletedLogs;
 import dev.waggle.protocol.data.DataFrame;
 import dev.waggle.protocol.logs.LogOrigin;
 import dev.waggle.protocol.logs.LogSearch;
@@ -82,8 +84,10 @@ public record SearchRequest(NodeCalls calls, boolean ofStack) implements Handler
             ? LogSelection.ALL
             : number(request, "tail", 999_999_999).map(Long::valueOf).orElse(LogSelection.ALL);
     List<String> tasks = names(request, "task");
+    List<DeletedLogs> deleted = LogSettings.of(state).deleted();
     if (ofStack) {
-      return new LogSearch(Optional.of(name), names(request, "service"), tasks, lines, tail);
+      return new LogSearch(
+          Optional.of(name), names(request, "service"), tasks, lines, tail, deleted);
     }
     // A run's lines are filed under the service that it was made from.
     Optional<Service> run =
@@ -96,7 +100,8 @@ public record SearchRequest(NodeCalls calls, boolean ofStack) implements Handler
         List.of(run.map(it -> it.spec().labelsOrEmpty().get(OneOff.SERVICE)).orElse(name)),
         run.map(it -> state.tasksOf(it.id()).stream().map(Task::key).toList()).orElse(tasks),
         lines,
-        tail);
+        tail,
+        deleted);
   }
 
   private static List<String> names(ApiRequest request, String parameter) {

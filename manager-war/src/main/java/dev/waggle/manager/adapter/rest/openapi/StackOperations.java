@@ -101,7 +101,8 @@ final class StackOperations {
     api.delete(
             STACK + "logs",
             "deleteStackLogs",
-            "Deletes the kept logs of all tasks that the stack has had so far. A node that is away does so when it returns.")
+            "Deletes the kept logs of a stack that has been removed. A node that is away does so when it returns.")
+        .mayAnswer(409, "The stack still has services.")
         .answersNothing(204);
     api.get(
             STACK + "progress",

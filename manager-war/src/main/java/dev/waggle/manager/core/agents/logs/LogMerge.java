@@ -3,6 +3,7 @@ package dev.waggle.manager.core.agents.logs;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
@@ -228,7 +229,7 @@ public final class LogMerge implements LogStream {
           warn(
               node.id().value(),
               logFrame.task(),
-              "incomplete logs: " + StandardCharsets.UTF_8.decode(logFrame.text()));
+              FrozenText.INCOMPLETE_LOGS.text(StandardCharsets.UTF_8.decode(logFrame.text())));
         }
       }
       case ALIVE -> {}
@@ -246,7 +247,7 @@ public final class LogMerge implements LogStream {
       warn(
           node.id().value(),
           node.tasks().iterator().next(),
-          "incomplete logs: node " + name + " " + why);
+          FrozenText.INCOMPLETE_LOGS.text("node " + name + " " + why));
     }
     if (!logQuery.selection().follow() || stored.isEmpty() || !logQuery.existsIn(state)) {
       node.tasks().clear();

@@ -93,6 +93,10 @@ final class OlderNodeSearch {
     frames.add(SearchFrame.of(Kind.WARNING, text));
   }
 
+  void resetTimeout() {
+    logs.resetTimeout();
+  }
+
   void close() {
     logs.closeCall();
   }

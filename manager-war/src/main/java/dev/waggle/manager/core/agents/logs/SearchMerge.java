@@ -82,6 +82,7 @@ public final class SearchMerge implements LogStream {
         out.write(SearchFormat.warning(request.began(), warnings.remove()));
       }
     }
+    awaited.forEach(SearchedNode::resetTimeout);
     return false;
   }
 

@@ -51,6 +51,12 @@ final class SearchedNode implements Calls.Listener {
     return warnings;
   }
 
+  /** While the client does not read, neither does the manager, and that is not the node's fault. */
+  void resetTimeout() {
+    waitsSince = OptionalLong.empty();
+    older.ifPresent(OlderNodeSearch::resetTimeout);
+  }
+
   /** Formats the line that {@link #next} has returned last. */
   ByteBuffer format(SearchFrame line) {
     return SearchFormat.line(details, line);

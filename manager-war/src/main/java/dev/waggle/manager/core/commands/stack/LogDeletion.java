@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Deletes a stack's kept logs. It stores a tombstone, which also reaches nodes that are away. */
+/**
+ * Deletes a removed stack's kept logs. It stores a tombstone, which also reaches nodes that are
+ * away.
+ */
 public final class LogDeletion {
   /** Each session's first message has them all. Beyond that, an absent node's files just expire. */
   static final int MAX_STACKS = 100;
@@ -29,6 +32,13 @@ public final class LogDeletion {
     return Command.of(
         name -> name,
         (draft, context) -> {
+          if (draft.state().hasStack(stack)) {
+            return Verdict.refused(
+                Rejection.conflict(
+                    "stack "
+                        + stack
+                        + " still has services: remove them first, as waggle stack down -v does"));
+          }
           // The clock of the leader that has created a task may have been ahead.
           Instant until =
               draft.state().tasks().stream()

@@ -39,6 +39,7 @@ class KeyRoutesTest {
       GET /waggle/v1/sites
       POST /waggle/v1/sites/check/x
       GET /waggle/v1/stacks/x/changes
+      GET /waggle/v1/stacks/x/logs
       GET /waggle/v1/stacks/x/defaults
       GET /waggle/v1/stacks/x/kept
       GET /waggle/v1/stacks/x/progress

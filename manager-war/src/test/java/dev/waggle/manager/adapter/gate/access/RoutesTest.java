@@ -62,6 +62,9 @@ class RoutesTest {
       GET    /waggle/v1/stacks/x/status           viewer        L
       GET    /waggle/v1/stacks/x/revisions        viewer        L
       GET    /waggle/v1/stacks/x/changes          viewer        L
+      GET    /waggle/v1/stacks/x/logs             viewer        H
+      GET    /waggle/v1/services/x/logs           viewer        H
+      DELETE /waggle/v1/stacks/x/logs             administrator L
       GET    /waggle/v1/stacks/x/changes/details  administrator L
       GET    /waggle/v1/stacks/x/revisions/1      administrator L
       GET    /waggle/v1/stacks/x/export           administrator L

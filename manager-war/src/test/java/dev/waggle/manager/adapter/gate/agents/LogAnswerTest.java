@@ -22,15 +22,20 @@ import dev.waggle.protocol.Headers;
 import dev.waggle.protocol.Paths;
 import dev.waggle.protocol.logs.LogFrame;
 import dev.waggle.protocol.logs.LogQuestion;
+import dev.waggle.protocol.logs.LogSearch;
 import dev.waggle.protocol.logs.LogSelection;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower's gate between a client, the leader and a fake agent. */
 @Timeout(120)
@@ -114,6 +119,36 @@ class LogAnswerTest {
         Wire local = follower.connect()) {
       assertThat(removed.get(Paths.CALL).status()).isEqualTo(403);
       assertThat(local.get(Paths.CALL).status()).isEqualTo(403);
+    }
+  }
+
+  @Test
+  void a_search_goes_to_the_nodes_without_the_leader() throws IOException {
+    leader.gate.closeCluster();
+    try (Wire agent = Wire.tls(clusterPort, ca.worker(id("w")));
+        Wire client = follower.connect()) {
+      assertThat(agent.get(Paths.CALL + "?search=1").status()).isEqualTo(101);
+      String query =
+          "/shop/logs?service=shop_web&since=1.5&grep=a%26+b&ignoreCase=1&after=2&tail=7";
+      assertThat(Answer.readHead(client.request("GET", Paths.STACKS + query).in).status())
+          .isEqualTo(200);
+
+      DataInputStream call = new DataInputStream(agent.in);
+      assertThat(call.readByte()).isEqualTo(LogSearch.CALL_TYPE);
+      LogSearch.Lines lines =
+          new LogSearch.Lines(1_500_000_000, LogSearch.Lines.NO_END, "a& b", true, 0, 2);
+      assertThat(EngineJson.log().fromJson(call.readNBytes(call.readInt()), LogSearch.class))
+          .isEqualTo(
+              new LogSearch(
+                  Optional.of("shop"), List.of("shop_web"), List.of(), lines, 7, List.of()));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"since=monday", "until=1&since=2", "after=1001", "tail=-1", "grep=a%0Ab"})
+  void a_search_with_a_bad_value_is_refused(String query) throws IOException {
+    try (Wire client = follower.connect()) {
+      assertThat(client.get(Paths.V1 + "/services/web/logs?" + query).status()).isEqualTo(400);
     }
   }
 

@@ -8,6 +8,7 @@ import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.commands.payload.ConfigCommands;
 import dev.waggle.manager.core.commands.payload.Payloads;
 import dev.waggle.manager.core.commands.payload.SecretCommands;
+import dev.waggle.manager.core.commands.stack.LogDeletion;
 import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.state.ClusterEvent;
@@ -19,6 +20,7 @@ import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.stack.DeletedLogs;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import dev.waggle.protocol.AssignedTask;
@@ -29,6 +31,7 @@ import dev.waggle.protocol.ManagerMessage.Complete;
 import dev.waggle.protocol.ManagerMessage.Incremental;
 import dev.waggle.protocol.ManagerMessage.NodesGone;
 import dev.waggle.protocol.RaftMembership;
+import dev.waggle.protocol.logs.LogRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,6 +92,21 @@ class AssignmentFeedTest {
     assertThat(set.sequence()).isEqualTo(1);
     assertThat(set.fence().term()).isEqualTo(TERM);
     assertThat(set.fence().index()).isEqualTo(world.state.appliedIndex());
+  }
+
+  @Test
+  void deleted_logs_reach_a_node_at_once_and_in_each_later_session() {
+    Task ahead = mine.withCreatedAt(World.WALL.plusSeconds(3_600));
+    world.put(ahead);
+    assertThat(feed.completeSet(world.state).set().logs()).contains(LogRules.DEFAULT);
+    world.run(LogDeletion.of("shop"));
+    world.run(LogDeletion.of("shop"));
+    Optional<LogRules> rules = ((Complete) feed.next(world.state).orElseThrow()).set().logs();
+
+    assertThat(rules.orElseThrow().deleted())
+        .containsExactly(new DeletedLogs("shop", ahead.createdAt()));
+    assertThat(feed.next(world.state)).isEmpty();
+    assertThat(feed.completeSet(world.state).set().logs()).isEqualTo(rules);
   }
 
   /** Otherwise an agent that rejected the older epoch would never get its assignments. */

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.CommandRunner;
+import dev.waggle.manager.core.agents.logs.LogSettings;
 import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.protocol.logs.LogRules;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +40,7 @@ class SettingsChangeTest {
             new Cluster.Settings(Duration.ofSeconds(90), false, false, Duration.ofDays(7), true));
     assertThat(EngineJson.api().toJson(answer))
         .isEqualTo(
-            "{\"Grace\":90000000000,\"Rebalance\":false,\"Cleanup\":false,\"CleanupAfter\":604800000000000,\"IPv6\":true,\"Encrypt\":false}");
+            "{\"Grace\":90000000000,\"Rebalance\":false,\"Cleanup\":false,\"CleanupAfter\":604800000000000,\"IPv6\":true,\"Encrypt\":false,\"KeepLogs\":true,\"LogsMaxAge\":604800000000000,\"LogsMaxSize\":1073741824}");
     assertThat(Features.isEnabled(runner.state(), Feature.POLICIES)).isFalse();
   }
 
@@ -80,6 +83,26 @@ class SettingsChangeTest {
   }
 
   @Test
+  void the_settings_for_logs_are_labels_too_which_a_swarm_update_keeps() {
+    runner.done(
+        of("{\"KeepLogs\":false,\"LogsMaxAge\":60000000000,\"LogsMaxSize\":2000000}").command());
+    Cluster cluster = runner.state().cluster().orElseThrow();
+    assertThat(cluster.spec().labelsOrEmpty()).hasSize(3);
+    runner.done(
+        ClusterCommands.update(cluster.version().index(), ClusterSpec.DEFAULT, TokenRotation.NONE));
+
+    assertThat(LogSettings.of(runner.state()))
+        .isEqualTo(new LogRules(false, Duration.ofMinutes(1), 2_000_000, List.of()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"LogsMaxAge\":0", "\"LogsMaxAge\":60000000001", "\"LogsMaxSize\":1000"})
+  void a_limit_for_logs_that_would_delete_them_all_is_refused(String field) {
+    assertThatThrownBy(() -> of("{" + field + "}").command())
+        .hasMessageContaining("invalid LogsMax");
+  }
+
+  @Test
   void what_is_so_already_changes_nothing() {
     Cluster before = runner.state().cluster().orElseThrow();
 
@@ -93,7 +116,7 @@ class SettingsChangeTest {
       delimiter = '|',
       textBlock =
           """
-          {}                       | nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter, IPv6 or Encrypt
+          {}                       | nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter, IPv6, Encrypt, KeepLogs, LogsMaxAge or LogsMaxSize
           {"Grace":4999999999}     | invalid Grace: must be between 5 seconds and 24 hours
           {"Grace":86400000000001} | invalid Grace: must be between 5 seconds and 24 hours
           {"CleanupAfter":0}       | invalid CleanupAfter: must be at least 1 minute
