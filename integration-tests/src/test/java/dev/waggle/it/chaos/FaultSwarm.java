@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
@@ -309,6 +310,31 @@ public final class FaultSwarm implements AutoCloseable {
         .filter(host -> host != leader && !List.of(except).contains(host))
         .findFirst()
         .orElseThrow();
+  }
+
+  /** Pauses each leader in turn until a wanted manager leads. */
+  void letLead(IntPredicate wanted) {
+    eventually("a wanted manager leads")
+        .until(
+            () -> {
+              if (wanted.test(leader())) {
+                return true;
+              }
+              deposeLeader();
+              return false;
+            });
+  }
+
+  void deposeLeader() {
+    int leader = leader();
+    int other = follower(leader);
+    nodes.signal(leader, "STOP");
+    try {
+      eventually("another leader").until(() -> leaderAt(other) != leader);
+    } finally {
+      nodes.signal(leader, "CONT");
+    }
+    awaitHealthy();
   }
 
   /** Kills the nodes at once, and starts them in this order with their data. */

@@ -117,7 +117,7 @@ class RollingUpgradeIT {
     for (int host : swarm.machines()) {
       if (stack.isPresent() && swarm.workers().contains(host)) {
         // As when the last manager led at its upgrade: only the worker's copy has the new term.
-        deposeLeader(swarm);
+        swarm.deposeLeader();
         worksUnder(swarm, writers, "next-" + host);
       }
       swarm.nodes().end(host, "TERM");
@@ -135,7 +135,7 @@ class RollingUpgradeIT {
       replaced.add(host);
       for (boolean present : List.of(false, true)) {
         if (swarm.managers().stream().anyMatch(manager -> replaced.contains(manager) == present)) {
-          letLead(swarm, present);
+          swarm.letLead(leader -> replaced.contains(leader) == present);
           Instant elected = Instant.now();
           worksUnder(swarm, writers, (present ? "present-" : "released-") + host);
           checkNetworks(swarm);
@@ -180,31 +180,6 @@ class RollingUpgradeIT {
             .formatted(swarm.hosts().address(host));
     eventually("the published port of machine " + host)
         .untilAsserted(() -> swarm.run(host, "sh", "-c", ask));
-  }
-
-  /** Pauses each leader in turn until a manager of the wanted version leads. */
-  private void letLead(FaultSwarm swarm, boolean present) {
-    eventually(present ? "the present version leads" : "the released version leads")
-        .until(
-            () -> {
-              if (replaced.contains(swarm.leader()) == present) {
-                return true;
-              }
-              deposeLeader(swarm);
-              return false;
-            });
-  }
-
-  private static void deposeLeader(FaultSwarm swarm) {
-    int leader = swarm.leader();
-    int other = swarm.follower(leader);
-    swarm.nodes().signal(leader, "STOP");
-    try {
-      eventually("another leader").until(() -> swarm.leaderAt(other) != leader);
-    } finally {
-      swarm.nodes().signal(leader, "CONT");
-    }
-    swarm.awaitHealthy();
   }
 
   /** Every manager takes writes, and every machine starts and stops tasks. */
