@@ -123,6 +123,8 @@ public final class ComposeLoader {
         result.specs(),
         notes.all(),
         List.copyOf(recording.missing),
+        List.copyOf(recording.found),
+        result.supplies(),
         loader
             .keptSource(recording.files, recording.variables, result.supplies())
             .withNames(Optional.of(result.names())),

@@ -22,6 +22,7 @@ final class InputRecorder implements Inputs {
 
   final Map<String, Payload> files = new TreeMap<>();
   final Map<String, String> variables = new TreeMap<>();
+  final Set<Input> found = new LinkedHashSet<>();
   final Set<Input> missing = new LinkedHashSet<>();
 
   private final Map<String, Node> escapingLinks = new TreeMap<>();
@@ -68,13 +69,21 @@ final class InputRecorder implements Inputs {
   public Optional<String> variable(String name) {
     Optional<String> value = sources.variable(name);
     Budget.checkLength(Node.at("", 0), "a variable", value.orElse("").length());
-    value.ifPresent(text -> variables.put(name, text));
+    if (value.isPresent()) {
+      variables.put(name, value.get());
+      found.add(new Input(Input.Kind.VARIABLE, name));
+    }
     return value;
   }
 
   @Override
   public Optional<Payload> secret(Input.Kind kind, String name) {
-    return sources.secret(new Input(kind, name));
+    Input input = new Input(kind, name);
+    Optional<Payload> value = sources.secret(input);
+    if (value.isPresent()) {
+      found.add(input);
+    }
+    return value;
   }
 
   @Override
@@ -123,6 +132,7 @@ final class InputRecorder implements Inputs {
     Sources.Entry entry = sources.read(path, maxBytes);
     if (entry instanceof Sources.Content content) {
       files.put(path, content.bytes());
+      found.add(new Input(Input.Kind.FILE, path));
       size += content.bytes().size();
       if (files.size() > MAX_FILES || size > MAX_BYTES) {
         throw new LoadException(

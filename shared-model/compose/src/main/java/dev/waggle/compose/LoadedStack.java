@@ -7,6 +7,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.stack.WrittenBind;
 import java.util.ArrayList;
@@ -22,6 +23,8 @@ import java.util.Set;
  * The result of loading a stack. With an error among the notes, the specs are incomplete.
  *
  * @param missing files and required variables that were not there; each has an error, too
+ * @param found the files and variables that the sources gave, also those that are not kept
+ * @param supplies what fills each secret and config, also if no later load can restore it
  * @param places where each service is defined, by its name in the swarm, as a note without text. It
  *     also has the labels, by {@code TraefikLabels.place}, and keys and definitions by {@link
  *     Note#placeOf}
@@ -36,6 +39,8 @@ public record LoadedStack(
     StackSpecs specs,
     List<Note> notes,
     List<Input> missing,
+    List<Input> found,
+    List<PayloadOrigin> supplies,
     KeptSource kept,
     Map<String, Note> places,
     List<String> mountedConfigs,
@@ -74,6 +79,8 @@ public record LoadedStack(
         specs,
         others,
         missing,
+        found,
+        supplies,
         kept,
         places,
         mountedConfigs,

@@ -84,7 +84,10 @@ class KeptSourceTest {
       assertThat(kept.variables()).isEmpty();
       assertThat(kept.files().values())
           .noneMatch(file -> new String(file.bytes(), UTF_8).contains("hunter"));
-      assertThat(folder.load(kept)).isEqualTo(folder.load());
+      assertThat(folder.load(kept))
+          .usingRecursiveComparison()
+          .ignoringFields("found")
+          .isEqualTo(folder.load());
     }
   }
 }

@@ -94,12 +94,14 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
   }
 
   KeySource source() {
-    return new KeySource(stack, request, loaded.kept(), ComposeLoader::fileVariables);
+    KeySource.Load load =
+        new KeySource.Load(loaded.kept(), loaded.specs(), loaded.found(), loaded.supplies());
+    return new KeySource(stack, request, load, ComposeLoader::fileVariables);
   }
 
-  void checkForKey() {
+  void checkForKey(KeySource source) {
     KeyFiles.check(stack, loaded.specs(), loaded.binds(), loaded.places());
-    source().requireOwnInputs();
+    source.requireOwnInputs();
   }
 
   /** Asks the registries for new images with only the request's logins, not the swarm's. */

@@ -6,6 +6,7 @@ import dev.waggle.manager.adapter.rest.stack.StacksResource.PlannedStack;
 import dev.waggle.manager.core.commands.key.Evidence;
 import dev.waggle.manager.core.commands.key.Guard;
 import dev.waggle.manager.core.commands.key.KeyRule;
+import dev.waggle.manager.core.commands.key.KeySource;
 import dev.waggle.manager.core.commands.stack.FileRun;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
@@ -53,24 +54,27 @@ public record StackWrites(
   }
 
   private <T> T withDesired(StackFiles files, BiFunction<StackCommand, Guard, T> action) {
+    KeySource source = files.source();
     if (isKey()) {
-      files.checkForKey();
-      files.source().requireSameChoice();
+      files.checkForKey(source);
+      source.requireSameChoice();
     }
     DesiredStack wanted = files.desired(engine, disks, images);
-    Optional<List<Input>> marks = files.source().marks(isKey());
+    Optional<List<Input>> marks = source.marks(isKey());
     StackCommand command =
         files.command(wanted.withSource(wanted.source().map(kept -> kept.withSetByKey(marks))));
-    return action.apply(command, guard(files, wanted));
+    return action.apply(command, guard(files, source, wanted));
   }
 
   public CreatedRun run(StackFiles files, FileRunRequest request) {
+    KeySource source = files.source();
     if (isKey()) {
-      files.checkForKey();
+      files.checkForKey(source);
     }
     FileRun run = files.run(request, engine, disks);
     Command<ServiceId> create = KeyScope.of(proposals).onRun(request.name(), true, run.command());
-    return new CreatedRun(proposals.submit(guard(files, run.wanted()).on(create)), run.warnings());
+    return new CreatedRun(
+        proposals.submit(guard(files, source, run.wanted()).on(create)), run.warnings());
   }
 
   StackDeployed submit(String name, StackCommand command, Guard guard) {
@@ -96,8 +100,8 @@ public record StackWrites(
   }
 
   /** Whoever keeps a key's values may do no more with them than that key. */
-  private Guard guard(StackFiles files, DesiredStack wanted) {
-    List<Input> inherited = isKey() ? List.of() : files.source().inherited();
+  private Guard guard(StackFiles files, KeySource source, DesiredStack wanted) {
+    List<Input> inherited = isKey() ? List.of() : source.inherited();
     Optional<StackKey> key =
         inherited.isEmpty() ? proposals.key() : Optional.of(new StackKey(files.stack().name(), ""));
     return new Guard(

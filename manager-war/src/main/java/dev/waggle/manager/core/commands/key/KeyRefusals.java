@@ -35,6 +35,7 @@ final class KeyRefusals {
           Map.entry("Resources", "deploy"));
 
   private final Map<String, Note> places;
+  private final boolean isOfKey;
   private final String advice;
   private final List<Note> errors = new ArrayList<>();
 
@@ -43,8 +44,9 @@ final class KeyRefusals {
    */
   KeyRefusals(Map<String, Note> places, List<Input> inherited) {
     this.places = places;
+    this.isOfKey = inherited.isEmpty();
     this.advice =
-        inherited.isEmpty()
+        isOfKey
             ? "An administrator must deploy it once"
             : "This deploy keeps what a key has set, and so may do no more than that: give %s yourself"
                 .formatted(
@@ -69,12 +71,25 @@ final class KeyRefusals {
         why);
   }
 
+  /** For a service whose failure would undo a change of this field. */
+  void ofFallback(String service, String field) {
+    add(
+        places.getOrDefault(service, named("service " + service)),
+        "an administrator's change of %s has not run successfully yet, and a failed update would undo it"
+            .formatted(field),
+        isOfKey ? "Try again when it has, or ask an administrator" : advice);
+  }
+
   void ofObject(String kind, String name, String why) {
     add(places.getOrDefault(Note.placeOf(kind + "s", name), named(kind + " " + name)), why);
   }
 
   void add(Note place, String why) {
-    Note error = place.withMessage(Note.Level.ERROR, Printable.line(why) + ". " + advice);
+    add(place, why, advice);
+  }
+
+  private void add(Note place, String why, String remedy) {
+    Note error = place.withMessage(Note.Level.ERROR, Printable.line(why) + ". " + remedy);
     // One line of a site makes several labels.
     if (errors.size() < MAX
         && errors.stream()

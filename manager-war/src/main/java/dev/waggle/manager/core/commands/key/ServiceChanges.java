@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.key;
 
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.Service;
@@ -30,6 +31,7 @@ record ServiceChanges(Ownership own, Set<String> pullable, KeyRefusals refusals)
       Optional<Service> old = before.services().get(service.id());
       if (isOfStack(service) && old.stream().allMatch(this::isOfStack)) {
         checkService(service, old.map(Service::spec));
+        old.ifPresent(deployed -> checkFallback(deployed, service));
       } else if (old.isEmpty() && own.key().hasMade(own.state(), service.spec().labelsOrEmpty())) {
         checkRun(service);
       } else {
@@ -63,6 +65,24 @@ record ServiceChanges(Ownership own, Set<String> pullable, KeyRefusals refusals)
     }
     ServiceSpec deployed = old.orElse(FixedFields.NOTHING);
     refuse(name, service.spec(), new FixedFields(own).differing(deployed, service.spec()));
+  }
+
+  /**
+   * The leader rolls a failed update back outside the rule. So a key may neither start an update
+   * nor decide how one fails while that would restore other fixed fields.
+   */
+  private void checkFallback(Service old, Service service) {
+    if (TaskStaleness.isSameRelease(old, service)
+        && old.spec().updateOrDefault().equals(service.spec().updateOrDefault())) {
+      return;
+    }
+    FixedFields fixed = new FixedFields(own);
+    service
+        .rollbackSpecs()
+        .filter(fallback -> !fallback.equals(old.spec()))
+        .flatMap(fallback -> fixed.allDiffering(fallback, old.spec()).stream())
+        .findFirst()
+        .ifPresent(field -> refusals.ofFallback(service.name(), field));
   }
 
   private void checkRun(Service run) {

@@ -13,7 +13,9 @@ import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.PayloadOrigin;
+import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RevisionText;
+import dev.waggle.model.stack.StackContent;
 import dev.waggle.model.stack.StackSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,20 +56,18 @@ public final class KeptInputs {
         source.profiles(),
         source.directory(),
         files,
-        inputs(kept, true));
+        inputs(kept));
   }
 
-  /** Returns all inputs but the Compose files, perhaps without those that only fill secrets. */
-  public static List<Input> inputs(KeptSource kept, boolean withSecrets) {
+  /** Returns all inputs but the Compose files. */
+  private static List<Input> inputs(KeptSource kept) {
     return Stream.of(
             kept.source().files().keySet().stream()
                 .filter(path -> !kept.composeFiles().contains(path))
                 .map(path -> new Input(Input.Kind.FILE, path)),
             kept.source().variables().keySet().stream()
                 .map(name -> new Input(Input.Kind.VARIABLE, name)),
-            kept.supplies().stream()
-                .filter(supply -> withSecrets || !supply.secret())
-                .map(PayloadOrigin::input))
+            kept.supplies().stream().map(PayloadOrigin::input))
         .flatMap(inputs -> inputs)
         .distinct()
         .toList();
@@ -99,7 +99,7 @@ public final class KeptInputs {
             ? Stream.of(chosen.split(",")).map(String::strip).filter(it -> !it.isEmpty()).toList()
             : source.profiles(),
         source.directory(),
-        inputs(kept, true),
+        inputs(kept),
         source.variables().keySet().stream()
             .filter(name -> "".equals(source.variables().get(name)))
             .toList());
@@ -138,6 +138,10 @@ public final class KeptInputs {
       kept.source().files().forEach(files::putIfAbsent);
       composeFiles.addAll(kept.composeFiles());
       kept.supplies().stream()
+          .filter(supply -> !supplies.containsKey(supply.input()))
+          .filter(supply -> isRefilledByKey(stack, revision, supply))
+          .forEach(supply -> setByKey.add(supply.input()));
+      kept.supplies().stream()
           .collect(Collectors.groupingBy(PayloadOrigin::input))
           .forEach(supplies::putIfAbsent);
       if (!kept.source().compose().contains(StackSource.ONLY_FILE)) {
@@ -150,6 +154,31 @@ public final class KeptInputs {
         supplies.values().stream().flatMap(List::stream).toList(),
         Optional.empty(),
         Optional.of(setByKey));
+  }
+
+  /**
+   * An input is restored from its secret or config as that is now. A later {@code --only} or
+   * rollback can fill the object from something else, and leave the supply in force.
+   */
+  private static boolean isRefilledByKey(Stack stack, StackRevision origin, PayloadOrigin supply) {
+    return stack.revisions().stream()
+        .filter(later -> later.number() > origin.number())
+        .filter(later -> !idIn(later, supply).equals(idIn(origin, supply)))
+        .anyMatch(later -> mayBeOfKey(stack, later));
+  }
+
+  private static Optional<String> idIn(StackRevision revision, PayloadOrigin supply) {
+    return revision.content().payloads().stream()
+        .filter(owned -> owned.secret() == supply.secret() && owned.name().equals(supply.name()))
+        .map(StackContent.Owned::id)
+        .findFirst();
+  }
+
+  /** A rollback has its target's source, which does not tell who asked for it. */
+  private static boolean mayBeOfKey(Stack stack, StackRevision revision) {
+    return revision.source().flatMap(KeptSource::setByKey).isPresent()
+        || (revision.summary().origin() == RevisionSummary.Origin.ROLLBACK
+            && KeyedStacks.in(stack.state()).anyMatch(stack.name()::equals));
   }
 
   /** Adds the stored inputs that the request keeps. The loader reports any that are gone. */

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.commands.stack;
 import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Printable;
@@ -23,11 +24,16 @@ import java.util.stream.Stream;
 final class KeyedStacks {
   private KeyedStacks() {}
 
-  static void check(Stack before, DesiredStack wanted) {
-    before.state().cluster().stream()
+  /** Returns the names of the stacks that have a key. */
+  static Stream<String> in(ClusterState state) {
+    return state.cluster().stream()
         .flatMap(cluster -> cluster.bookkeeping().clients().stream())
         .flatMap(client -> client.stack().stream())
-        .distinct()
+        .distinct();
+  }
+
+  static void check(Stack before, DesiredStack wanted) {
+    in(before.state())
         .filter(
             other -> before.name().startsWith(other + "_") || other.startsWith(before.name() + "_"))
         .forEach(other -> check(before, wanted, new Stack(before.state(), other)));

@@ -4,25 +4,30 @@ import static dev.waggle.manager.core.commands.key.ShopKey.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.compose.ComposeLoader;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.KeyScope;
 import dev.waggle.manager.adapter.rest.ServicesResource;
 import dev.waggle.manager.adapter.rest.TasksResource;
 import dev.waggle.manager.core.commands.service.OneOffCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
+import dev.waggle.manager.core.commands.stack.KeptInputs;
 import dev.waggle.manager.core.commands.stack.Shop;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.RemoteClient;
+import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.ServiceNames;
+import dev.waggle.model.stack.StackSource;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +65,12 @@ class KeyRuleTest {
         web: {external: true}
         # network
       """;
+  private static final String BINDS_DATA = FILE.replace("/srv/uploads:", "${DATA}:");
+  private static final String STORES_DATA = "x-a: ${DATA}\n" + FILE;
+  private static final String ENV_AS_CONFIG = "configs: {c: {file: .env}}";
+  private static final String LOGIN = "login: {%s, labels: {dev.waggle.registry: r.test}}";
+  private static final Input ENV = new Input(Input.Kind.FILE, ".env");
+  private static final Input DATA = variable("DATA");
 
   private final ShopKey key = new ShopKey();
   private final Shop shop = key.shop;
@@ -68,6 +79,10 @@ class KeyRuleTest {
     shop.disks.fill("/srv/uploads", "n1", "n2", "n3");
     key.asAdministrator("shop_old", OTHER);
     key.asAdministrator("shop", FILE);
+  }
+
+  private static Input variable(String name) {
+    return new Input(Input.Kind.VARIABLE, name);
   }
 
   private static String with(String service, String section, String definition) {
@@ -245,6 +260,158 @@ class KeyRuleTest {
         .isEmpty();
   }
 
+  /** A release that changes a spec, so that its source is stored. */
+  private DeployRequest release(String yaml, Input... keep) {
+    return key.request(yaml.replace("app:1", "app:" + (shop.stack().newestNumber() + 1)))
+        .withKeep(List.of(keep));
+  }
+
+  private static DeployRequest only(DeployRequest request) {
+    Map<String, Payload> files = new TreeMap<>(request.files());
+    files.put(StackSource.ONLY_FILE, Shop.bytes("services: {db: {profiles: [--only]}}"));
+    return request.withFiles(files).withCompose(List.of("compose.yaml", StackSource.ONLY_FILE));
+  }
+
+  /** An administrator's deploy from a checkout that has only this file. */
+  private String keepAll(String yaml) {
+    shop.files.clear();
+    shop.disks.fill("/srv/other", "n1", "n2", "n3");
+    return key.deployAsAdministrator(key.request(yaml).withKeep(allKept()));
+  }
+
+  private List<Input> allKept() {
+    return KeptInputs.names(shop.stack(), ComposeLoader::fileVariables).inputs();
+  }
+
+  private void addKey() {
+    shop.world.change(
+        draft -> {
+          Cluster cluster = draft.state().cluster().orElseThrow();
+          RemoteClient ci =
+              new RemoteClient("ci", "k/shop", "", List.of(), Instant.EPOCH, Instant.EPOCH, false);
+          draft.put(cluster.withBookkeeping(cluster.bookkeeping().withClients(List.of(ci))));
+        });
+  }
+
+  @Test
+  void a_variable_that_comes_out_of_a_key_s_file_is_the_key_s() {
+    shop.files.put(".env", "TOKEN=t\nDATA=/srv/other");
+    assertThat(key.deploy(release(FILE + ENV_AS_CONFIG))).isEmpty();
+    shop.files.remove(".env");
+    assertThat(key.deploy(release(STORES_DATA, ENV, DATA))).isEmpty();
+    assertThat(key.deploy(release(STORES_DATA, DATA).withVariables(Map.of("TOKEN", "t"))))
+        .isEmpty();
+    shop.disks.fill("/srv/other", "n1", "n2", "n3");
+
+    assertThat(key.deployAsAdministrator(release(BINDS_DATA, DATA)))
+        .contains("Mounts./uploads", "give DATA yourself");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_variable_that_refers_to_a_key_s_is_the_key_s(boolean viaAdministrator) {
+    String env = "BASE=/srv/uploads\nDATA=${BASE}";
+    shop.files.put(".env", env);
+    key.asAdministrator("shop", BINDS_DATA);
+    shop.files.remove(".env");
+    assertThat(
+            key.deploy(release(STORES_DATA, ENV, DATA).withVariables(Map.of("BASE", "/srv/other"))))
+        .isEmpty();
+    if (viaAdministrator) {
+      shop.files.put(".env", env);
+      assertThat(key.deployAsAdministrator(release(STORES_DATA, variable("BASE")))).isEmpty();
+      shop.files.remove(".env");
+    }
+    assertThat(key.deploy(release(STORES_DATA, DATA))).isEmpty();
+
+    assertThat(keepAll(BINDS_DATA)).contains("Mounts./uploads", "give DATA yourself");
+  }
+
+  @Test
+  void a_key_s_variable_that_hides_a_line_of_a_sent_file_is_the_key_s() {
+    assertThat(key.deploy(release(STORES_DATA).withVariables(Map.of("DATA", "/srv/other"))))
+        .isEmpty();
+    shop.files.put(".env", "DATA=/srv/uploads");
+    shop.disks.fill("/srv/other", "n1", "n2", "n3");
+
+    assertThat(key.deployAsAdministrator(release(BINDS_DATA, DATA))).contains("give DATA yourself");
+  }
+
+  @Test
+  void a_file_whose_config_a_key_has_filled_with_only_is_the_key_s() {
+    shop.files.put(".env", "DATA=/srv/uploads");
+    key.asAdministrator("shop", BINDS_DATA);
+    shop.files.remove(".env");
+    assertThat(key.deploy(release(FILE + ENV_AS_CONFIG, ENV))).isEmpty();
+    assertThat(key.deploy(only(release(FILE + "configs: {c: {content: DATA=/srv/other}}"))))
+        .isEmpty();
+    shop.disks.fill("/srv/other", "n1", "n2", "n3");
+
+    assertThat(key.deployAsAdministrator(release(BINDS_DATA, ENV)))
+        .contains("Mounts./uploads", "give .env yourself");
+  }
+
+  @Test
+  void a_file_whose_config_a_key_has_rolled_back_is_the_key_s() {
+    addKey();
+    shop.files.put(".env", "DATA=/srv/other");
+    assertThat(key.deploy(release(FILE + ENV_AS_CONFIG))).isEmpty();
+    shop.setImage("shop_db", "db:2");
+    long found = shop.stack().newestNumber() + 1;
+    shop.files.put(".env", "DATA=/srv/uploads");
+    key.asAdministrator("shop", BINDS_DATA + ENV_AS_CONFIG);
+    assertThat(shop.stack().revision(found).orThrow().source()).isEmpty();
+    assertThat(key.refusal(() -> key.stacks.rollback("shop", json(Map.of("Revision", found)))))
+        .isEmpty();
+
+    assertThat(keepAll(BINDS_DATA)).contains("Mounts./uploads", "give .env yourself");
+  }
+
+  @Test
+  void what_a_key_has_put_into_its_secret_fills_no_login_of_all_stacks() {
+    String login = FILE.replace("# secret", LOGIN.formatted("file: login"));
+    shop.files.put("login", "user:token");
+    key.asAdministrator("shop", login);
+    shop.files.remove(".env");
+    shop.files.put("login", "user:other");
+    assertThat(key.deploy(FILE.replace("# secret", "s: {file: login}"))).isEmpty();
+
+    assertThat(keepAll(login)).contains("secrets.login", "give login yourself");
+  }
+
+  @Test
+  void what_a_key_only_keeps_or_sends_again_stays_an_administrator_s() {
+    String file =
+        BINDS_DATA.replace("# secret", LOGIN.formatted("environment: PW"))
+            + "configs: {c: {file: app.conf}}";
+    shop.files.put(".env", "TOKEN=t\nBASE=/srv\nDATA=${BASE}/uploads\nPW=user:token");
+    shop.files.put("app.conf", "a");
+    key.asAdministrator("shop", file);
+    shop.files.keySet().retainAll(List.of("app.conf"));
+
+    assertThat(key.deploy(release(file).withKeep(allKept()))).isEmpty();
+    assertThat(key.deploy(only(release(file).withKeep(allKept())))).isEmpty();
+    assertThat(key.deploy(release(file.replace("${TOKEN}", "a")).withKeep(allKept()))).isEmpty();
+    assertThat(key.deploy(only(release(file).withKeep(allKept())))).isEmpty();
+
+    assertThat(keepAll(file.replace("1000", "1001"))).isEmpty();
+  }
+
+  @Test
+  void a_release_cannot_fall_back_past_an_administrator_s_change() {
+    shop.converge();
+    String closed = FILE.replace("\"/srv/uploads:/uploads:ro\"", "");
+    shop.submit(shop.command("shop", key.request(closed)));
+    String next = closed.replace("app:1", "app:2");
+    String rollsBack = "deploy: {update_config: {failure_action: rollback}, ";
+
+    for (String file : List.of(next, closed.replace("deploy: {", rollsBack))) {
+      assertThat(key.deploy(file)).contains("change of Mounts", "Try again when it has");
+    }
+    shop.converge();
+    assertThat(key.deploy(next)).isEmpty();
+  }
+
   @Test
   void a_key_chooses_no_other_files_or_profiles() {
     shop.files.put("dev.yaml", "services: {db: {command: go}}");
@@ -270,16 +437,24 @@ class KeyRuleTest {
         .contains("login is kept for shop_login");
   }
 
+  @Test
+  void a_kept_login_fills_no_other_secret_if_its_variable_has_a_second_value() {
+    shop.files.put(".env", "TOKEN=t\nPW=user:token");
+    key.asAdministrator("shop", FILE.replace("# secret", LOGIN.formatted("environment: PW")));
+    shop.files.put(".env", "TOKEN=t");
+    shop.files.put("sub/.env", "PW=other");
+    shop.files.put("sub/compose.yaml", "secrets: {second: {environment: PW}}");
+    String file =
+        with("secrets: [leak]", "secret", "leak: {environment: PW}")
+            + "include: [sub/compose.yaml]";
+
+    assertThat(key.deploy(release(file, variable("PW")))).contains("PW is kept for shop_login");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"volumes: ['new_data:/d:ro']", "networks: [new_default]"})
   void a_later_stack_does_not_get_what_a_key_has_named_first(String keys) {
-    shop.world.change(
-        draft -> {
-          Cluster cluster = draft.state().cluster().orElseThrow();
-          RemoteClient ci =
-              new RemoteClient("ci", "k/shop", "", List.of(), Instant.EPOCH, Instant.EPOCH, false);
-          draft.put(cluster.withBookkeeping(cluster.bookkeeping().withClients(List.of(ci))));
-        });
+    addKey();
     assertThat(
             key.deploy(
                 with(keys, "volume", "new_data: {}").replace("# network", "new_default: {}")))

@@ -269,7 +269,7 @@ public final class Shop {
   }
 
   /** As {@code docker service update --image}. */
-  void setImage(String service, String image) {
+  public void setImage(String service, String image) {
     ServiceSpec spec = world.stored(service).spec();
     TaskSpec task = spec.taskTemplateOrEmpty();
     world.deploy(
