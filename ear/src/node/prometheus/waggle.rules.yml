@@ -288,9 +288,10 @@ groups:
         annotations:
           summary: "{{ $labels.service }} does not run as wanted"
           description: "See docker service ps --no-trunc {{ $labels.service }}."
+      # The reason is no label of the alert: each change of it would begin the five minutes anew.
       - alert: WaggleServiceUnhealthy
         expr: |
-          max by (job, service, reason) (
+          max by (job, service) (
             waggle_service_tasks_kept_unhealthy
             and on (job, instance) (waggle_manager_has_leader == 1)
           )
@@ -298,7 +299,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.service }} has unhealthy tasks"
-          description: "They are kept, because {{ $labels.reason }}. See waggle explain {{ $labels.service }}."
+          description: >-
+            They are kept{{ with printf "waggle_service_tasks_kept_unhealthy{job=%q,service=%q}" $labels.job $labels.service | query }},
+            because {{ . | first | label "reason" }}{{ end }}. See waggle explain {{ $labels.service }}.
       # Such a service runs between its failures, so the first rule may miss it. No slot counts
       # failures beside a manager of 0.2, or those of replicas that last over ten minutes each.
       # Past failures that a slot has counted, or that belong to an update, tell nothing of the present.

@@ -237,10 +237,25 @@ tests:
       - alertname: WaggleServiceUnhealthy
         eval_time: 17m
         exp_alerts:
-          - exp_labels: {job: waggle, service: web, reason: db is not ready, severity: warning}
+          - exp_labels: {job: waggle, service: web, severity: warning}
             exp_annotations:
               summary: web has unhealthy tasks
               description: They are kept, because db is not ready. See waggle explain web.
+
+  - name: a dependency that crashes again and again changes the reason, and does not delay that alert
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
+        values: 1x8
+      - series: 'waggle_service_tasks_kept_unhealthy{job="waggle",instance="a",service="web",reason="db is not ready"}'
+        values: 1 1 stale _ 1 1 stale _
+      - series: 'waggle_service_tasks_kept_unhealthy{job="waggle",instance="a",service="web",reason="db has only just become ready"}'
+        values: _ _ 1 1 stale _ 1 1
+    promql_expr_test:
+      - expr: count by (alertname, service) (ALERTS{alertstate="firing"})
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="WaggleServiceUnhealthy",service="web"}', value: 1}
 
   - name: a job that hangs and skips its runs, beside one that is idle
     interval: 1m
