@@ -1,5 +1,6 @@
 package dev.waggle.model.stack;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -7,10 +8,12 @@ import java.util.Optional;
  *
  * @param directory the project's, on the client; empty from older versions
  * @param hadNoReservedNames whether it may have found another stack's services by its own names
+ * @param written the data that it wrote without the label for sharing; empty from older versions
  */
 public record RemovedStack(
     String name,
     Dialect dialect,
     StackMemory memory,
     Optional<String> directory,
-    Optional<Boolean> hadNoReservedNames) {}
+    Optional<Boolean> hadNoReservedNames,
+    Optional<List<String>> written) {}

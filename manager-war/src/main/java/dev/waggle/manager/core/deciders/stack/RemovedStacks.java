@@ -2,12 +2,16 @@ package dev.waggle.manager.core.deciders.stack;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.RemovedStack;
 import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Remembers removed stacks' Compose dialect and paths, so that a redeploy finds the same data. */
 public final class RemovedStacks {
@@ -18,7 +22,7 @@ public final class RemovedStacks {
 
   private RemovedStacks() {}
 
-  static Optional<RemovedStack> named(ClusterState state, String name) {
+  public static Optional<RemovedStack> named(ClusterState state, String name) {
     return all(state).stream().filter(one -> one.name().equals(name)).findFirst();
   }
 
@@ -33,7 +37,8 @@ public final class RemovedStacks {
             stack.dialect(),
             memory,
             stack.directory(),
-            Optional.of(AbsentNames.reservedBy(stack).isEmpty())));
+            Optional.of(AbsentNames.reservedBy(stack).isEmpty()),
+            Optional.of(written(stack))));
     while (all.size() > MAX_STACKS
         || (all.size() > 1 && all.toString().length() > MAX_CHARACTERS)) {
       all.remove(all.size() - 1);
@@ -46,6 +51,21 @@ public final class RemovedStacks {
                 draft.put(
                     cluster.withBookkeeping(
                         cluster.bookkeeping().withRemovedStacks(Optional.of(all)))));
+  }
+
+  /** Unlike the history of its data, this has what jobs and per-node services wrote. */
+  private static List<String> written(Stack stack) {
+    return Stream.concat(
+            stack.services().stream().map(Service::spec),
+            stack.newest().stream().flatMap(revision -> revision.content().services().stream()))
+        .filter(spec -> !Label.VOLUMES_SHARED.is(spec.labelsOrEmpty(), "true"))
+        .flatMap(
+            spec ->
+                spec.taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
+                    .filter(Mount::isWritable)
+                    .flatMap(mount -> DataUse.location(spec, mount, 1).stream()))
+        .distinct()
+        .toList();
   }
 
   /** Remembers a stack that Docker deployed when one of its services with data is removed. */

@@ -334,6 +334,51 @@ class StackCopyTest {
   }
 
   @Test
+  void a_stack_whose_job_shared_data_returns_after_down() {
+    String yaml = file("", APP, job("/mnt/up", ""));
+    shop.disks.fill("/mnt/up", "n1");
+    release("shop", yaml);
+    release("copy", file("", APP, job("/mnt/up", SHARED)));
+    down("shop");
+
+    assertThat(deploy("shop", yaml).changes()).isNotEmpty();
+  }
+
+  @Test
+  void a_copy_that_was_removed_gets_no_right_by_that() {
+    release("shop", file("", APP, job("/mnt/up", "")));
+    release("copy", file("", APP, job("/mnt/up", SHARED)));
+    down("copy");
+
+    assertThatThrownBy(() -> deploy("copy", file("", APP, job("/mnt/up", ""))))
+        .hasMessageContaining("it would write to /mnt/up");
+  }
+
+  @Test
+  void the_path_of_a_removed_stack_counts_only_on_the_nodes_that_have_it() {
+    String on = "deploy: {placement: {constraints: [node.hostname==%s]}}";
+    shop.disks.fill("/mnt/up", "n1");
+    release("shop", file("", web("/mnt/up", on.formatted("n1"))));
+    down("shop");
+
+    assertThatThrownBy(() -> deploy("copy", file("", web("/mnt/up", on.formatted("n1")))))
+        .hasMessageContaining("which the stack shop used");
+    assertThat(deploy("copy", file("", web("/mnt/up", on.formatted("n2")))).changes()).isNotEmpty();
+  }
+
+  @Test
+  void stacks_that_share_by_the_label_of_an_older_version_keep_their_tools() {
+    String web = web("/mnt/up", "deploy: {labels: {dev.waggle.volumes: pinned-overlap}}");
+    shop.disks.fill("/mnt/up", "n1");
+    deploy("shop", file("", web));
+    deploy("copy", file("", web));
+
+    runFromFile("shop", "files", file("", web, job("/mnt/up", "")));
+
+    assertThat(world.state().serviceNamed("shop-run")).isPresent();
+  }
+
+  @Test
   void a_copy_does_not_take_over_the_data_of_an_original_that_is_down() {
     String yaml = file("volumes: {up: {name: pictures}}", web("up", ""));
     shop.disks.fill("pictures", "n1");

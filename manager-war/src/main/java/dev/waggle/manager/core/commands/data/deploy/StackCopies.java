@@ -1,13 +1,16 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
+import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.stack.DataUse;
 import dev.waggle.manager.core.deciders.stack.RemovedStacks;
 import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.data.DataGroup;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
@@ -39,8 +42,7 @@ public record StackCopies(Stack before, DesiredStack wanted) {
         for (Stack other : others()) {
           writers(other, data)
               .filter(name -> isOriginal(other, name, data))
-              .filter(
-                  name -> other.service(name).filter(one -> hasOwnDisk(spec, mount, one)).isEmpty())
+              .filter(name -> !hasOwnDisk(spec, mount, data, other.service(name)))
               .findFirst()
               .ifPresent(name -> refuse(spec, mount, data, other, name));
         }
@@ -75,19 +77,30 @@ public record StackCopies(Stack before, DesiredStack wanted) {
   }
 
   private static boolean mayShare(ServiceSpec spec) {
-    return Label.VOLUMES_SHARED.is(spec.labelsOrEmpty(), "true")
-        || Labels.policies(spec).volumeRules().overlap();
+    return hasSharedLabel(spec) || Labels.policies(spec).volumeRules().overlap();
+  }
+
+  private static boolean hasSharedLabel(ServiceSpec spec) {
+    return Label.VOLUMES_SHARED.is(spec.labelsOrEmpty(), "true");
   }
 
   /**
-   * So the original is never refused, nor a stack that shared before. A label is for one service.
+   * So the original is never refused, nor a stack that shared before. The label for sharing is for
+   * one service. {@code pinned-overlap} is older than this rule, and an original may have it.
    */
   private boolean isWrittenAlready(String data, ServiceSpec spec) {
-    return writers(before, data)
-        .anyMatch(
-            own ->
-                own.equals(spec.nameOrEmpty())
-                    || before.service(own).filter(one -> mayShare(one.spec())).isEmpty());
+    boolean wroteUntilRemoved =
+        !before.state().hasStack(before.name())
+            && RemovedStacks.named(before.state(), before.name())
+                .flatMap(RemovedStack::written)
+                .filter(all -> all.contains(data))
+                .isPresent();
+    return wroteUntilRemoved
+        || writers(before, data)
+            .anyMatch(
+                own ->
+                    own.equals(spec.nameOrEmpty())
+                        || before.service(own).filter(one -> hasSharedLabel(one.spec())).isEmpty());
   }
 
   /** In another project a service of that name is the same only if it mounts the data, too. */
@@ -101,9 +114,23 @@ public record StackCopies(Stack before, DesiredStack wanted) {
             .anyMatch(own -> isSameProject || mountsOf(own, data).findAny().isPresent());
   }
 
-  private boolean hasOwnDisk(ServiceSpec spec, Mount mount, Service other) {
-    return MountKind.of(mount) == MountKind.PATH
-        && DataGroup.areKeptApart(before.state(), List.of(spec, other.spec()));
+  /** A removed service has no constraints any more, so the nodes tell where its path is. */
+  private boolean hasOwnDisk(ServiceSpec spec, Mount mount, String data, Optional<Service> other) {
+    ClusterState state = before.state();
+    LocalData path = LocalData.named(data);
+    if (MountKind.of(mount) != MountKind.PATH) {
+      return false;
+    } else if (other.isPresent()) {
+      return DataGroup.areKeptApart(state, List.of(spec, other.get().spec()));
+    } else if (!wanted.dataScan().covers(path)) {
+      return false;
+    }
+    DataCopies copies = wanted.dataScan().of(state, path);
+    List<Node> allowed =
+        state.nodes().stream().filter(DataGroup.allowedFor(List.of(spec))).toList();
+    return !allowed.isEmpty()
+        && allowed.stream()
+            .noneMatch(node -> copies.isOn(node.id()) || copies.silent().containsKey(node.id()));
   }
 
   private static Stream<Mount> mountsOf(ServiceSpec spec, String data) {
