@@ -98,9 +98,16 @@ record Switches(String stack, StackApi api, Terminal terminal) {
         status.stream()
             .flatMap(now -> now.services().stream())
             .allMatch(part -> part.state() == Rollout.CONVERGED || part.has(Reason.EXCUSED));
-    return isUnproved && runsWhole
-        ? new RolloutFollower(api, terminal, terminal::print).follow(stack, revision, true, chosen)
-        : new SiteFollower(api, terminal, terminal::print).follow(stack, revision, false, chosen);
+    int exit =
+        isUnproved && runsWhole
+            ? new RolloutFollower(api, terminal, terminal::print)
+                .follow(stack, revision, true, chosen)
+            : new SiteFollower(api, terminal, terminal::print)
+                .follow(stack, revision, false, chosen);
+    // A script that has restored the data expects the whole stack to run now.
+    boolean isPartial =
+        names.isEmpty() && services().stream().anyMatch(one -> Stopped.isByReset(one.spec()));
+    return exit == Exit.DONE && isPartial ? Exit.FAILED : exit;
   }
 
   /** Names the trouble that the command does not wait for. */

@@ -207,8 +207,9 @@ class SwitchesTest {
             """
                 .formatted("w".repeat(25))));
 
-    assertThat(user.type("start")).as(user.err).isZero();
+    assertThat(user.type("start")).as(user.err).isEqualTo(Exit.FAILED);
     assertThat(user.err).contains("warning: shop_web stays stopped, because data was reset");
+    assertThat(user.type("start web")).as(user.err).isZero();
   }
 
   @Test

@@ -35,7 +35,8 @@ public final class Stopped {
       return false;
     }
     if (spec.isReplicated()) {
-      return spec.replicas() == 0 && COUNT.matcher(kept).matches();
+      boolean wasScaledToZero = kept.equals("0") && spec.labelsOrEmpty().containsKey(BY_RESET);
+      return spec.replicas() == 0 && (wasScaledToZero || COUNT.matcher(kept).matches());
     }
     return spec.isJob()
         ? spec.labelsOrEmpty()
@@ -63,7 +64,10 @@ public final class Stopped {
             spec.withLabels(labels), Stream.concat(constraints(spec).stream(), Stream.of(NOWHERE)));
   }
 
-  /** As {@link #stop}, for a service that must not start before its data is restored. */
+  /**
+   * As {@link #stop}, for a service that must not start before its data is restored. One with 0
+   * replicas is marked too, because a deploy would scale it up.
+   */
   public static ServiceSpec stopForReset(ServiceSpec spec, List<String> data) {
     ServiceSpec stopped = stop(spec);
     Map<String, String> labels = new TreeMap<>(stopped.labelsOrEmpty());
@@ -71,7 +75,10 @@ public final class Stopped {
     labels.put(
         BY_RESET,
         String.join(",", Stream.concat(earlier.stream(), data.stream()).distinct().toList()));
-    return is(stopped) ? stopped.withLabels(labels) : stopped;
+    if (!is(stopped) && stopped.isReplicated()) {
+      labels.put(LABEL, "0");
+    }
+    return stopped.withLabels(labels);
   }
 
   public static boolean isByReset(ServiceSpec spec) {

@@ -98,7 +98,7 @@ public record ListenerCheck(State state, Optional<String> cause) {
               .formatted(site.service());
     } else if (onPort.isEmpty()) {
       cause =
-          "%s listens on port %s, not on %s: name the port that it listens on"
+          "%s listens on port %s, not on %s: name the port that it listens on. If it only starts slowly, give it a health check"
               .formatted(site.service(), ports(all), port);
     } else {
       cause =

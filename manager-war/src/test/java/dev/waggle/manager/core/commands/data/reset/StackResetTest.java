@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.commands.data.deploy.MovedProject;
+import dev.waggle.manager.core.commands.service.ServiceAdjustment;
 import dev.waggle.manager.core.commands.stack.StackSwitch;
 import dev.waggle.manager.core.deciders.data.AdoptedVolumes;
 import dev.waggle.manager.core.deciders.data.DataSearch;
@@ -115,6 +116,21 @@ class StackResetTest extends MovedProject {
     assertThat(plan.notes()).anyMatch(note -> note.text().contains("restore the data first"));
     assertThat(problems()).isEmpty();
     assertThat(deploy(DB, WEB, BACKUP).changes()).isEmpty();
+  }
+
+  @Test
+  void a_service_that_was_scaled_to_0_is_guarded_too() {
+    deployAndLose(DB, WEB);
+    world.submit(
+        new ServiceAdjustment(Optional.of(0L), Optional.empty(), false, Optional.empty(), false)
+            .command("shop_web"));
+    reset("shop_data");
+
+    assertThatThrownBy(() -> deploy(DB, WEB)).hasMessageContaining("--use-data shop_data");
+    type(StackSwitch.START, "shop_web");
+    assertThat(nodesOf("web")).as("it has the count from before the reset").isEmpty();
+    deploy(DB, WEB);
+    assertThat(nodesOf("web")).hasSize(1);
   }
 
   @Test
