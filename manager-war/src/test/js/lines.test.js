@@ -5,7 +5,7 @@ import { Lines } from "#ui/logs/lines.js";
 /** @param {Lines} lines @param {string} all "a1" is a line of task a at time 1; task "w" warns */
 function add(lines, all) {
   for (const [task, time] of all.split(" ")) {
-    const rest = { stream: 1, text: "", cut: 0, name: "", hue: 0, plain: "" };
+    const rest = { details: "", stream: 1, text: "", cut: 0, name: "", hue: 0, plain: "" };
     lines.add({ ...rest, task, time, warning: task === "w" });
   }
   lines.trim();

@@ -1,19 +1,17 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LogParser } from "#ui/logs/parse.js";
+import { LogParser, originOf } from "#ui/logs/parse.js";
 
 const TIME = "2026-01-02T03:04:05.000000006Z";
-const LINE = { time: TIME, task: "t1", stream: 1, cut: 0, warning: false };
+const DETAILS = "com.docker.swarm.node.id=n1,com.docker.swarm.task.id=t1";
+const LINE = { time: TIME, details: DETAILS, task: "t1", stream: 1, cut: 0, warning: false };
 
 /** @param {string} text */
-const raw = (text) =>
-  new TextEncoder().encode(
-    `${TIME} com.docker.swarm.node.id=n1,com.docker.swarm.task.id=t1 ${text}\n`,
-  );
+const raw = (text, details = DETAILS) => new TextEncoder().encode(`${TIME} ${details} ${text}\n`);
 
 /** @param {number} stream @param {string} text */
-function frame(stream, text) {
-  const bytes = Uint8Array.of(stream, 0, 0, 0, 0, 0, 0, 0, ...raw(text));
+function frame(stream, text, details = DETAILS) {
+  const bytes = Uint8Array.of(stream, 0, 0, 0, 0, 0, 0, 0, ...raw(text, details));
   new DataView(bytes.buffer).setUint32(4, bytes.length - 8);
   return bytes;
 }
@@ -66,4 +64,24 @@ test("only stderr carries the manager's warnings", () => {
   assert.deepEqual(parser.take(frame(2, text)), [
     { ...LINE, stream: 2, text: "incomplete logs: n2 is down", warning: true },
   ]);
+});
+
+test("a search marks its warnings, so a task cannot print one", () => {
+  const parser = new LogParser(true);
+  const found = `${DETAILS},dev.waggle.node=host1,dev.waggle.replica=1`;
+  assert.equal(parser.take(frame(2, "warning: incomplete logs: x", found))[0].warning, false);
+  const [{ warning, text }] = parser.take(frame(2, "host3 is Down", "dev.waggle.warning=true"));
+  assert.deepEqual([warning, text], [true, "host3 is Down"]);
+});
+
+test("a found line is named after its slot, its run, or a global service's node", () => {
+  const origin = (/** @type {string} */ replica) => {
+    const details = `com.docker.swarm.service.name=web,dev.waggle.node=a%2Cb,dev.waggle.replica=${replica}`;
+    return originOf({ ...LINE, text: "", task: "1abcdef", details });
+  };
+  assert.deepEqual(origin("1"), { service: "web", node: "a,b", name: "web.1", context: false });
+  assert.equal(origin("run-1abc").name, "web.run-1abc");
+  assert.equal(origin("1abc,dev.waggle.job=true").name, "web.1abc");
+  assert.equal(origin("1abc").name, "web.a,b");
+  assert.equal(origin("1,dev.waggle.context=true").context, true);
 });

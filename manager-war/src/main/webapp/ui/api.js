@@ -27,11 +27,11 @@ export function storeKey(key) {
   else localStorage.removeItem(KEY);
 }
 
-/** @template {string} P @param {P} path @param {Record<string, string | number | boolean | undefined>} [query] @returns {P | `${P}?${string}`} */
+/** @template {string} P @param {P} path @param {Record<string, string | string[] | number | boolean | undefined>} [query] @returns {P | `${P}?${string}`} */
 export function url(path, query = {}) {
   const search = new URLSearchParams();
   for (const [name, value] of Object.entries(query)) {
-    if (value !== undefined && value !== "") search.set(name, String(value));
+    for (const one of [value ?? []].flat()) if (one !== "") search.append(name, String(one));
   }
   return String(search) ? `${path}?${search}` : path;
 }

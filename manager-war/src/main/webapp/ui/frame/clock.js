@@ -5,7 +5,7 @@ import { read, view } from "../live.js";
 import { button } from "../parts/controls.js";
 import { icon } from "../parts/icons.js";
 import { capital, text } from "../parts/text.js";
-import { clockTime, dateTime } from "../parts/time.js";
+import { clockTime, dateTime, local } from "../parts/time.js";
 import { redraw, redrawAndFocus } from "../redraw.js";
 import { route, setQuery } from "../router.js";
 
@@ -14,10 +14,6 @@ const STEP_MS = 60_000;
 /** The state of the open panel. `value` is only the input's initial value. @type {{value: string, error: string, busy?: boolean} | undefined} */
 let panel;
 let lastRequest = 0;
-
-/** Formats a time for a datetime-local input. @param {number} ms */
-const local = (ms) =>
-  new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
 
 const typed = () =>
   Date.parse(/** @type {HTMLInputElement} */ (document.querySelector("#clock-at")).value);

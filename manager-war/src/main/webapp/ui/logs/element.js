@@ -1,7 +1,7 @@
 // The log element. It updates the DOM directly, because diffing 5,000 templates on each render is
 // slower than appending the new lines. All text goes into text nodes.
 import { bytes, capital, visible } from "../parts/text.js";
-import { clockTime, dateTime } from "../parts/time.js";
+import { clockTime, dateTime, day } from "../parts/time.js";
 import { pieces } from "./ansi.js";
 import { readable } from "./reader.js";
 
@@ -10,6 +10,8 @@ import { readable } from "./reader.js";
 const TASK_INKS = ["blue", "magenta", "green", "yellow", "cyan", "violet"];
 /** A scroll position this close to the end counts as the end. */
 const NEAR_PX = 8;
+/** A longer name widens only its own lines. */
+const MAX_NAME = 28;
 
 /** @param {number} hue */
 export const taskInk = (hue) => `ink-${TASK_INKS[hue]}`;
@@ -40,7 +42,7 @@ function coloured(line, search) {
 
 /** @param {Kept} line @param {RegExp} [search] */
 function draw(line, search) {
-  const time = element("time", "", clockTime(line.time));
+  const time = element("time", "", line.node ? `${day(line.time)} ` : "", clockTime(line.time));
   time.title = dateTime(line.time);
   if (line.warning) {
     const text = element("bdi", "log-text", capital(line.plain));
@@ -54,9 +56,10 @@ function draw(line, search) {
   }
   const task = element("bdi", `log-task ${taskInk(line.hue)}`, visible(line.name));
   task.title = `${visible(line.name)}, task ${line.task}`;
+  if (line.node) task.append(" ", element("bdi", "muted", visible(line.node)));
   const text = element("bdi", "log-text", ...coloured(line, search));
   if (line.cut) text.append(element("span", "muted", ` … ${bytes(line.cut)} more`));
-  return element("div", "log-line", time, task, text);
+  return element("div", `log-line ${line.context ? "log-context" : ""}`, time, task, text);
 }
 
 /** Fires "follow" when scrolling reaches or leaves the end, and "gone" when it leaves the page. */
@@ -65,6 +68,8 @@ export class LogElement extends HTMLElement {
   #search = "";
   #following = true;
   #top = 0;
+  /** Of the column of names. It only grows, so that the text does not jump back and forth. */
+  #width = 0;
 
   constructor() {
     super();
@@ -83,6 +88,11 @@ export class LogElement extends HTMLElement {
     for (const [line, drawn] of this.#drawn) {
       if (!kept.has(line) && this.#drawn.delete(line)) drawn.remove();
     }
+    const widths = lines.map(
+      ({ name, node }) => Math.min(MAX_NAME, name.length) + (node ? node.length + 1 : 0),
+    );
+    this.#width = Math.max("Warning".length, lines.length && this.#width, ...widths);
+    this.style.setProperty("--name", `${this.#width}ch`);
     let next = this.firstElementChild;
     for (const line of lines) {
       if (this.#drawn.has(line)) next = next?.nextElementSibling ?? null;

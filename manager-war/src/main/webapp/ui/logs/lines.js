@@ -2,7 +2,10 @@
 // stream repeats some.
 
 /** @typedef {import("./parse.js").Line} Line */
-/** `plain` is the text without colour codes. @typedef {Line & {name: string, hue: number, plain: string}} Kept */
+/**
+ * `plain` is the text without colour codes. Only a search knows `node` and `context`.
+ * @typedef {Line & {name: string, hue: number, plain: string, node?: string, context?: boolean}} Kept
+ */
 
 export const MAX_LINES = 5000;
 

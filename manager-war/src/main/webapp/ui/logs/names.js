@@ -11,7 +11,8 @@ export class TaskNames {
   /** @type {Map<string, string>} */ #byId = new Map();
   /** A slot keeps its colour through all its tasks. @type {Map<string, number>} */ #hues =
     new Map();
-  /** The names of the service's tasks, sorted. @type {string[]} */ all = [];
+  /** The names of a service's tasks, or of a stack's services, sorted. @type {string[]} */ all =
+    [];
   /** The number of the service's tasks, including those that have ended. */
   total = 0;
 
@@ -32,7 +33,12 @@ export class TaskNames {
     const names = [...this.#byId]
       .filter(([id, name]) => !id.startsWith(name))
       .map(([, name]) => name);
-    this.all = [...new Set(names)].sort(BY_NUMBER.compare);
+    this.add(names);
+  }
+
+  /** @param {string[]} names */
+  add(names) {
+    this.all = [...new Set([...this.all, ...names])].sort(BY_NUMBER.compare);
     this.all.forEach((name) => this.hue(name));
   }
 

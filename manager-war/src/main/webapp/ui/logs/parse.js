@@ -6,16 +6,34 @@ const MAX_CHARS = 2000;
 const KEPT_BYTES = 4096 + 3 * MAX_CHARS;
 const HEADER_BYTES = 8;
 const NEWLINE = 10;
-const PREFIX =
-  /^(\d{4}-\d\d-\d\dT[\d:.]{18}Z) (?:\S*,)?com\.docker\.swarm\.task\.id=(\w+)(?:,\S*)? /;
-/** The manager sends warnings as a task's lines, because the docker CLI accepts no others. */
+const PREFIX = /^(\d{4}-\d\d-\d\dT[\d:.]{18}Z) (\S+) /;
+const TASK = /(?:^|,)com\.docker\.swarm\.task\.id=(\w+)/;
+const SEARCH_WARNING = "dev.waggle.warning=true";
+/** On Docker's routes warnings come as a task's lines, because the docker CLI accepts no others. */
 const WARNING = /^warning: (incomplete logs: .*|.* no node yet(?=: docker service ps says why$))/;
 
 /**
  * `time` has nanoseconds and a fixed width, so it sorts as text. `stream` is 1 for stdout and 2 for
  * stderr. `cut` counts the bytes that are left out.
- * @typedef {{time: string, task: string, stream: number, text: string, cut: number, warning: boolean}} Line
+ * @typedef {{time: string, details: string, task: string, stream: number, text: string, cut: number,
+ *   warning: boolean}} Line
  */
+
+/** Reads the details of a line that a search has found. `context` marks a line around a match. @param {Line} line */
+export function originOf({ details, task }) {
+  const all = new URLSearchParams(details.replaceAll(",", "&"));
+  const own = (/** @type {string} */ key) => all.get(`dev.waggle.${key}`) ?? "";
+  const service = all.get("com.docker.swarm.service.name") ?? "";
+  const [node, replica] = [own("node"), own("replica")];
+  // The console names a global service's task after its node.
+  const global = !own("job") && replica.length === 4 && task.startsWith(replica);
+  return {
+    service,
+    node,
+    name: `${service}.${global ? node : replica}`,
+    context: !!own("context"),
+  };
+}
 
 export class LogParser {
   #head = new Uint8Array(KEPT_BYTES);
@@ -65,13 +83,18 @@ export class LogParser {
     const unread = Math.max(0, this.#length - KEPT_BYTES);
     const all = this.#decoder.decode(this.#head.subarray(0, this.#length));
     this.#length = 0;
-    const [prefix, time, task] = PREFIX.exec(all) ?? [];
-    if (!prefix || !time || !task) return undefined;
+    const [prefix, time, details] = PREFIX.exec(all) ?? [];
+    if (!prefix || !time || !details) return undefined;
+    const task = TASK.exec(details)?.[1] ?? "";
+    if (!task && details !== SEARCH_WARNING) return undefined;
     const written = all.slice(prefix.length).replace(/\r?\n$/, "");
     const whole = this.framed ? written : lastDrawn(written);
-    const warning = (this.#stream === 2 || !this.framed) && WARNING.exec(whole)?.[1];
+    const mayWarn =
+      (this.#stream === 2 || !this.framed) && !details.includes("dev.waggle.replica=");
+    const warning = task ? mayWarn && WARNING.exec(whole)?.[1] : whole;
     const text = (warning || whole).slice(0, MAX_CHARS).replace(/\p{Surrogate}$/u, "");
-    const cut = warning ? 0 : unread + new TextEncoder().encode(whole.slice(text.length)).length;
-    return { time, task, stream: this.#stream, text, cut, warning: !!warning };
+    const rest = warning ? "" : whole.slice(text.length);
+    const cut = unread + (rest ? new TextEncoder().encode(rest).length : 0);
+    return { time, details, task, stream: this.#stream, text, cut, warning: !!warning };
   }
 }

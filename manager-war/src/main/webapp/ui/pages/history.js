@@ -1,12 +1,14 @@
 // The history page. The manager supplies each event's text and groups its tasks beneath it.
 import { html, nothing } from "../lit.js";
 import { read, view } from "../live.js";
+import { taskHref } from "../logs/range.js";
 import { button, choice, filterBox, pageHead } from "../parts/controls.js";
 import { icon } from "../parts/icons.js";
 import { mark } from "../parts/mark.js";
+import { logsLink } from "../parts/names.js";
 import { table } from "../parts/table.js";
 import { number, text, titled } from "../parts/text.js";
-import { clockTime, dateTime } from "../parts/time.js";
+import { clockTime, dateTime, day } from "../parts/time.js";
 import { go, href, hrefWith } from "../router.js";
 
 /** @typedef {import("../types.js").Schemas["StoryStoryPage"]} Stories */
@@ -14,7 +16,6 @@ import { go, href, hrefWith } from "../router.js";
 /** @typedef {import("../router.js").Route} Route */
 
 const ROWS = "50";
-const DAY = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short" });
 /** @type {Record<string, [string, import("../parts/icons.js").IconName]>} */
 const TYPES = {
   service: ["Services", "boxes"],
@@ -31,7 +32,7 @@ const TYPES = {
 /** @param {Story} row */
 const when = ({ At }) =>
   html`<time datetime=${At} title=${dateTime(At)}
-    ><span class="muted">${DAY.format(new Date(At))}</span> ${clockTime(At)}</time
+    ><span class="muted">${day(At)}</span> ${clockTime(At)}</time
   >`;
 
 /** @param {NonNullable<Story["Tasks"]>} tasks */
@@ -44,11 +45,20 @@ const folded = ({ Total, Text, Lines }) =>
     </ul>
   </details>`;
 
+/** A task's row has the name SERVICE.SLOT. @param {Story} row */
+const output = ({ Type, ID, Facts: { Name, State } }) =>
+  Type === "task" && State === "failed" && Name
+    ? logsLink(taskHref(Name.replace(/\.[^.]*$/, ""), ID), `task ${ID.slice(0, 12)}`)
+    : nothing;
+
 /** Amber, not red: what went wrong here may be long over. @param {Story} row */
-const event = ({ Type, Text, Trouble, Tasks }) =>
+const event = (row, { Type, Text, Trouble, Tasks } = row) =>
   html`<div class="history-event">
     ${Trouble ? mark("warn") : icon(TYPES[Type]?.[1] ?? "info")}
-    <div><span class="history-text">${text(Text)}</span> ${Tasks ? folded(Tasks) : nothing}</div>
+    <div>
+      <span class="history-text">${text(Text)}</span> ${output(row)}
+      ${Tasks ? folded(Tasks) : nothing}
+    </div>
   </div>`;
 
 /** The cursor is the URL's `page` parameter, so a new filter starts at the newest row. @param {Route} route @param {string} [next] */

@@ -1,6 +1,7 @@
 // The overview's list of scheduled jobs, such as backups, and the swarm's own last backup.
 import { html, nothing } from "../lit.js";
 import { view } from "../live.js";
+import { runHref } from "../logs/range.js";
 import { mark } from "../parts/mark.js";
 import { table } from "../parts/table.js";
 import { count, titled } from "../parts/text.js";
@@ -14,6 +15,10 @@ function lastSuccess(success, overdue) {
   const age = success ? ago(success) : "None known";
   return overdue && Date.parse(overdue) < Date.now() ? mark("warn", html`${age}, overdue`) : age;
 }
+
+/** @param {string} address @param {unknown} content */
+const toLogs = (address, content) =>
+  html`<a class="link" href=${address} title="Show its logs">${content}</a>`;
 
 /** @type {import("../parts/table.js").Column<import("../types.js").Row<"jobs">>[]} */
 const COLUMNS = [
@@ -30,14 +35,21 @@ const COLUMNS = [
   {
     title: "Last verified",
     size: "m",
-    cell: ({ Verified }) => {
+    cell: ({ Name, Verified }) => {
       if (!Verified) return ago(undefined);
-      return Verified.Failed
-        ? mark("bad", "Failed")
+      return Verified.FailedAt
+        ? mark("bad", toLogs(runHref(Name, undefined, Verified.FailedAt), "Failed"))
         : lastSuccess(Verified.LastSuccess, Verified.Overdue);
     },
   },
-  { title: "Last failure", size: "m", cell: ({ LastFailure }) => ago(LastFailure) },
+  {
+    title: "Last failure",
+    size: "m",
+    cell: ({ Name, LastFailure, LastFailureDue }) =>
+      LastFailure
+        ? toLogs(runHref(Name, LastFailureDue, LastFailure), ago(LastFailure))
+        : ago(undefined),
+  },
   {
     title: "Next run",
     size: "m",

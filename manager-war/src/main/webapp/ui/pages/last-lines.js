@@ -1,13 +1,11 @@
 // The last log lines of a failed task. They come from the log route, so its permissions apply.
 import { asRefusal, open, url } from "../api.js";
 import { html, nothing } from "../lit.js";
-import { pieces } from "../logs/ansi.js";
 import { foldFrames } from "../logs/frames.js";
-import { LogParser } from "../logs/parse.js";
-import { readable } from "../logs/reader.js";
+import { taskHref } from "../logs/range.js";
+import { batches, plainText } from "../logs/reader.js";
 import { text } from "../parts/text.js";
 import { redraw } from "../redraw.js";
-import { href } from "../router.js";
 
 const LINES = 10;
 /** A Java exception with its causes has hundreds of frames. */
@@ -31,20 +29,15 @@ async function tail(task) {
       signal: AbortSignal.timeout(TIMEOUT_MS),
       headers: { "X-Waggle-Read": "stale" },
     });
-    const parser = new LogParser(!!response.headers.get("Content-Type")?.includes("multiplexed"));
-    const body = response.body?.getReader();
     const all = [];
-    for (let part; (part = await body?.read()) && !part.done;) all.push(...parser.take(part.value));
+    for await (const lines of batches(response)) all.push(...lines);
     const warning = all.find((line) => line.warning)?.text;
     if (warning) return { lines: [], note: warning, again: Date.now() + RETRY_MS };
-    const lines = all.map((line) => {
-      const plain = pieces(line.text).map((piece) => piece.text);
-      return readable(plain.join("")) + (line.cut ? " …" : "");
-    });
+    const lines = all.map((line) => plainText(line) + (line.cut ? " …" : ""));
     return { lines: foldFrames(lines).slice(-LINES), note: "It printed nothing.", again: Infinity };
   } catch (thrown) {
     const { status, message } = asRefusal(thrown);
-    if (status === 404) return { lines: [], note: "Its log is no longer kept.", again: Infinity };
+    if (status === 404) return { lines: [], note: "The task has been removed.", again: Infinity };
     return { lines: [], note: message, again: Date.now() + RETRY_MS };
   }
 }
@@ -65,6 +58,6 @@ export function lastLines({ ID, Name }, task) {
   return html`<section id="last-lines" class="card stack" aria-label="Last lines">
     <h2>Last lines of ${text((own?.task ?? task).Name)} before it failed</h2>
     ${own?.lines.length ? html`<pre tabindex="0">${own.lines.join("\n")}</pre>` : html`<p class="muted">${text(own?.note ?? "Reading…")}</p>`}
-    <p class="small"><a href=${href(["services", Name, "logs"])}>The whole log</a></p>
+    <p class="small"><a href=${taskHref(Name, (own?.task ?? task).ID)}>Its whole log</a></p>
   </section>`;
 }

@@ -1,35 +1,29 @@
-// A service's log over all nodes.
+// The log of a service or stack, over all nodes.
 import { html, nothing } from "../lit.js";
 import { connection } from "../live.js";
+import { check, notes, rangeControls, searchOptions } from "../logs/controls.js";
 import { taskInk } from "../logs/element.js";
 import { MAX_LINES } from "../logs/lines.js";
-import { LogReader } from "../logs/reader.js";
+import { NewestLog } from "../logs/newest.js";
+import { chooser, wantedBy } from "../logs/range.js";
+import { LogSearch } from "../logs/search.js";
 import { button, choice, filterBox } from "../parts/controls.js";
 import { save } from "../parts/files.js";
 import { emptyState, refused, skeleton } from "../parts/states.js";
-import { count, number, visible } from "../parts/text.js";
+import { capital, count, visible } from "../parts/text.js";
+import { dateTime } from "../parts/time.js";
 import { toast } from "../parts/toast.js";
 import { redraw } from "../redraw.js";
-import { setQuery } from "../router.js";
+import { route, setQuery } from "../router.js";
 
 /** @typedef {import("../logs/lines.js").Kept} Kept */
+/** @typedef {import("../logs/reader.js").LogReader} LogReader */
 
 /** With more tasks than this, a drop-down replaces the chips. */
 const MAX_CHIPS = 12;
 const HIDDEN_MS = 10_000;
-/** @type {Record<string, number | undefined>} */
-const RANGES_MS = { "5m": 300_000, "1h": 3_600_000, "24h": 86_400_000 };
-const UNTIL_NOW = [
-  ["", "Newest lines"],
-  ["5m", "Last 5 minutes"],
-  ["1h", "Last hour"],
-  ["24h", "Last 24 hours"],
-];
-const BEFORE = [
-  ["", "5 minutes before"],
-  ["1h", "1 hour before"],
-  ["24h", "24 hours before"],
-];
+/** Each search makes the nodes read their files, so it waits for a pause in the typing. */
+const TYPING_MS = 600;
 
 /** The open log. `lines` is not updated while paused. @type {{key: string, reader: LogReader, lines: Kept[]} | undefined} */
 let shown;
@@ -59,17 +53,19 @@ function follow(on) {
   redraw();
 }
 
-/** @param {import("../router.js").Query} query @param {string} service */
-function opened({ task = "", since, at }, service) {
-  const key = JSON.stringify([service, task, since, at]);
+/** @param {import("../router.js").Query} query @param {import("../logs/range.js").Subject} subject */
+function opened(query, subject) {
+  // A preset begins when it is opened, so the key is made at a fixed time.
+  const key = JSON.stringify(wantedBy(query, subject, 0));
   if (shown?.key !== key) {
-    const names = shown?.reader.wanted.service === service ? shown.reader.names : undefined;
-    const until = Date.parse(at ?? "") || 0;
-    const range = RANGES_MS[since || (until ? "5m" : "")];
-    const from = range ? (until || Date.now()) - range : 0;
-    const wanted = { service, tasks: task.split(",").filter(Boolean), since: from, until };
+    const wanted = wantedBy(query, subject);
+    const Reader = wanted.range ? LogSearch : NewestLog;
+    const last = shown?.reader;
+    const same =
+      last instanceof Reader && last.wanted.name === subject.name && last.wanted.id === subject.id;
     close();
-    shown = { key, reader: new LogReader(wanted, redraw, names), lines: [] };
+    shown = { key, reader: new Reader(wanted, redraw, same ? last.names : undefined), lines: [] };
+    shown.reader.run();
     following = true;
   }
   const { reader } = shown;
@@ -80,26 +76,26 @@ function opened({ task = "", since, at }, service) {
 }
 
 /** @param {LogReader} reader */
-function chips({ names, wanted: { tasks } }) {
+function chips({ names, wanted }) {
+  const { chosen, task } = wanted;
+  const key = chooser(wanted);
   const toggle = (/** @type {string} */ name) => () => {
-    const chosen = tasks.includes(name)
-      ? tasks.filter((other) => other !== name)
-      : [...tasks, name];
-    setQuery({ task: chosen.join(",") });
+    const next = chosen.includes(name)
+      ? chosen.filter((other) => other !== name)
+      : [...chosen, name];
+    setQuery({ [key]: next.join(",") });
   };
-  return html`<div class="chips log-tasks" role="group" aria-label="Tasks">
-    ${[...new Set([...names.all, ...tasks])].map(
-      (name) =>
-        html`<button
-          type="button"
-          class="chip"
-          aria-pressed=${tasks.includes(name)}
-          @click=${toggle(name)}
-        >
-          <i class=${taskInk(names.hue(name))}></i
-          ><bdi class="clip" title=${visible(name)}>${visible(name)}</bdi>
-        </button>`,
-    )}
+  const chip = (/** @type {string} */ name, on = chosen.includes(name), press = toggle(name)) =>
+    html`<button type="button" class="chip" aria-pressed=${on} @click=${press}>
+      ${task ? nothing : html`<i class=${taskInk(names.hue(name))}></i>`}<bdi
+        class="clip"
+        title=${visible(name)}
+        >${visible(name)}</bdi
+      >
+    </button>`;
+  const all = names.all.length > MAX_CHIPS ? [] : [...new Set([...names.all, ...chosen])];
+  return html`<div class="chips log-tasks" role="group" aria-label="${capital(key)}s">
+    ${task ? chip(`Task ${task.slice(0, 12)}`, true, () => setQuery({ id: undefined })) : all.map((name) => chip(name))}
   </div>`;
 }
 
@@ -107,8 +103,8 @@ function chips({ names, wanted: { tasks } }) {
 const asText = (lines) =>
   lines
     .map(
-      ({ time, name, plain, warning, cut }) =>
-        `${time} ${warning ? "warning" : name} | ${plain}${cut ? " …" : ""}\n`,
+      ({ time, name, node, plain, warning, cut }) =>
+        `${time} ${warning ? "warning" : name}${node ? ` ${node}` : ""} | ${plain}${cut ? " …" : ""}\n`,
     )
     .join("");
 
@@ -122,76 +118,71 @@ async function copy(lines) {
   }
 }
 
-/** @param {LogReader} reader @param {number} matching @param {number} all */
-function status({ state, error, lines }, matching, all) {
-  const amount =
-    matching < all ? `${number(matching)} of ${count(all, "line")}` : count(all, "line");
+/** @param {LogReader} reader @param {number} all */
+function status({ state, error, lines, wanted, received }, all) {
+  const { range, since, until, grep } = wanted;
+  const amount = count(all, "line");
   if (error) return `${amount}. ${visible(error.message)}`;
   if (state === "retrying") return `${amount}. Reconnecting.`;
-  if (state === "incomplete") return `${amount}. Some may be missing: too much was logged since.`;
-  return lines.trimmed && all >= MAX_LINES ? `${amount}, the newest` : amount;
+  if (!range) return lines.trimmed && all >= MAX_LINES ? `${amount}, the newest` : amount;
+  if (state === "opening")
+    return received ? `Read ${count(received, "line")}…` : grep ? "Searching…" : "Reading…";
+  return `${amount}${since && ` from ${dateTime(since)}`}${until && ` until ${dateTime(until)}`}`;
 }
 
-/** @param {LogReader} reader @param {number} all */
-function nothingToShow({ state, error, wanted }, all) {
-  if (all) {
-    const action = button("Clear filter", () => setQuery({ q: undefined }));
-    const text = `The search covers the ${count(all, "line")} on this page.`;
-    return emptyState({ icon: "search", title: "Nothing matches", text, action });
-  }
+/** @param {LogReader} reader */
+function nothingToShow({ state, error, wanted: { range, since, grep, chosen } }) {
   if (error) return refused(error);
   if (state === "opening" || state === "retrying") return skeleton();
-  const text = wanted.until
-    ? "The nodes have no lines from that time. They keep only those of tasks that still exist."
-    : "What the tasks write to stdout and stderr appears here.";
+  const everything = { since: "all", until: undefined, task: undefined, service: undefined };
+  const narrow = !range || since || route().query.until || chosen.length;
   return emptyState({
-    icon: "scroll-text",
-    title: wanted.until ? "No lines" : "No lines yet",
-    text,
+    icon: grep ? "search" : "scroll-text",
+    title: grep ? "Nothing matches" : range ? "No lines" : "No lines yet",
+    text: range
+      ? "Nodes keep the lines of removed tasks only as long as the settings say."
+      : "What the tasks write to stdout and stderr appears here.",
+    action: narrow
+      ? button(`${grep ? "Search" : "Show"} all kept lines`, () => setQuery(everything))
+      : nothing,
   });
 }
 
-/** @param {import("../router.js").Route} route @param {import("../types.js").Service} service */
-export function logsTab({ query }, service) {
-  const { reader, lines } = opened(query, service.ID);
-  const literal = query.q?.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-  const search = literal ? new RegExp(literal, "gi") : undefined;
-  const matching = search
-    ? lines.filter(({ plain, warning }) => warning || plain.search(search) >= 0)
-    : lines;
-  const { all } = reader.names;
-  const look = { quiet: true, iconOnly: true, off: matching.length ? "" : "There are no lines." };
+/** @param {import("../router.js").Route} route @param {import("../logs/range.js").Subject} subject */
+export function logsTab({ query }, subject) {
+  const { reader, lines } = opened(query, subject);
+  const { wanted, names } = reader;
+  const literal = wanted.grep.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+  const search = literal ? new RegExp(literal, wanted.matchCase ? "g" : "gi") : undefined;
+  const key = chooser(subject);
+  const look = { quiet: true, iconOnly: true, off: lines.length ? "" : "There are no lines." };
   return html`<div class="toolbar">
-      ${filterBox("Search the log")} ${choice("Since", "since", query.at ? BEFORE : UNTIL_NOW)}
-      ${all.length > MAX_CHIPS ? choice("Task", "task", [["", "All tasks"], ...all.slice(0, 500).map((name) => [name, name])]) : nothing}
+      ${filterBox("Search the log", "q", TYPING_MS)} ${rangeControls(wanted, query)}
+      ${searchOptions(wanted)}
+      ${names.all.length > MAX_CHIPS ? choice(capital(key), key, [["", `All ${key}s`], ...names.all.slice(0, 500).map((name) => [name, name])]) : nothing}
       <div class="log-tools">
-        <label
-          ><input
-            type="checkbox"
-            .checked=${following}
-            @change=${() => follow(!following)}
-          />Follow</label
-        >
-        ${button("Copy log", () => copy(matching), { ...look, icon: "copy" })}
-        ${button("Save log", () => save(`${service.Name}.log`, asText(matching)), { ...look, icon: "download" })}
+        ${reader.state === "complete" ? nothing : check("Follow", following, follow)}
+        ${button("Copy log", () => copy(lines), { ...look, icon: "copy" })}
+        ${button("Save log", () => save(`${subject.name}.log`, asText(lines)), { ...look, icon: "download" })}
       </div>
     </div>
+    ${reader instanceof LogSearch ? notes(reader, () => (close(), redraw())) : nothing}
     <div class="log-box">
       <div class="log-head">
-        ${all.length > MAX_CHIPS ? nothing : chips(reader)}
-        <p id="log-status" class="muted small">${status(reader, matching.length, lines.length)}</p>
+        ${chips(reader)}
+        <p id="log-status" class="muted small">${status(reader, lines.length)}</p>
       </div>
       <waggle-log
         id="log"
-        class=${`name-${Math.min(4, Math.ceil((all.at(-1)?.length ?? 0) / 7))}`}
+        class=${wanted.range ? "dated" : ""}
         role="region"
-        aria-label="Log of ${visible(service.Name)}"
+        aria-label="Log of ${visible(subject.name)}"
         tabindex="0"
-        ?hidden=${!matching.length}
-        .content=${{ lines: matching, search, following }}
+        ?hidden=${!lines.length}
+        .content=${{ lines, search, following }}
         @follow=${(/** @type {CustomEvent<boolean>} */ event) => follow(event.detail)}
         @gone=${() => shown?.reader === reader && close()}
       ></waggle-log>
-      ${matching.length ? nothing : nothingToShow(reader, lines.length)}
+      ${lines.length ? nothing : nothingToShow(reader)}
     </div>`;
 }

@@ -4,6 +4,7 @@ import { view } from "../live.js";
 import { action, pageHead } from "../parts/controls.js";
 import { icon } from "../parts/icons.js";
 import { mark } from "../parts/mark.js";
+import { tabs } from "../parts/names.js";
 import { sites } from "../parts/sites.js";
 import { refused, skeleton } from "../parts/states.js";
 import { text, titled } from "../parts/text.js";
@@ -34,7 +35,11 @@ import { tasksTab } from "./tasks.js";
  */
 const TABS = [
   { path: "usage", title: "Usage", draw: usageTab },
-  { path: "logs", title: "Logs", draw: logsTab },
+  {
+    path: "logs",
+    title: "Logs",
+    draw: (route, { ID, Name }) => logsTab(route, { kind: "services", name: Name, id: ID }),
+  },
   { path: "history", title: "History", draw: historyTab },
   { path: "definition", title: "Definition", role: "administrator", draw: definitionTab },
 ];
@@ -71,8 +76,8 @@ function status(service, summary) {
 
 /** @param {import("../router.js").Route} route */
 export function servicePage(route) {
-  const tabs = TABS.filter(({ role }) => may(role));
-  const tab = tabs.find(({ path }) => path === route.tab);
+  const allowed = TABS.filter(({ role }) => may(role));
+  const tab = allowed.find(({ path }) => path === route.tab);
   const source = view(
     `services/${encodeURIComponent(route.id)}`,
     tab ? {} : listQuery(route, "state"),
@@ -85,17 +90,15 @@ export function servicePage(route) {
     <nav aria-label="Breadcrumb">${crumb}</nav>
     ${pageHead(text(service?.Name ?? route.id), service ? actions(service) : nothing)}
   </div>`;
-  const link = (/** @type {{path: string, title: string}} */ { path, title }) =>
-    html`<a
-      href=${href(["services", route.id, path])}
-      aria-current=${path === (tab?.path ?? "") ? "page" : nothing}
-      >${title}</a
-    >`;
+  if (source.error?.status === 404 && route.tab === "logs")
+    return html`${head}
+      <p class="log-notes muted">
+        No service has this name. If one had, the nodes may keep its lines.
+      </p>
+      ${logsTab(route, { kind: "services", name: route.id })}`;
   if (source.error && !service) return html`${head}${refused(source.error)}`;
   return html`${head}
-    ${data ? status(data.Service, data.Detail.Summary) : html`<p class="status"></p>`}
-    <nav class="tabs" aria-label="Service">
-      ${[{ path: "", title: "Tasks" }, ...tabs].map(link)}
-    </nav>
-    ${!data ? skeleton() : tab ? tab.draw(route, data.Service) : [sites(data.Sites), tasksTab(source, data)]}`;
+  ${data ? status(data.Service, data.Detail.Summary) : html`<p class="status"></p>`}
+  ${tabs("Service", ["services", route.id], [{ path: "", title: "Tasks" }, ...allowed], tab?.path ?? "")}
+  ${!data ? skeleton() : tab ? tab.draw(route, data.Service) : [sites(data.Sites), tasksTab(source, data)]}`;
 }

@@ -3,6 +3,7 @@ import { html, nothing } from "../lit.js";
 import { view } from "../live.js";
 import { action, choice, filterBox, pageHead } from "../parts/controls.js";
 import { mark } from "../parts/mark.js";
+import { logsLink } from "../parts/names.js";
 import { pager, table } from "../parts/table.js";
 import { text, titled, visible } from "../parts/text.js";
 import { ago, failingSince, until } from "../parts/time.js";
@@ -24,12 +25,7 @@ function actions(service) {
       ${action(restartLabel(service), () => restart(service), look)}
       ${service.RollBackTo ? action("Roll back", () => rollBack(service), look) : nothing}
     </span>
-    <a
-      class="button quiet"
-      href=${href(["services", Name, "logs"])}
-      aria-label="Logs of ${visible(Name)}"
-      >Logs</a
-    >`;
+    ${logsLink(href(["services", Name, "logs"]), Name, "button quiet")}`;
 }
 
 /** @param {Service} service @param {import("../usage/source.js").Reading} used */

@@ -8,7 +8,7 @@ import { formDialog } from "../parts/dialog.js";
 import { mark } from "../parts/mark.js";
 import { loaded } from "../parts/states.js";
 import { table } from "../parts/table.js";
-import { capital, count, number, titled } from "../parts/text.js";
+import { bytes, capital, count, number, titled } from "../parts/text.js";
 import { dateTime } from "../parts/time.js";
 import { toast } from "../parts/toast.js";
 import { may } from "../session.js";
@@ -19,6 +19,8 @@ import { clients, endAll, invite, sessions } from "./access.js";
 const SETTINGS = "/waggle/v1/settings";
 const SECOND = 1e9;
 const MINUTE = 60 * SECOND;
+const DAY = 1440 * MINUTE;
+const MB = 2 ** 20;
 
 /** @param {string} title @param {string} about @param {unknown} content */
 const setting = (title, about, content) =>
@@ -214,6 +216,58 @@ const cleanup = () =>
       </div>`,
   );
 
+/** @param {boolean} on @param {number} days @param {number} megabytes */
+function changeKeptLogs(on, days, megabytes) {
+  formDialog({
+    title: "Change the kept logs",
+    confirm: "Save",
+    intro: "Off deletes all kept lines. A lower limit deletes those beyond it.",
+    fields: [
+      onOrOff("KeepLogs", "Keep logs", on),
+      {
+        name: "LogsMaxAge",
+        label: "Days",
+        type: "number",
+        required: true,
+        value: days,
+        hint: "At most 365. Half a day is 0.5.",
+      },
+      {
+        name: "LogsMaxSize",
+        label: "MB on each node",
+        type: "number",
+        min: 1,
+        required: true,
+        value: megabytes,
+      },
+    ],
+    submit: async ({ KeepLogs, LogsMaxAge, LogsMaxSize }) => {
+      await request("POST", SETTINGS, {
+        KeepLogs: KeepLogs === "on",
+        LogsMaxAge: Math.round((Number(LogsMaxAge) * DAY) / SECOND) * SECOND,
+        LogsMaxSize: Math.round(Number(LogsMaxSize) * MB),
+      });
+      toast("Saved the settings of kept logs");
+    },
+  });
+}
+
+/** An older leader has no such setting. */
+const keptLogs = () =>
+  loaded(
+    read(SETTINGS),
+    ({ KeepLogs, LogsMaxAge, LogsMaxSize }) =>
+      html`<div class="card value">
+        <div>
+          <strong id="kept-logs"
+            >${KeepLogs ? `For ${period(LogsMaxAge / SECOND)}, at most ${bytes(LogsMaxSize)} on each node` : "Off"}</strong
+          >
+          <p class="muted">They are lost with their machine.</p>
+        </div>
+        ${action("Change", () => changeKeptLogs(KeepLogs, LogsMaxAge / DAY, LogsMaxSize / MB), { role: "administrator", of: "the kept logs", off: LogsMaxAge ? "" : "Upgrade all managers first." })}
+      </div>`,
+  );
+
 const reach = () =>
   loaded(
     read("/waggle/v1/past/reach", {}, { everyMs: 30_000 }),
@@ -282,6 +336,7 @@ export function settingsPage({ query }) {
   )}
   ${setting("Rebalancing", "Moves tasks to nodes that have fewer, for each service where that is safe.", rebalance())}
   ${setting("Image clean-up", "Nodes remove images that they have pulled and that no service needs.", cleanup())}
+  ${setting("Kept logs", "Nodes keep a task's output after they have removed its container.", keptLogs())}
   ${setting("IPv6", "Published ports answer on IPv6, on each node that has such an address.", ipv6())}
   ${setting("Encryption", "Deploys create encrypted networks.", encryption())}
   ${setting("Managers", "Each manager's version, compared with the one that serves this page.", managers())}

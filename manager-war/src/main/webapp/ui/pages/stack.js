@@ -1,19 +1,21 @@
-// The page of one stack: its rollout, drift and revisions.
+// The page of one stack: its rollout, drift and revisions, and its log.
 import { html, nothing } from "../lit.js";
 import { read, view } from "../live.js";
+import { revisionHref } from "../logs/range.js";
 import { action, button, notice } from "../parts/controls.js";
 import { mark } from "../parts/mark.js";
-import { figures, objectHead } from "../parts/names.js";
+import { figures, logsLink, objectHead, tabs } from "../parts/names.js";
 import { sites } from "../parts/sites.js";
 import { loaded } from "../parts/states.js";
 import { table } from "../parts/table.js";
-import { count, number, text, titled, visible } from "../parts/text.js";
+import { count, number, text, titled } from "../parts/text.js";
 import { ago } from "../parts/time.js";
 import { go, href } from "../router.js";
 import { may } from "../session.js";
 import { remove, rollBack, saveExport, stackPath } from "../stacks/changes.js";
 import { changesOf, siteFailed } from "../stacks/revisions.js";
 import { changeRows } from "../stacks/rows.js";
+import { logsTab } from "./logs.js";
 
 /** @typedef {import("../types.js").Row<"stacks">} Stack */
 /** @typedef {import("../types.js").Answer<"GET", "/waggle/v1/stacks/{stack}/status">} Status */
@@ -22,6 +24,10 @@ import { changeRows } from "../stacks/rows.js";
 const role = "administrator";
 const TONES = /** @type {const} */ ({ converged: "ok", progressing: "busy", failed: "bad" });
 const WORDS = { converged: "Converged", progressing: "In progress", failed: "Failed" };
+const TABS = [
+  { path: "", title: "Rollout" },
+  { path: "logs", title: "Logs" },
+];
 
 /** @param {Status["State"]} state */
 const rollout = (state) => mark(TONES[state], WORDS[state]);
@@ -60,13 +66,7 @@ const SERVICES = [
     title: "Actions",
     actions: true,
     size: "xs",
-    cell: ({ Name }) =>
-      html`<a
-        class="button quiet"
-        href=${href(["services", Name, "logs"])}
-        aria-label="Logs of ${visible(Name)}"
-        >Logs</a
-      >`,
+    cell: ({ Name }) => logsLink(href(["services", Name, "logs"]), Name, "button quiet"),
   },
 ];
 
@@ -76,8 +76,8 @@ function whatOf({ Origin, Target, Message }) {
   return html`<span class="reason">${titled(what[Origin] + (Message && `: ${Message}`))}</span>`;
 }
 
-/** @param {Status} status @returns {import("../parts/table.js").Column<Revision>[]} */
-const revisionColumns = (status, { Stack, Revision, Drift } = status) => [
+/** @param {Status} status @param {Revision[]} all @returns {import("../parts/table.js").Column<Revision>[]} */
+const revisionColumns = (status, all, { Stack, Revision, Drift } = status) => [
   {
     title: "Revision",
     size: "s",
@@ -101,8 +101,8 @@ const revisionColumns = (status, { Stack, Revision, Drift } = status) => [
   {
     title: "Actions",
     actions: true,
-    size: "s",
-    cell: ({ Number }) =>
+    size: "m",
+    cell: (revision, { Number } = revision) => [
       Number < Revision || Drift.length
         ? action("Roll back", () => rollBack(Stack, Number), {
             role,
@@ -110,6 +110,8 @@ const revisionColumns = (status, { Stack, Revision, Drift } = status) => [
             of: `to revision ${Number}`,
           })
         : nothing,
+      logsLink(revisionHref(Stack, revision, all), `revision ${Number}`, "button quiet"),
+    ],
   },
 ];
 
@@ -151,7 +153,7 @@ function details(status, { data, error }) {
         label: "Revisions",
         source: { data: data && { Rows: data }, error },
         key: ({ Number }) => String(Number),
-        columns: revisionColumns(status),
+        columns: revisionColumns(status, data ?? []),
         detail: ({ Number }) => changesOf(changes?.find((one) => one.Number === Number)),
         empty: {
           icon: "history",
@@ -179,18 +181,22 @@ function actions(stack, status) {
 }
 
 /** @param {import("../router.js").Route} route */
-export function stackPage({ id, query }) {
+export function stackPage(route) {
+  const { id, tab, query } = route;
   const listed = view("stacks", { stack: id }).data;
   const stack = listed?.Rows.find(({ Name }) => Name === id);
   const Resources = stack && resources(stack);
+  const source = query.at ? {} : read(stackPath(id, "status"));
+  const status = source.data;
+  const head = html`${objectHead("stacks", "Stacks", id, stack && !query.at ? actions(stack, status) : nothing)}
+  ${tabs("Stack", ["stacks", id], TABS, tab)}`;
+  if (tab === "logs") return html`${head}${logsTab(route, { kind: "stacks", name: id })}`;
   if (query.at)
-    return html`${objectHead("stacks", "Stacks", id)}
+    return html`${head}
     ${figures({ Status: stack && mark(stack.Health, text(stack.Text)), Resources })}
     ${notice("past", "Rollout, drift and revisions are known only for the present.")}`;
-  const source = read(stackPath(id, "status"));
   const revisions = read(stackPath(id, "revisions"));
-  const status = source.data;
-  return html`${objectHead("stacks", "Stacks", id, stack ? actions(stack, status) : nothing)}
+  return html`${head}
   ${figures({
     Rollout:
       status && (siteFailed(status, revisions.data?.[0]) ? SITE_FAILED : rollout(status.State)),

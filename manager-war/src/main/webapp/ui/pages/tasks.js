@@ -1,9 +1,11 @@
 // The Tasks tab: a row for each slot, beside the diagnosis and the service's details.
 import { html, nothing } from "../lit.js";
 import { view } from "../live.js";
+import { taskHref } from "../logs/range.js";
 import { action, choice, filterBox } from "../parts/controls.js";
 import { icon } from "../parts/icons.js";
 import { mark } from "../parts/mark.js";
+import { logsLink } from "../parts/names.js";
 import { loaded } from "../parts/states.js";
 import { pager, table } from "../parts/table.js";
 import { capital, count, sentence, text, titled, visible } from "../parts/text.js";
@@ -67,7 +69,8 @@ function tries(task) {
       ${mark(Health, stateName(State))}<span class="muted">${ago(Since)}</span
       ><span
         >${text([Node, Why].filter(Boolean).join(": "))}
-        <code class="muted">${ID.slice(0, 12)}</code></span
+        <code class="muted">${ID.slice(0, 12)}</code>
+        ${Node ? logsLink(taskHref(task.Service, ID), `task ${ID.slice(0, 12)}`) : nothing}</span
       >
     </li>`;
   return html`<div class="stack">
@@ -219,7 +222,7 @@ export function tasksTab(source, { Service, Detail, Rows }) {
         ${filterBox("Filter tasks")} ${choice("State", "state", STATES)} ${pager(source)}
       </div>
       ${table({ label: "Tasks", source, columns: columns(Service.Image), key, detail: tries, empty: { icon: "boxes", title: "No tasks", text: "This service wants none at the moment." } })}
-      ${Detail.Policies.map(policy)}
+      ${Detail.Policies.map((report) => policy(report, Service.Name))}
     </div>
     <div class="beside">
       ${diagnosis(Service, Detail)} ${usageCard(Service)} ${facts(Service, Detail)}

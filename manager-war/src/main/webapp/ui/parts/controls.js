@@ -46,13 +46,13 @@ export const pageHead = (title, actions) =>
 let typing = 0;
 
 /** @param {string} label */
-export function filterBox(label, key = "q") {
+export function filterBox(label, key = "q", pauseMs = 120) {
   const { page } = route();
   const typed = (/** @type {{target: HTMLInputElement}} */ { target }) => {
     clearTimeout(typing);
     typing = setTimeout(
       () => route().page === page && setQuery({ [key]: target.value }, true),
-      120,
+      pauseMs,
     );
   };
   return html`<div class="filter">
@@ -70,15 +70,17 @@ export function filterBox(label, key = "q") {
   </div>`;
 }
 
-/** @param {string} label @param {string} key @param {string[][]} options each a value and its text */
-export function choice(label, key, options) {
-  const chosen = route().query[key] ?? "";
+/**
+ * @param {string} label @param {string} key @param {string[][]} options each a value and its text
+ * @param {Record<string, undefined>} [resets] the parameters that a choice removes
+ */
+export function choice(label, key, options, chosen = route().query[key] ?? "", resets) {
   const all =
     !chosen || options.some(([value]) => value === chosen)
       ? options
       : [...options, [chosen, chosen]];
   const choose = (/** @type {{target: HTMLSelectElement}} */ { target }) =>
-    setQuery({ [key]: target.value });
+    setQuery({ ...resets, [key]: target.value });
   return html`<select name=${key} aria-label=${label} @change=${choose}>
     ${all.map(([value, name]) => html`<option value=${value ?? ""} .selected=${value === chosen}>${visible(name)}</option>`)}
   </select>`;

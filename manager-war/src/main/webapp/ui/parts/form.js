@@ -5,7 +5,8 @@ import { text, visible } from "./text.js";
 
 /**
  * @typedef {{name: string, label: string, value?: string | number, hint?: unknown,
- *   type?: "text" | "number" | "password" | "textarea" | "select", options?: string[][],
+ *   type?: "text" | "number" | "password" | "textarea" | "select" | "datetime-local",
+ *   options?: string[][],
  *   required?: boolean, mono?: boolean, rows?: number, min?: number, placeholder?: string,
  *   width?: "half" | "quarter"}} Field
  * @typedef {{message: string, field?: string}} Refused
@@ -78,6 +79,7 @@ export function field(spec, refusal) {
       type=${type}
       value=${value}
       min=${spec.min ?? nothing}
+      step=${type === "datetime-local" ? 1 : nothing}
       placeholder=${example}
       autocomplete="off"
       autocapitalize="off"

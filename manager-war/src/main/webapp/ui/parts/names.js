@@ -35,6 +35,16 @@ export const objectHead = (path, list, name, actions) =>
     ${pageHead(text(name), actions)}
   </div>`;
 
+/** The tabs of an object's page. @param {string} label @param {string[]} parts @param {{path: string, title: string}[]} all @param {string} shown */
+export const tabs = (label, parts, all, shown) =>
+  html`<nav class="tabs" aria-label=${label}>
+    ${all.map(({ path, title }) => html`<a href=${href([...parts, path])} aria-current=${path === shown ? "page" : nothing}>${title}</a>`)}
+  </nav>`;
+
+/** @param {string} address @param {string} of for screen readers */
+export const logsLink = (address, of, look = "link") =>
+  html`<a class=${look} href=${address} aria-label="Logs of ${visible(of)}">Logs</a>`;
+
 /** Named values side by side; one without a value is left out. @param {Record<string, unknown>} values */
 export const figures = (values) =>
   html`<dl class="figures">

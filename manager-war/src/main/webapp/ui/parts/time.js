@@ -3,6 +3,7 @@ import { html } from "../lit.js";
 import { route } from "../router.js";
 
 const CLOCK = new Intl.DateTimeFormat("en-GB", { timeStyle: "medium" });
+const DAY = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short" });
 const DATE = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "medium" });
 
 /** @param {Intl.DateTimeFormat} format @param {string} iso */
@@ -11,6 +12,13 @@ const formatted = (format, iso) =>
 
 /** "14:07:31" @param {string} iso */
 export const clockTime = (iso) => formatted(CLOCK, iso);
+
+/** "26 Dec" @param {string} iso */
+export const day = (iso) => formatted(DAY, iso);
+
+/** Formats a time for a datetime-local input. @param {number} ms */
+export const local = (ms) =>
+  new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
 
 /** "26 Dec 2026, 14:07:31" @param {string} iso */
 export const dateTime = (iso) => formatted(DATE, iso);

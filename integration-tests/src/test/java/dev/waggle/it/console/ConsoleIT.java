@@ -84,6 +84,14 @@ class ConsoleIT {
   }
 
   @Nested
+  @Order(3)
+  class Logs extends LogScenes {
+    Logs() {
+      super(shop());
+    }
+  }
+
+  @Nested
   @Order(4)
   class Policy extends PolicyScenes {
     Policy() {

@@ -48,6 +48,10 @@ abstract class OutageScenes {
     browser.click("Logs of bound");
     browser.shows(".log-warning", "Incomplete logs: node " + UpSwarm.name(leader));
     browser.assertAccessible("logs-node-down");
+    browser.clickAt("[name=since] [value='1h']");
+    browser.shows(".log-notes .warn", UpSwarm.name(leader));
+    browser.shows(".empty", "No lines");
+    browser.assertAccessible("logs-range-node-down");
     browser.click("Overview");
 
     swarm.stop(third);

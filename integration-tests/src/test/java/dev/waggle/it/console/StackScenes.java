@@ -22,7 +22,7 @@ abstract class StackScenes {
       services:
         web:
           image: blog:1
-          command: sleep 3600
+          command: sh -c 'echo "it has $${#FROM_FILE} letters"; exec sleep 3600'
           environment:
             PLAIN: swordfish-plain
       """;
@@ -73,6 +73,9 @@ abstract class StackScenes {
     browser.clickAt("h1"); // rows under the pointer stay as they are
     browser.shows("#revisions", "Rolled back to 1");
     assertThat(shop.spec("blog_web").toString()).doesNotContain("TOKEN");
+    browser.click("Logs of revision 1");
+    browser.shows(".log-text", "it has 0 letters");
+    assertThat(browser.text(".log-text")).doesNotContain("13 letters");
     shop.remove("blog_web");
 
     browser.click("Stacks");

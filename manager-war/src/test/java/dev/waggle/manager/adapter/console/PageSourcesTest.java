@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** The console's files as the WAR has them. No bundler checks them, so this does. */
 class PageSourcesTest {
   /** Unminified and with comments. A browser loads all of it before the first row. */
-  private static final int LIMIT = 384 * 1024;
+  private static final int LIMIT = 416 * 1024;
 
   /** The console's sources, and the lit-html files that the build unpacks. */
   private static final List<Path> ROOTS =

@@ -26,6 +26,7 @@ public record JobsView(
    * One cron job.
    *
    * @param lastFailure among its last ten runs
+   * @param lastFailureDue when that run was due
    * @param overdue when the last success becomes too old
    */
   public record Row(
@@ -35,13 +36,17 @@ public record JobsView(
       boolean running,
       Optional<Instant> lastSuccess,
       Optional<Instant> lastFailure,
+      Optional<Instant> lastFailureDue,
       Optional<Instant> nextRun,
       Optional<Instant> overdue,
       Optional<Verified> verified) {}
 
   /** The verifications of a job that has them. */
   public record Verified(
-      Optional<Instant> lastSuccess, boolean failed, Optional<Instant> overdue) {}
+      Optional<Instant> lastSuccess,
+      boolean failed,
+      Optional<Instant> failedAt,
+      Optional<Instant> overdue) {}
 
   static JobsView of(SwarmHealth swarmHealth, ViewQuery query) {
     boolean isPresent = swarmHealth.facts().managers().isPresent();
@@ -79,6 +84,7 @@ public record JobsView(
         cron.run().isPresent(),
         age.lastSuccess(),
         cron.lastEnd(CronState.Result.FAILED),
+        cron.last(CronState.Result.FAILED).map(CronState.Past::due),
         cron.next(),
         age.overdueAt(),
         CronRuns.verifySchedule(job.service())
@@ -87,6 +93,7 @@ public record JobsView(
                     new Verified(
                         cron.verification().flatMap(Verification::lastSuccess),
                         job.service().failedVerification().isPresent(),
+                        job.service().failedVerification().map(Verification.Failure::at),
                         age.verificationOverdueAt())));
   }
 }

@@ -43,9 +43,19 @@ public record PolicyReport(
     String policy, String summary, Optional<Instant> nextRun, List<PolicyFact> facts) {
   private static final int MAX_FACTS = 50;
 
-  public record PolicyFact(String text, Optional<Instant> at, boolean trouble) {
+  /**
+   * One line of a report.
+   *
+   * @param due of a run that took place: its output lies between this and {@code at}
+   */
+  public record PolicyFact(
+      String text, Optional<Instant> at, boolean trouble, Optional<Instant> due) {
     public PolicyFact {
       text = ExitMessages.plain(text);
+    }
+
+    public PolicyFact(String text, Optional<Instant> at, boolean trouble) {
+      this(text, at, trouble, Optional.empty());
     }
 
     static PolicyFact of(String text, boolean trouble) {
@@ -126,7 +136,8 @@ public record PolicyReport(
                     new PolicyFact(
                         run.text(schedule),
                         Optional.of(run.endedAt()),
-                        run.result() != CronState.Result.COMPLETED));
+                        run.result() != CronState.Result.COMPLETED,
+                        run.tookPlace() ? Optional.of(run.due()) : Optional.empty()));
     return new PolicyReport(
         Label.CRON.key(),
         CronRuns.nextRunText(job),

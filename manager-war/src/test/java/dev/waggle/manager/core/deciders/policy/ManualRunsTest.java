@@ -169,6 +169,7 @@ class ManualRunsTest {
     assertThat(jobs.rows()).extracting(JobsView.Row::name).containsExactly("backup", "archive");
     JobsView.Row backup = jobs.rows().get(0);
     assertThat(backup.lastSuccess().orElseThrow()).isBefore(backup.lastFailure().orElseThrow());
+    assertThat(backup.lastFailureDue()).isEqualTo(cron().last().map(run -> run.due()));
     assertThat(jobs.rows().get(1).lastSuccess()).isEmpty();
     assertThat(jobs.rows().get(1).nextRun()).isPresent();
     assertThat(jobs.swarmBackup()).isEmpty();

@@ -58,6 +58,10 @@ public record CronState(
 
   /** A past run. {@code why} explains the result, or is empty. */
   public record Past(Instant due, Instant endedAt, Result result, String why) {
+    public boolean tookPlace() {
+      return result != Result.SKIPPED && result != Result.MISSED;
+    }
+
     public String text(Schedule schedule) {
       boolean ran = result == Result.COMPLETED || result == Result.FAILED;
       return FrozenText.RUN.text(schedule.show(due))
@@ -92,10 +96,11 @@ public record CronState(
 
   /** When the last kept run with this result ended. */
   public Optional<Instant> lastEnd(Result result) {
-    return past.stream()
-        .filter(one -> one.result() == result)
-        .reduce((older, newer) -> newer)
-        .map(Past::endedAt);
+    return last(result).map(Past::endedAt);
+  }
+
+  public Optional<Past> last(Result result) {
+    return past.stream().filter(one -> one.result() == result).reduce((older, newer) -> newer);
   }
 
   public Optional<Past> last() {
