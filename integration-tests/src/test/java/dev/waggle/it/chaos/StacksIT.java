@@ -139,6 +139,19 @@ class StacksIT {
   }
 
   @Test
+  void a_search_finds_the_lines_of_a_removed_stack_until_its_volumes_go() {
+    String search = "logs --stack s app --since 1h -i --grep 'NO DATABASE'";
+    stack.run(3, "PASSWORD=first READY=false", "deploy" + APP);
+    user.reset();
+    soon(() -> assertThat(stack.run(0, "", search)).contains("app.1 (ended) | no database"));
+
+    stack.run(0, "PASSWORD=first", "deploy" + APP);
+    stack.run(0, "", "down -v --yes --stack s");
+    stack.run(0, "PASSWORD=first", "deploy --detach" + APP);
+    soon(() -> assertThat(stack.run(0, "", search)).doesNotContain("no database"));
+  }
+
+  @Test
   void the_exit_code_says_what_happened() {
     assertThat(stack.run(1, "", "deploy" + APP)).contains("secret.yaml:", "PASSWORD");
     stack.run(1, "PASSWORD=first", "deploy --check 0123456789abcdef" + APP);
