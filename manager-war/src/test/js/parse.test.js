@@ -74,6 +74,11 @@ test("a search marks its warnings, so a task cannot print one", () => {
   assert.deepEqual([warning, text], [true, "host3 is Down"]);
 });
 
+test("a found line of a terminal shows what was drawn last", () => {
+  const found = `${DETAILS},dev.waggle.replica=1`;
+  assert.equal(new LogParser(true).take(frame(1, "10 %\rdone\r", found))[0].text, "done");
+});
+
 test("a found line is named after its slot, its run, or a global service's node", () => {
   const origin = (/** @type {string} */ replica) => {
     const details = `com.docker.swarm.service.name=web,dev.waggle.node=a%2Cb,dev.waggle.replica=${replica}`;

@@ -88,9 +88,11 @@ export class LogParser {
     const task = TASK.exec(details)?.[1] ?? "";
     if (!task && details !== SEARCH_WARNING) return undefined;
     const written = all.slice(prefix.length).replace(/\r?\n$/, "");
-    const whole = this.framed ? written : lastDrawn(written);
-    const mayWarn =
-      (this.#stream === 2 || !this.framed) && !details.includes("dev.waggle.replica=");
+    const isFound = details.includes("dev.waggle.replica=");
+    // A search frames a terminal's lines too. Their line end tells them.
+    const isTerminal = !this.framed || (isFound && all.endsWith("\r\n"));
+    const whole = isTerminal ? lastDrawn(written) : written;
+    const mayWarn = (this.#stream === 2 || !this.framed) && !isFound;
     const warning = task ? mayWarn && WARNING.exec(whole)?.[1] : whole;
     const text = (warning || whole).slice(0, MAX_CHARS).replace(/\p{Surrogate}$/u, "");
     const rest = warning ? "" : whole.slice(text.length);
