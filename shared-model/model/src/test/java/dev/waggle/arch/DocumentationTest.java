@@ -32,6 +32,7 @@ class DocumentationTest {
           "CompilerThreadPriority",
           "Compose",
           "ControlAvailable",
+          "Date",
           "CreateMountpoint",
           "Rules",
           "Stopping",

@@ -1,5 +1,6 @@
 package dev.waggle.model.stack;
 
+import dev.waggle.model.meta.Copies;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,4 +17,8 @@ public record RemovedStack(
     StackMemory memory,
     Optional<String> directory,
     Optional<Boolean> hadNoReservedNames,
-    Optional<List<String>> written) {}
+    Optional<List<String>> written) {
+  public RemovedStack {
+    written = written.map(Copies::of);
+  }
+}
