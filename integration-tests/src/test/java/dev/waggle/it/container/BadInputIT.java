@@ -117,7 +117,7 @@ class BadInputIT {
           POST | /swarm/update?version=1 | {} | 500 | rpc error: code = Unknown desc = update out of sequence
           POST | /swarm/update | {} | 400 | invalid swarm version '': strconv.ParseUint: parsing "": invalid syntax
           POST | /swarm/unlock | {"UnlockKey":"x"} | 409 | swarm is not locked
-          POST | /waggle/v1/settings | {} | 400 | nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter, IPv6 or Encrypt
+          POST | /waggle/v1/settings | {} | 400 | nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter, IPv6, Encrypt, KeepLogs, LogsMaxAge or LogsMaxSize
           POST | /waggle/v1/settings | {"Grace":1} | 400 | invalid Grace: must be between 5 seconds and 24 hours
           POST | /waggle/v1/settings | {"Grace":"1m"} | 400 | json: cannot unmarshal string into Go struct field SettingsChange.Grace of type time.Duration
           PUT | /services/bad-input-1 || 404 | page not found
