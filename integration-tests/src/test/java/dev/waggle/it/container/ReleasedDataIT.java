@@ -167,6 +167,8 @@ class ReleasedDataIT {
     if (services.contains("store_api")) {
       ObjectNode settings = (ObjectNode) stored(version, "settings");
       settings.putIfAbsent("Encrypt", BooleanNode.FALSE); // came with 0.5
+      settings.put("KeepLogs", true).put("LogsMaxSize", 1 << 30); // came with 0.6
+      settings.put("LogsMaxAge", Duration.ofDays(7).toNanos());
       assertThat(answer(api, "/waggle/v1/settings")).isEqualTo(settings);
       assertThat(answer(api, "/waggle/v1/stacks/store/revisions"))
           .isEqualTo(stored(version, "revisions"));
