@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.waggle</groupId>
   <artifactId>waggle</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>Waggle</name>
   <description>Docker Swarm mode as Jakarta EE software</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.waggle</groupId>
     <artifactId>waggle</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>shared-model</artifactId>
   <packaging>pom</packaging>
