@@ -1,7 +1,8 @@
 """Brings changes of patroni.yml into etcd. Patroni itself does that only for a new cluster.
 
-A record of the file's last values tells its changes from those of patronictl edit-config, which
-are never undone. With --strict, a change that cannot take effect refuses the whole file.
+A record of the values taken from the file tells its changes from those of patronictl edit-config,
+which are never undone. With --strict, a change that cannot take effect refuses the whole file,
+unless a member has started without that change before: a restart has no other file to return to.
 """
 
 import base64
@@ -80,9 +81,9 @@ def fault(name: str, value: Any) -> str:
     return result.stderr.strip() if result.returncode else ""
 
 
-def merge(wanted: Settings, before: Settings, live: Settings) -> tuple[Settings, list[str]]:
+def merge(wanted: Settings, before: Settings, live: Settings) -> tuple[Settings, Settings]:
     """Returns the cluster's new settings, and why changes are left out."""
-    merged, problems = dict(live), []
+    merged, problems = dict(live), {}
     for path in sorted(wanted.keys() | before.keys()):
         name, new, old, now = ".".join(path), wanted.get(path), before.get(path), live.get(path)
         edited = now is not None and str(now) != str(old)
@@ -93,13 +94,13 @@ def merge(wanted: Settings, before: Settings, live: Settings) -> tuple[Settings,
         elif new is None:
             del merged[path]
         elif edited:
-            problems.append(
+            problems[path] = (
                 f"patroni.yml changes {name}, but patronictl edit-config has set another value."
                 " Give both the same, and deploy again:"
                 f" waggle stack exec pg patronictl edit-config --force -s {name}=VALUE"
             )
         elif path[:-1] == PARAMETERS and (why := fault(path[-1], new)):
-            problems.append(f"PostgreSQL refuses {path[-1]}, so correct it in patroni.yml: {why}")
+            problems[path] = f"PostgreSQL refuses {path[-1]}, so correct it in patroni.yml: {why}"
         else:
             merged[path] = new
     return merged, problems
@@ -113,16 +114,22 @@ def main() -> None:
     config, record = f"/service/{file['scope']}/config", f"/recipe/{file['scope']}/settings"
     live, revision = read(config)
     before = (read(record)[0] or flat(yaml.safe_load(UNRECORDED))) if live else {}
+    excuses = f"/recipe/{file['scope']}/left-out"
+    excused = read(excuses)[0]
 
     merged, problems = merge(wanted, before, live)
-    for problem in problems:
+    for problem in problems.values():
         print(problem)
-    if problems and "--strict" in sys.argv:
+    left_out = {path: wanted[path] for path in problems}
+    is_news = any(excused.get(path) != value for path, value in left_out.items())
+    if is_news and "--strict" in sys.argv:
         sys.exit(REFUSED)
-    if wanted == before:
+    taken = {path: value for path, value in wanted.items() if path not in problems}
+    taken |= {path: value for path, value in before.items() if path in problems}
+    if taken == before and not is_news:
         return
     unchanged = {"key": encode(config), "target": "MOD", "mod_revision": revision}
-    puts = [put(config, merged), put(record, wanted)]
+    puts = [put(config, merged), put(record, taken), put(excuses, excused | left_out)]
     if not etcd("txn", compare=[unchanged], success=puts).get("succeeded"):
         sys.exit(TRY_AGAIN)
     changed = sorted(
