@@ -65,11 +65,11 @@ with_lock() {
   done
 }
 
-# Prints this service's snapshots as JSON, one a line, oldest first.
+# Prints the snapshots that these options select as JSON, one a line, oldest first.
 snapshots() {
   local json
   # restic may skip a snapshot that it cannot read, with only a warning.
-  json=$(restic --no-lock snapshots --json --host "$service" 2>&1) || die "$json"
+  json=$(restic --no-lock snapshots --json "$@" 2>&1) || die "$json"
   [[ $json == \[*\] ]] || die "$json"
   echo "${json//'},{"time"'/$'\n'}"
 }
@@ -77,18 +77,19 @@ snapshots() {
 # Prints a field of the newest complete snapshot, or nothing if there is none.
 newest() {
   local json marked
-  json=$(snapshots) || exit
+  json=$(snapshots --host "$service") || exit
   # An append-only repository keeps the original of a marked snapshot.
   marked=$(sed -nE 's|.*"tags":\["incomplete"\],"original":("[0-9a-f]+").*|/"id":\1/d;|p' <<<"$json")
   sed -nE -e "$marked" -e '/"tags":\["incomplete"/d' -e "s/.*\"$1\":\[?\"([^\"]*)\".*/\1/p" <<<"$json" | tail -n 1
 }
 
-# Prints how many bytes the job may still write. Its container shares a disk with the node.
+free_bytes() { if [ -w / ]; then echo $(($(stat -f -c '%a * %S' /))); else echo 0; fi; }
+
+# Prints how many bytes the job may write now. The node and other jobs share the disk, so a writer asks again and again.
 room() {
   local free
-  free=$(($(stat -f -c '%a * %S' /)))
-  [ -w / ] || free=0
-  echo $((free > 4 << 30 ? free - (2 << 30) : free / 2))
+  free=$(free_bytes)
+  echo $((free > reserve ? free - reserve : 0))
 }
 
 size_of() { restic --no-lock stats --json "$1" | sed -E 's/.*"total_size":([0-9]+).*/\1/'; }
@@ -98,6 +99,13 @@ scratch() {
   mkdir "$1" || exit
   made+=("$@")
   trap 'rm -rf "${made[@]}" 2>/dev/null || true' EXIT
+}
+
+# Ends the job if its scratch directory and others have used up the room. It ends with the container.
+guard_room() {
+  until [[ -d /scratch && $(room) == 0 ]]; do sleep 0.5; done
+  echo "Nothing was verified: this node's disk has no more room. Free some, or let the jobs verify at different times." >&2
+  kill -TERM 0
 }
 
 # Prints the lines "ROWS TABLE" of $2 under their sum.
@@ -150,7 +158,7 @@ choose_snapshot() {
   [ -n "$snapshot" ] || die "$service has no complete snapshot. For another, give its ID from: $run list"
   restic --no-lock snapshots "$snapshot"
   [ $# = 0 ] || return 0
-  newer=$(snapshots | sed -nE "/\"id\":\"$snapshot/,\$ s/.*\"tags\":\[\"incomplete.*\"short_id\":\"([0-9a-f]+).*/\1/p" | tail -n 1)
+  newer=$(snapshots --host "$service" | sed -nE "/\"id\":\"$snapshot/,\$ s/.*\"tags\":\[\"incomplete.*\"short_id\":\"([0-9a-f]+).*/\1/p" | tail -n 1)
   [ -z "$newer" ] || echo "warning: the snapshot $newer is newer, but incomplete. To take that one, give its ID." >&2
 }
 
@@ -181,6 +189,7 @@ main() {
     restore) restore_snapshot "${@:2}" ;;
     verify)
       choose_snapshot "${@:2}"
+      guard_room &
       verify
       echo "Verified the snapshot ${snapshot:0:8} in $SECONDS s."
       ;;
@@ -199,6 +208,7 @@ service=$(printf %.50s "${BACKUP_SERVICE%-run-????????}")
 run="waggle stack run --rm --stack STACK $service"
 [[ $service != "${BACKUP_STACK:-}"_?* ]] || run="waggle stack run --rm --stack $BACKUP_STACK ${service#"$BACKUP_STACK"_}"
 snapshot='' replace='' part='' copy='' made=() now=$(date -u +%Y%m%d_%H%M%S)
+reserve=$(free_bytes) reserve=$((reserve > 4 << 30 ? 2 << 30 : reserve / 2))
 read_secret
 [ "${1:-}" != restic ] || exec "$@"
 # shellcheck source-path=SCRIPTDIR source=postgres.sh

@@ -29,15 +29,21 @@ other_file() {
   echo "/server/databases/${name//\//%2F}.${dump_file##*.}"
 }
 
+# Writes its input to the file $1, piece by piece while there is room. Else its status is 28.
+spool() {
+  local before=-1 bytes=0
+  while ((bytes > before)); do
+    (($(room) > 16 << 20)) && dd bs=1M count=16 iflag=fullblock >>"$1" 2>/dev/null || return 28
+    before=$bytes bytes=$(stat -c %s "$1")
+  done
+}
+
 # Dumps into the file $1. The status 28 means that the disk has no room for it.
 stage() {
-  local room bytes status=0
-  room=$(room)
-  dump | head -c "$room" >"$1" || status=1
-  (($(stat -c %s "$1") < room)) || status=28
-  [ "$status" = 0 ] && bytes=$(size) && echo "$bytes $database" >>/server/contents && return
-  rm "$1"
-  return $((status ? status : 1))
+  local bytes status
+  dump | spool "$1" && bytes=$(size) && echo "$bytes $database" >>/server/contents && return || status=$?
+  rm -f "$1"
+  return "$status"
 }
 
 # Saves the output of the script $2 as the file $1. Unlike with a pipe, restic stores no snapshot if that fails.
@@ -47,20 +53,34 @@ stream() {
   with_lock backup "${@:3}" --stdin-filename "$1" --stdin-from-command -- bash -c "$2"
 }
 
-# Prints the server's other databases, without the copies that restores have set aside.
+# Prints the job whose own database this is, among the snapshots $1. One that has not saved it for a day may be gone.
+job_of() {
+  local time tag job ids since
+  ids=$({ present_identity && follows; } 2>/dev/null) since=$(date -d "@$(($(date +%s) - 25 * 3600))" +%FT%T)
+  while read -r time job tag; do
+    [[ $job != "$service" && $time > $since ]] && grep -qxFe "$tag" <<<"$ids" && echo "$job" && return
+  done < <(sed -nE 's/^[^:]*:"([^"]*)".*"hostname":"([^"]*)".*"tags":\["([0-9a-f-]+)".*/\1 \2 \3/p' <<<"$1")
+  return 1
+}
+
+# Prints the server's other databases, without the copies that restores have set aside, and those of other jobs.
 others() {
-  local all name
-  all=$(databases) || exit
+  local all name job saved
+  all=$(databases) && saved=$(snapshots) || exit
   while IFS= read -r name; do
-    [[ $name == "$database" || $name =~ ^(restoring|before_restore)_[0-9]{8}_ || $name =~ ^(${BACKUP_SKIP:-^})$ ]] ||
+    [[ $name == "$database" || $name =~ ^(restoring|before_restore)_[0-9]{8}_ || $name =~ ^(${BACKUP_SKIP:-^})$ ]] && continue
+    if job=$(database=$name job_of "$saved" </dev/null); then
+      echo "The database $name is left to the job $job." >&2
+    else
       [[ $name == postgres && $(database=$name size 2>/dev/null) == 0 ]] || echo "$name"
+    fi
   done <<<"$all"
 }
 
 save() {
   local all name tag=$1 saved=$database status=28 roles
   all=$(others)
-  if [ -w / ]; then
+  if (($(room))); then
     scratch /server "/$dump_file" && mkdir /server/databases
     stage "/$dump_file" && status=0 || status=$?
   fi

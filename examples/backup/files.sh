@@ -47,6 +47,9 @@ copy_sqlite() {
   return 1
 }
 
+# Sets $pattern, with which restic matches exactly this path.
+escape() { pattern=${1//\\/\\\\} pattern=${pattern//\*/\\*} pattern=${pattern//\?/\\?} pattern=${pattern//\[/\\[}; }
+
 state_of() { stat -c '%i %s %z' "$1" "$1-wal" "$1-journal" 2>/dev/null || true; }
 
 save() {
@@ -59,8 +62,8 @@ save() {
       echo "Copied the SQLite database $file."
       [ -e "$file-wal" ] || ((SECONDS - start < 3)) ||
         echo "warning: that took $((SECONDS - start)) s, and held up its writers. To avoid that: pragma journal_mode = wal" >&2
-      pattern=${file//\\/\\\\} pattern=${pattern//\*/\\*} pattern=${pattern//\?/\\?}
-      options+=(--exclude="${pattern//\[/\\[}"{,-wal,-shm,-journal}) paths=(/data /sqlite)
+      escape "$file"
+      options+=(--exclude="$pattern"{,-wal,-shm,-journal}) paths=(/data /sqlite)
     else
       # Such as a broken upload. It is whole if it does not change.
       echo "warning: SQLite cannot copy $file, so it is saved as a plain file." >&2
@@ -110,20 +113,30 @@ restore() {
   echo "If a service that uses the volume is running, restart it now: it may still have the former files open."
 }
 
+# Fails if the file $1 is damaged. $2 is its name in the volume.
 check_sqlite() {
-  local name=/data/${1#/scratch/*/} result
-  sqlite3 "$1" 'select count(*) from sqlite_master' >/dev/null || die "$name is damaged."
+  local result
+  sqlite3 "$1" 'select count(*) from sqlite_master' >/dev/null || return
   if ! sqlite3 "$1" 'explain pragma integrity_check' >/dev/null; then
-    echo "warning: $name is not checked: it needs functions of its application." >&2
+    echo "warning: $2 is not checked: it needs functions of its application." >&2
     return
   fi
   result=$(sqlite3 "$1" 'pragma integrity_check(5)' 2>&1) || true
-  [ "$result" = ok ] || die "$name is damaged: $result"
+  [ "$result" = ok ] || { echo "$result" >&2 && return 1; }
   result=$(sqlite3 "$1" "select printf('select count(*) || '' '' || %Q from \"%w\";', name, name) from sqlite_master
-    where type = 'table' and rootpage > 0 and name not like 'sqlite\_%' escape '\' order by name")
+    where type = 'table' and rootpage > 0 and name not like 'sqlite\_%' escape '\' order by name") || return
   # Not in a pipe: the first program's exit locks the file.
-  result=$(sqlite3 -bail "$1" <<<"$result")
-  summarize "$name" "$result"
+  result=$(sqlite3 -bail "$1" <<<"$result") && summarize "$2" "$result"
+}
+
+# An upload can look like a damaged database. But it never changes, so no snapshot has a better version.
+judge_damage() {
+  local found pattern
+  escape "$1"
+  found=$(restic --no-lock find --json --host "$service" {/data,/sqlite}/"$pattern")
+  (($(grep -oE '"mtime":".{19}' <<<"$found" | sort -u | wc -l) < 2)) ||
+    die "/data/$1 is damaged. Another snapshot has another version: verify earlier ones by their IDs."
+  echo "warning: /data/$1 is no sound SQLite database. No snapshot has another version, so it counts as an upload." >&2
 }
 
 verify() {
@@ -145,6 +158,6 @@ verify() {
   # Also those that were saved as plain files.
   find /scratch -mindepth 2 -type f -size +511c -print0 >/scratch/list
   while IFS= read -rd '' file; do
-    if is_sqlite "$file"; then check_sqlite "$file" </dev/null; fi
+    ! is_sqlite "$file" || check_sqlite "$file" "/data/${file#/scratch/*/}" </dev/null || judge_damage "${file#/scratch/*/}" </dev/null
   done </scratch/list
 }

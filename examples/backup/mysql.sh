@@ -72,10 +72,10 @@ comment_of() {
   query "select table_comment from information_schema.tables where table_schema = database() and table_name = '$1'"
 }
 
-identity() {
-  # Even a needless `create` would wait for locks.
-  comment_of "$marker" | grep . || { mark "$(cat /proc/sys/kernel/random/uuid)" '' && comment_of "$marker"; }
-}
+present_identity() { comment_of "$marker"; }
+
+# Even a needless `create` would wait for locks.
+identity() { present_identity | grep . || { mark "$(cat /proc/sys/kernel/random/uuid)" '' && present_identity; }; }
 
 require_whole() {
   local former

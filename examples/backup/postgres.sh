@@ -32,6 +32,8 @@ identity() {
   sql -c "select system_identifier || '-' || oid from pg_control_system(), pg_database where datname = current_database()"
 }
 
+present_identity() { identity; }
+
 follow() { sql -d template1 -v name="$database" <<<"comment on database :\"name\" is 'follows the backups of $1'"; }
 
 follows() {
@@ -90,33 +92,54 @@ restore_roles() {
   fi
 }
 
-# Whether the server has each role that the dump gives an object or a right.
-has_owners() {
-  ! pg_restore --create --schema-only --file - < <(fetch "$snapshot" 2>/dev/null) |
-    sed -nE 's/^(ALTER .* OWNER|GRANT .*) TO (("[^"]*")+|[^ ;]+).*/\2/p' |
-    grep -vxFf <(echo PUBLIC && ask -c 'select quote_ident(rolname) from pg_roles') >/dev/null
+# Prints the names that follow the words $2 in $schema, and that the query $1 does not list.
+absent() {
+  local name='(("[^"]*")+|[a-z_][a-z0-9_]*)'
+  sed -nE "s/^($2) ($name(, $name)*)[ ;].*/\2/p" <<<"$schema" | grep -aoE "$name" | grep -avxFf <(ask -c "$1")
+}
+
+# Sets $options, and creates roles, for what this server lacks. A scratch server takes the same way as a new one.
+fit_to_server() {
+  local schema words role lacking
+  schema=$(pg_restore --create --schema-only --file - < <(fetch "$snapshot"))
+  if absent "select quote_ident(spcname) from pg_tablespace union select '\"\"'" \
+    'SET default_tablespace =|CREATE DATABASE .* TABLESPACE =' >/dev/null; then
+    echo "The server lacks a tablespace of $database, so all its tables go to the default one."
+    options=(--no-tablespaces)
+  fi
+  [ -z "$roles" ] || return 0
+  lacking=$(for words in 'ALTER .* OWNER TO|ALTER ROLE|ALTER DEFAULT PRIVILEGES FOR ROLE|CREATE USER MAPPING FOR' \
+    'GRANT .* TO|ALTER DEFAULT PRIVILEGES .* TO|CREATE POLICY .* TO'; do
+    absent "select quote_ident(rolname) from pg_roles union select 'public'" "$words" || true
+  done | sort -u)
+  [ -n "$lacking" ] || return 0
+  # A copy creates no role.
+  [ "$target" = "${original:-$target}" ] || { options+=(--no-owner --no-privileges) && return; }
+  while IFS= read -r role; do
+    ! sql -d template1 -c "create role $role" ||
+      echo "The snapshot has no roles, so $role is created without a login. If it needs one: alter role $role login password '...'"
+  done <<<"$lacking"
 }
 
 restore_server() {
-  load_options=()
-  [ "$(ask -c 'select count(*) from pg_tablespace where oid >= 16384')" != 0 ] || load_options+=(--no-tablespaces)
-  # A copy and a scratch server may lack the owners.
-  [[ -n $roles || $target == "${original:-}" ]] || has_owners || load_options+=(--no-owner --no-privileges)
   restore_roles
   restore_databases "$@"
 }
 
 # Loads a new database, and then swaps the names in one transaction.
 restore_database() {
-  local new=restoring_$now aside=before_restore_$now create old='' swap
+  local new=restoring_$now aside=before_restore_$now create old='' swap options=()
   [ "$database" = "$target" ] || aside+=_$database
+  fit_to_server
   # pg_restore cannot create a database under another name. Take its statements for locale, owner, settings and grants.
-  create=$(pg_restore "${load_options[@]}" --create --schema "$new" --file - < <(fetch "$snapshot") |
+  create=$(pg_restore "${options[@]}" --create --schema "$new" --file - < <(fetch "$snapshot") |
     sed -nE "s/^((CREATE|ALTER|ALTER ROLE .* IN|GRANT .* ON|REVOKE .* ON) DATABASE) ((\"[^\"]*\")+|[^ ]+)/\1 $new/p")
+  # pg_restore does not apply that option to the database itself.
+  [ "${options[0]:-}" != --no-tablespaces ] || create=$(sed '1s/ TABLESPACE = .*/;/' <<<"$create")
   sql -d template1 -c "${create%%$'\n'*}"
   # shellcheck disable=SC2064 # the variable is local
   trap "sql -d template1 -c 'drop database $new with (force)' && echo \"The restore of \$database has failed, and has not changed it.\" >&2" EXIT
-  fetch "$snapshot" | pg_restore "${load_options[@]}" --exit-on-error --dbname "$new"
+  fetch "$snapshot" | pg_restore "${options[@]}" --exit-on-error --dbname "$new"
   sql -d "$new" -c "analyze; $(tail -n +2 <<<"$create")"
   old=$(sql -d template1 -v name="$database" <<<"select oid from pg_database where datname = :'name'")
   sql -d template1 -v name="$database" -v aside="$aside" --single-transaction -f - <<<"

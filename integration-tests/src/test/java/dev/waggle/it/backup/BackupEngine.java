@@ -5,6 +5,7 @@ import dev.waggle.it.compat.Swarms;
 import dev.waggle.it.data.Terminal;
 import dev.waggle.it.examples.ExampleSwarm;
 import java.io.IOException;
+import java.nio.file.Path;
 
 /**
  * One engine that runs the jobs of {@code examples/backup} as plain containers, with a repository.
@@ -14,6 +15,7 @@ record BackupEngine(Hosts hosts) implements AutoCloseable {
     Hosts.require("micromamba");
     BackupEngine engine = new BackupEngine(Swarms.hosts(prefix, network));
     engine.hosts.up(1);
+    engine.moveToADiskOfItsOwn();
     ExampleSwarm.load(engine.hosts, 1, images);
     ExampleSwarm.load(engine.hosts, 1, "restic/restic:0.19.1", "rest-server:local");
     engine.run("docker network create shop");
@@ -22,6 +24,30 @@ record BackupEngine(Hosts hosts) implements AutoCloseable {
     engine.run(server.formatted("store", ""));
     engine.run(server.formatted("append-only", "--append-only"));
     return engine;
+  }
+
+  private void moveToADiskOfItsOwn() {
+    hosts.powerOff(1);
+    hosts.addDisk(1, disk(), 12);
+    hosts.powerOn(1);
+    // As on XFS, root gets no more than what is reported as free.
+    run("mount -o remount,resuid=65534,resgid=65534 " + disk());
+  }
+
+  private Path disk() {
+    return hosts.directory(1).resolve("data");
+  }
+
+  /** Fills the disk of the containers, but for these megabytes. */
+  void leaveFree(int megabytes) {
+    freeTheDisk();
+    run(
+        "cd %s; sync -f .; fallocate -l $(($(stat -f -c '%%a * %%S' .) - (%d << 20))) filler"
+            .formatted(disk(), megabytes));
+  }
+
+  void freeTheDisk() {
+    run("rm -f " + disk().resolve("filler"));
   }
 
   /** A job with a repository of its own, which has the job's name. */

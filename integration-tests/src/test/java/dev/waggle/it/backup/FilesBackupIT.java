@@ -17,6 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(1800)
 class FilesBackupIT {
   private static final int SNAPSHOTS = 50;
+  private static final String DATABASE =
+      "sqlite3 app.db 'create table t (v); create index i on t (v); insert into t values (111)'";
+  private static final String DAMAGE = "printf z | dd of=app.db bs=1 seek=8191 conv=notrunc";
 
   /** Each transaction rewrites rows all over the table and its index. */
   private static final String WRITER =
@@ -116,14 +119,17 @@ class FilesBackupIT {
   }
 
   @Test
-  void an_upload_that_only_looks_like_sqlite_is_saved_as_it_is() {
+  void an_upload_that_looks_like_a_damaged_database_is_saved_and_verified() {
     Job job = job("upload");
     inVolume(job, "{ printf 'SQLite format 3\\0'; seq 999; } >upload");
+    inVolume(job, DATABASE + ";" + DAMAGE + "; mv app.db 'sent*'");
     String sum = inVolume(job, "md5sum upload");
 
     assertThat(job.run(0, "now")).contains("saved as a plain file");
+    inVolume(job, "echo other >sent-too");
+    job.run(0, "now");
 
-    assertThat(job.run(1, "verify")).contains("/data/upload is damaged");
+    assertThat(job.run(0, "verify")).contains("warning: /data/upload ", "warning: /data/sent* ");
     job.run(0, "restore --replace");
     assertThat(inVolume(job, "md5sum upload")).isEqualTo(sum);
   }
@@ -136,12 +142,13 @@ class FilesBackupIT {
     Job cramped = job.with("--read-only --tmpfs /tmp --tmpfs /root");
     assertThat(cramped.run(0, "verify")).contains("no room", "Verified");
 
-    inVolume(
-        job,
-        """
-        sqlite3 app.db 'create table t (v); create index i on t (v); insert into t values (111)'
-        printf 'z' | dd of=app.db bs=1 seek=8191 conv=notrunc""");
+    inVolume(job, DATABASE + "; touch -d 2020-01-01 app.db");
     job.run(0, "now");
+    inVolume(job, DAMAGE);
+    job.run(0, "now");
+    assertThat(job.run(1, "verify")).contains("/data/app.db is damaged");
+    inVolume(job, "seq 999 | dd of=app.db bs=1 seek=16 conv=notrunc");
+    assertThat(job.run(0, "now")).contains("saved as a plain file");
     assertThat(job.run(1, "verify")).contains("/data/app.db is damaged");
 
     job.damage();
