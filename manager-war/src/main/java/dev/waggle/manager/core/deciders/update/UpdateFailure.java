@@ -81,7 +81,7 @@ public final class UpdateFailure {
 
   /** The failed task's error, if the service's status has one. */
   public static Optional<String> reasonOf(Service service) {
-    String message = WaitMessage.withoutLimit(service);
+    String message = WaitMessage.without(service);
     return FrozenText.DUE_TO_DEPENDENCY
         .find(message, 1)
         .or(() -> FrozenText.DUE_TO_TASK.find(message, 2))

@@ -47,7 +47,7 @@ final class UpdateStatuses {
   /** Keeps the reason for an automatic rollback, so that users can still inspect it later. */
   private static String cause(Service rollingBack) {
     return UpdateFailure.reasonOf(rollingBack).isPresent()
-        ? ": " + rollingBack.updateStatus().orElseThrow().message()
+        ? ": " + WaitMessage.without(rollingBack)
         : "";
   }
 

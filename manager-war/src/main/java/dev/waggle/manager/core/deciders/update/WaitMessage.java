@@ -42,9 +42,7 @@ public final class WaitMessage {
   /** Replaces the wait that the status names. */
   static Service with(Service service, String wait) {
     return service.withUpdateStatus(
-        service
-            .updateStatus()
-            .map(status -> status.withMessage(status.message().replace(of(service), "") + wait)));
+        service.updateStatus().map(status -> status.withMessage(without(service) + wait)));
   }
 
   /** Returns the wait that the status names, with the "; " before it; "" if there is none. */
@@ -63,9 +61,9 @@ public final class WaitMessage {
     return FrozenText.IMAGE_RETRY.begins(of(service));
   }
 
-  /** Returns the status message without the wait for {@code max-unavailable}. */
-  public static String withoutLimit(Service service) {
-    return message(service).replace(find(service, FrozenText.LIMIT_WAIT).orElse(""), "");
+  /** Returns the status message without its wait. */
+  static String without(Service service) {
+    return message(service).replace(of(service), "");
   }
 
   private static Optional<String> find(Service service, FrozenText wait) {
