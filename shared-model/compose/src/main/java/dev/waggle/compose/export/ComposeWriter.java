@@ -85,7 +85,6 @@ final class ComposeWriter {
           at(value, "ReplicatedJob.TotalCompletions")
               .or(() -> at(value, "Replicated.Replicas"))
               .orElse("");
-      case AMOUNTS -> amounts(value);
       case SERVICE_MODE -> ExportValues.mode((Map<?, ?>) value);
       case IMAGE_AS_WRITTEN -> ExportValues.image(value);
       case OWN_LABELS -> ExportValues.labels((Map<?, ?>) value);
@@ -118,13 +117,6 @@ final class ComposeWriter {
       return ExportValues.billionths(value);
     }
     return type == Scalar.MEMORY ? ExportValues.bytes(((Number) value).longValue()) : value;
-  }
-
-  /** A client may send {@code Pids} in a reservation. Once written, the header reports the key. */
-  private Object amounts(Object amounts) {
-    Map<Object, Object> keys = keys(Section.LIMITS, amounts);
-    keys.putAll(keys(Section.RESERVATIONS, amounts));
-    return keys;
   }
 
   private Object ulimits(List<?> limits) {

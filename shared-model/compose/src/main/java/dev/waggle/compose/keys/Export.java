@@ -21,7 +21,6 @@ public record Export(String path, Format format, Optional<String> omitted) {
     ULIMITS_BY_NAME,
     SERVICE_MODE,
     REPLICAS,
-    AMOUNTS,
     MOUNT_SOURCE,
     RECURSION,
     SECRET_NAME,

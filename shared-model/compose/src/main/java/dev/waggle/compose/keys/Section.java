@@ -159,10 +159,8 @@ public enum Section implements KeyType {
       key("devices", listOf(GPU))),
 
   RESOURCES(
-      key("limits", LIMITS).field("Limits").exportFrom("Limits", Format.AMOUNTS),
-      key("reservations", RESERVATIONS)
-          .field("Reservations")
-          .exportFrom("Reservations", Format.AMOUNTS)),
+      key("limits", LIMITS).field("Limits"),
+      key("reservations", RESERVATIONS).field("Reservations")),
 
   RESTART_POLICY(
       key("condition", oneOf("any", "on-failure", "none", "always", "unless-stopped", "no"))

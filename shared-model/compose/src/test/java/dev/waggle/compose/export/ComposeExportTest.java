@@ -167,6 +167,13 @@ class ComposeExportTest {
   }
 
   @Test
+  void a_reservation_of_pids_has_no_key() {
+    assertThat(lenient(",'Resources':{'Reservations':{'MemoryBytes':8388608,'Pids':5}}"))
+        .contains("#   TaskTemplate.Resources.Reservations.Pids\n", "8M")
+        .doesNotContain("pids", "Mend these keys");
+  }
+
+  @Test
   void neither_the_order_of_variables_nor_a_plain_volume_counts_as_lost() {
     assertThat(
             lenient(
