@@ -297,7 +297,7 @@ class DeploymentTest {
       progressing | reworded | ['new_one','runs_again'] | 0 | has converged
       failed | reworded | ['exited'] | 3 | restart: on-failure
       failed | reworded | ['unhealthy'] | 3 | raise its start_period
-      failed | reworded | ['waiting'],'Awaited':'shop_db' | 3 | web waits until db is healthy
+      failed | reworded | ['waiting'],'Awaited':'shop_db' | 3 | web waits until db is ready
       """)
   void the_reasons_decide_and_not_the_text(
       String state, String text, String reasons, int exit, String line) {
