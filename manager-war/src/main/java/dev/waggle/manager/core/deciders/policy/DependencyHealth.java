@@ -7,12 +7,14 @@ import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.Reprieve.Loss;
 import dev.waggle.model.task.Reprieve.Outage;
 import dev.waggle.model.task.TaskState;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ final class DependencyHealth {
   private final List<Service> unready;
   private final Optional<Outage> lastReturn;
   private final Optional<Loss> lastLoss;
+  private final Map<TaskSpec, Long> healthySince = new HashMap<>();
 
   DependencyHealth(ClusterState state, Predicate<NodeId> takesTasks, Service of, long now) {
     this.state = state;
@@ -55,6 +58,13 @@ final class DependencyHealth {
                         .flatMapToLong(task -> lostAt(task, now))
                         .mapToObj(millis -> new Loss(service.name(), millis)))
             .max(Comparator.comparingLong(Loss::millis));
+    state
+        .streamTasksOf(of.id())
+        .filter(task -> serves(task) && task.status().isConfirmedRunning())
+        .forEach(
+            task ->
+                healthySince.merge(
+                    state.templateOf(task), task.bookkeeping().statusAppliedAtMillis(), Math::min));
   }
 
   private static List<Service> behind(ClusterState state, Service of) {
@@ -96,6 +106,12 @@ final class DependencyHealth {
 
   Optional<Loss> lastLoss() {
     return lastLoss;
+  }
+
+  /** Since when a replica of the task's release is healthy. Another release may check less. */
+  OptionalLong siblingHealthySince(Task task) {
+    Long millis = healthySince.get(state.templateOf(task));
+    return millis == null ? OptionalLong.empty() : OptionalLong.of(millis);
   }
 
   /** How long their own checks take to fail; empty without dependencies. */

@@ -107,7 +107,11 @@ public final class UnhealthyTasks implements Decider {
         state.templateOf(task).containerOrEmpty().healthcheck().orElse(Healthcheck.INHERITED);
 
     List<Keep> reasons = new ArrayList<>();
-    outage.map(last -> forOutage(last, check)).ifPresent(reasons::add);
+    long refuted = refutedAtMillis(behind.siblingHealthySince(task), since, check);
+    outage
+        .map(last -> forOutage(last, check))
+        .map(keep -> new Keep(keep.reason(), Math.min(keep.untilMillis(), refuted)))
+        .ifPresent(reasons::add);
     loss.map(last -> forLoss(last, check)).ifPresent(reasons::add);
     Labels.replaceUnhealthy(service.spec())
         .map(time -> forLabel(service, time, since))
@@ -117,6 +121,16 @@ public final class UnhealthyTasks implements Decider {
     Optional<Keep> keep = reasons.stream().filter(one -> one.untilMillis() > now).findFirst();
     keep.ifPresent(first -> nextMillis = Math.min(nextMillis, first.untilMillis()));
     return new Reprieve(since, keep.map(Keep::reason), outage, loss);
+  }
+
+  /**
+   * When a sibling will have shown that no dependency is the cause. It must stay healthy for a
+   * round, because replicas fail and recover one by one.
+   */
+  private static long refutedAtMillis(OptionalLong healthySince, long since, Healthcheck check) {
+    return healthySince.isEmpty()
+        ? Long.MAX_VALUE
+        : Math.max(since, healthySince.getAsLong()) + check.longestRound().toMillis();
   }
 
   private static Outage ended(Outage outage, long now) {

@@ -20,6 +20,7 @@ import dev.waggle.protocol.network.MemberRow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,12 @@ class UnhealthyTasksTest {
     world.setUnhealthy(sick, true);
   }
 
+  /** The replica that replaces the one from there cannot become healthy without the database. */
+  private void loseDatabaseNode() {
+    world.hang(task -> task.serviceId().equals(Optional.of(world.stored("shop_web").id())));
+    world.set("n3", NodeState.DOWN);
+  }
+
   private long keptAfter(int seconds) {
     world.pass(seconds);
     return world.running("shop_web").stream()
@@ -91,11 +98,11 @@ class UnhealthyTasksTest {
   @Test
   void it_is_kept_while_a_transitive_dependency_is_away_and_for_a_round_after() {
     deploy(SINGLE);
-    world.set("n3", NodeState.DOWN);
+    loseDatabaseNode();
     sicken(2);
 
     assertThat(keptAfter(3_600)).isEqualTo(2);
-    assertThat(web().sentence())
+    assertThat(web().sentence().orElseThrow())
         .contains("2 of 3 tasks are unhealthy and kept, because shop_db is not ready");
 
     world.set("n3", NodeState.READY);
@@ -157,7 +164,7 @@ class UnhealthyTasksTest {
     sicken(2);
     world.pass(NOTICE_SECONDS - 2);
     world.newLeader(Duration.ofHours(1));
-    world.set("n3", NodeState.DOWN);
+    loseDatabaseNode();
 
     assertThat(keptAfter(ROUND_SECONDS * 10)).isEqualTo(2);
   }
@@ -242,6 +249,40 @@ class UnhealthyTasksTest {
     }
 
     assertThat(keptAfter(0)).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_healthy_sibling_shows_that_the_dependency_is_not_the_cause(boolean isCrashing) {
+    deploy(SINGLE);
+    if (!isCrashing) {
+      world.submit(StackSwitch.STOP.command("shop", new ServiceNames(List.of("shop_db"))));
+    }
+    sicken(1);
+
+    for (int crashes = 0; crashes < 15; crashes++) {
+      if (isCrashing) {
+        shop.crash("shop_db");
+      }
+      world.pass(15);
+    }
+
+    assertThat(keptAfter(0)).isZero();
+  }
+
+  @Test
+  void siblings_get_a_round_to_fail_too_and_to_recover_too() {
+    deploy(SINGLE);
+    world.submit(StackSwitch.STOP.command("shop", new ServiceNames(List.of("shop_db"))));
+    world.pass(600);
+    sicken(1);
+    world.pass(ROUND_SECONDS - 1);
+    sicken(3);
+    assertThat(keptAfter(600)).isEqualTo(3);
+
+    world.setUnhealthy(sick.subList(0, 1), false);
+    assertThat(keptAfter(ROUND_SECONDS - 1)).isEqualTo(3);
+    assertThat(keptAfter(5)).isOne();
   }
 
   @ParameterizedTest
