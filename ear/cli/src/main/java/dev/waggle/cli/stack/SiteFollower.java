@@ -1,5 +1,6 @@
 package dev.waggle.cli.stack;
 
+import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.site.Rule;
@@ -8,6 +9,7 @@ import dev.waggle.model.site.SiteCheck.Outcome;
 import dev.waggle.model.site.SiteStatus;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -22,7 +24,13 @@ record SiteFollower(StackApi api, Terminal terminal, Consumer<String> progress) 
    * @param started the services that this command has started or restarted
    */
   int follow(String stack, long revision, boolean changed, List<String> started) {
-    var request = new SiteCheck.Request(revision, UUID.randomUUID().toString(), changed, started);
+    var request =
+        new SiteCheck.Request(
+            revision,
+            UUID.randomUUID().toString(),
+            changed,
+            started,
+            Optional.of(api.secondsLeft()));
     Set<String> said = new HashSet<>();
     while (true) {
       SiteCheck check = api.checkSites(stack, request);
@@ -56,6 +64,12 @@ record SiteFollower(StackApi api, Terminal terminal, Consumer<String> progress) 
     }
     check.with(Outcome.WARNING).forEach(site -> terminal.printErr("warning: " + problem(site)));
     check.with(Outcome.FAILED).forEach(site -> terminal.printErr(problem(site)));
+    List<SiteStatus> slow = check.with(Outcome.TIMED_OUT);
+    slow.forEach(site -> terminal.printErr(problem(site)));
+    if (!slow.isEmpty() && check.with(Outcome.FAILED).isEmpty()) {
+      throw new Failure(
+          Exit.UNKNOWN, "timed out, and a task does not listen yet: deploy again to wait for it");
+    }
     return check.with(Outcome.FAILED).isEmpty() ? Exit.DONE : Exit.FAILED;
   }
 

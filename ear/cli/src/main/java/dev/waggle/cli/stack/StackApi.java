@@ -57,6 +57,10 @@ final class StackApi {
   private final Polling polling;
   private final Duration timeout;
   private Polling.Deadline deadline;
+
+  /** The command's own deadline, which short requests leave alone. */
+  private Polling.Deadline timeoutEnd;
+
   private boolean hasConnected;
   private boolean mayHaveWritten;
   private String writtenStack = "NAME";
@@ -69,6 +73,7 @@ final class StackApi {
     this.polling = polling;
     this.timeout = timeout;
     this.deadline = polling.start(timeout);
+    this.timeoutEnd = deadline;
   }
 
   Connection connection() {
@@ -200,6 +205,7 @@ final class StackApi {
   Optional<StackDeployed> write(String stack, String route, Object request, boolean mayPlanAgain) {
     writtenStack = stack;
     deadline = polling.start(timeout);
+    timeoutEnd = deadline;
     HttpAnswer answer = send("POST", path(stack, route), EngineJson.api().toJson(request), true);
     if (answer.status() == 409 && mayPlanAgain && !mayHaveWritten) {
       return Optional.empty();
@@ -212,6 +218,7 @@ final class StackApi {
     writtenStack = stack;
     if (!mayHaveWritten) {
       deadline = polling.start(timeout);
+      timeoutEnd = deadline;
     }
     String json = EngineJson.api().toJson(request);
     return EngineJson.api().fromJson(body(send("POST", path(stack, route), json, true)), answer);
@@ -226,11 +233,19 @@ final class StackApi {
         : Optional.of(ErrorResponse.of(answer).plain());
   }
 
-  /** Managers up to 0.4 know no sites. The sites' grace limits this, not the rollout's timeout. */
+  /** What is left of the timeout since the write. */
+  long secondsLeft() {
+    return Math.max(0, Duration.ofNanos(timeoutEnd.nanoTime() - System.nanoTime()).toSeconds());
+  }
+
+  /** Managers up to 0.4 know no sites. The leader says when the wait for them ends. */
   SiteCheck checkSites(String stack, SiteCheck.Request request) {
     deadline = polling.start(GET_TIMEOUT);
     HttpAnswer answer =
         send("POST", Paths.SITES + "/check/" + stack, EngineJson.api().toJson(request), false);
+    if (answer.status() == 400 && request.timeoutSeconds().isPresent()) {
+      return checkSites(stack, request.withTimeoutSeconds(Optional.empty())); // a leader of 0.5
+    }
     return answer.status() == 404 && ErrorResponse.of(answer).isUnknownRoute()
         ? new SiteCheck(List.of(), 0)
         : EngineJson.api().fromJson(body(answer), SiteCheck.class);

@@ -55,6 +55,24 @@ class SiteFollowerTest {
   }
 
   @Test
+  void a_task_that_does_not_listen_in_time_is_no_verdict() {
+    user.answer(CHECK, site("timed_out", UP + ",'Cause':'shop_web listens on no port'"));
+
+    assertThat(user.type("deploy --rollback-on-failure --timeout 2h")).isEqualTo(4);
+    assertThat(user.err).contains("200: shop_web listens on no port", "deploy again");
+    assertThat(user.sent("rollback")).isEmpty();
+    assertThat(user.sent(CHECK).get(0)).containsPattern("\"TimeoutSeconds\":7\\d{3}\\b");
+  }
+
+  @Test
+  void an_older_leader_is_asked_without_the_timeout() {
+    user.answer(CHECK, error(400, "unknown field"), site("passed", UP));
+
+    assertThat(user.type("deploy")).isZero();
+    assertThat(user.sent(CHECK).get(1)).doesNotContain("Timeout");
+  }
+
+  @Test
   void a_leader_that_would_ignore_the_line_gets_no_deploy() throws IOException {
     user.file("compose.yaml", "services: {web: {image: nginx, x-waggle-site: 'shop.test:80'}}");
 

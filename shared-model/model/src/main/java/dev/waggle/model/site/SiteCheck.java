@@ -1,8 +1,10 @@
 package dev.waggle.model.site;
 
 import dev.waggle.model.meta.OpenEnum;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * What a stack's sites answer after a rollout.
@@ -14,8 +16,31 @@ public record SiteCheck(List<Result> sites, long waitSeconds) {
    * @param id chosen by the client, and the same in each repeat: the grace period begins with it
    * @param changed whether the client has stored or followed this rollout
    * @param started the services that the client has just started or restarted
+   * @param timeoutSeconds what was left of the command's time when it first asked; 0.5 refuses it
    */
-  public record Request(long revision, String id, boolean changed, List<String> started) {}
+  public record Request(
+      long revision,
+      String id,
+      boolean changed,
+      List<String> started,
+      Optional<Long> timeoutSeconds) {
+    private static final long DEFAULT_SECONDS = 600;
+    private static final long MAX_SECONDS = 86_400;
+
+    public Request(long revision, String id, boolean changed, List<String> started) {
+      this(revision, id, changed, started, Optional.empty());
+    }
+
+    public Request withTimeoutSeconds(Optional<Long> seconds) {
+      return new Request(revision, id, changed, started, seconds);
+    }
+
+    /** How long a task may take to listen. */
+    public Duration timeout() {
+      return Duration.ofSeconds(
+          Math.max(0, Math.min(timeoutSeconds.orElse(DEFAULT_SECONDS), MAX_SECONDS)));
+    }
+  }
 
   public record Result(SiteStatus site, Outcome outcome) {}
 
@@ -26,7 +51,9 @@ public record SiteCheck(List<Result> sites, long waitSeconds) {
     /** Ask again. */
     PENDING,
     /** The revision has failed, and is no default target of a rollback. */
-    FAILED;
+    FAILED,
+    /** The site answers, but a new task still listens nowhere. That is no verdict. */
+    TIMED_OUT;
 
     public String apiName() {
       return name().toLowerCase(Locale.ROOT);

@@ -25,6 +25,7 @@ public record SiteVerdict(String stack, long revision, Rollout state) implements
     // start that only warns, since its services may no longer be those of the revision.
     boolean works =
         !fails
+            && check.with(SiteCheck.Outcome.TIMED_OUT).isEmpty()
             && warned.stream().allMatch(site -> site.httpStatus().isPresent())
             && (!check.with(SiteCheck.Outcome.PASSED).isEmpty()
                 || (!warned.isEmpty() && request.started().isEmpty()));

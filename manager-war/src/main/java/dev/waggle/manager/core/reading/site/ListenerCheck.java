@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.reading.site;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
+import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.net.Ipv6;
@@ -21,13 +22,16 @@ import java.util.stream.Stream;
  * Whether a service's tasks listen where the proxy connects for a site, as their agents report it.
  * It looks at the tasks of the current spec on nodes that are not down.
  *
- * @param cause present if the state is {@code WRONG}. Viewers read it, so it quotes only ports
+ * @param cause present if the state is {@code WRONG} or {@code SILENT}. Viewers read it, so it
+ *     quotes only ports
  */
 public record ListenerCheck(State state, Optional<String> cause) {
   /** Of several tasks, the first state in this order counts. */
   public enum State {
-    /** A program that starts slowly is wrong until it listens, so allow for the grace period. */
+    /** A program opens its ports one by one, so allow for the grace period. */
     WRONG,
+    /** A task listens nowhere yet, and is in no crash loop. It may only be slow. */
+    SILENT,
     /** A task is starting. Its agent reports the listeners once it runs. */
     PENDING,
     /** No task runs, a node cannot tell, or the labels do not say where the proxy connects. */
@@ -63,16 +67,21 @@ public record ListenerCheck(State state, Optional<String> cause) {
                     .filter(node -> node.status().state() != NodeState.DOWN)
                     .isPresent())
         .filter(task -> task.state() == TaskState.STARTING || task.state() == TaskState.RUNNING)
-        .map(task -> ofTask(task, site, network, port.get()))
+        .map(task -> ofTask(state, task, site, network, port.get()))
         .min(Comparator.comparing(ListenerCheck::state))
         .orElse(UNKNOWN);
+  }
+
+  boolean missesPort() {
+    return state == State.WRONG || state == State.SILENT;
   }
 
   private static boolean hasServerUrl(TraefikLabels labels) {
     return labels.labels().keySet().stream().anyMatch(key -> key.endsWith(".server.url"));
   }
 
-  private static ListenerCheck ofTask(Task task, Site site, String network, int port) {
+  private static ListenerCheck ofTask(
+      ClusterState state, Task task, Site site, String network, int port) {
     if (task.state() == TaskState.STARTING) {
       return new ListenerCheck(State.PENDING, Optional.empty());
     }
@@ -105,7 +114,8 @@ public record ListenerCheck(State state, Optional<String> cause) {
           "%s listens on port %s only on one address: let it listen on 0.0.0.0"
               .formatted(site.service(), port);
     }
-    return new ListenerCheck(State.WRONG, Optional.of(cause));
+    boolean mayBeSlow = all.isEmpty() && CrashLoop.of(state, task).isEmpty();
+    return new ListenerCheck(mayBeSlow ? State.SILENT : State.WRONG, Optional.of(cause));
   }
 
   private static String ports(List<Listener> listeners) {

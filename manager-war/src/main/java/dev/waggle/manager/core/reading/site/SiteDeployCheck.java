@@ -62,7 +62,7 @@ record SiteDeployCheck(
       return Outcome.PENDING;
     }
     if (isToBlame(site)) {
-      return Outcome.FAILED;
+      return isSlow(site) && !site.isBroken() ? Outcome.TIMED_OUT : Outcome.FAILED;
     }
     boolean isDoubtful =
         site.state() == State.DOWN || site.listensElsewhere() || site.answer().grade().isEmpty();
@@ -83,6 +83,11 @@ record SiteDeployCheck(
   private boolean awaitsListener(SiteJudgement site) {
     return (site.listensElsewhere() || site.listener().state() == ListenerCheck.State.PENDING)
         && hasNewTasks(site.watched());
+  }
+
+  /** Whether the command waits for a new task that listens nowhere yet. */
+  private boolean isSlow(SiteJudgement site) {
+    return site.mayBeStarting() && hasNewTasks(site.watched()) && isToBlame(site);
   }
 
   /** Whether an answer that fails nothing deserves a warning. */
@@ -118,6 +123,9 @@ record SiteDeployCheck(
   }
 
   long deadline(SiteJudgement site) {
+    if (isSlow(site)) {
+      return Math.max(timeoutMillis(), graceFrom(beganMillis, site.watched()));
+    }
     if (site.answer().kind() == Kind.OTHER_ROUTER) {
       return Math.max(deadline(site.watched()), beganMillis + Watched.LOAD_MILLIS);
     }
@@ -129,8 +137,18 @@ record SiteDeployCheck(
     return isAsBefore ? beganMillis + SHORT_GRACE_MILLIS : deadline(site.watched());
   }
 
+  /** A program that was slow to listen gets the grace period from then on. */
   long deadline(Watched watched) {
-    return beganMillis
+    long started = Math.min(watched.startingMillis(), timeoutMillis());
+    return graceFrom(hasNewTasks(watched) ? Math.max(beganMillis, started) : beganMillis, watched);
+  }
+
+  private long timeoutMillis() {
+    return beganMillis + request.timeout().toMillis();
+  }
+
+  private long graceFrom(long millis, Watched watched) {
+    return millis
         + (answersFor(watched)
             ? watched.graceMillis(service -> answersFor(watched, service))
             : SHORT_GRACE_MILLIS);

@@ -31,9 +31,7 @@ record SiteJudgement(
         proxy,
         watched,
         answer,
-        needsNoPort && listener.state() == ListenerCheck.State.WRONG
-            ? ListenerCheck.UNKNOWN
-            : listener,
+        needsNoPort && listener.missesPort() ? ListenerCheck.UNKNOWN : listener,
         routers.answering(labels, router, answer));
   }
 
@@ -51,7 +49,12 @@ record SiteJudgement(
   }
 
   boolean listensElsewhere() {
-    return listener.state() == ListenerCheck.State.WRONG;
+    return listener.missesPort();
+  }
+
+  /** Whether a task listens nowhere, and nothing says that its start should be over. */
+  boolean mayBeStarting() {
+    return listener.state() == ListenerCheck.State.SILENT && !watched.limitsItsStart();
   }
 
   /** Whether the answer is not known to be the service's, or the proxy's about the service. */

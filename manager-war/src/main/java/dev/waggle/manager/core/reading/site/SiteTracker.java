@@ -219,9 +219,7 @@ public final class SiteTracker {
     if (watched.isCoveredAt(sentMillis) && answer.grade().isPresent() && !answer.isUnreached()) {
       answer = answer.as(Kind.OTHER_ROUTER);
     }
-    boolean listensElsewhere =
-        judge(watched, Optional.of(answer)).filter(SiteJudgement::listensElsewhere).isPresent();
-    watched.end(probe.trigger(), sentMillis, answer, listensElsewhere);
+    watched.end(probe.trigger(), sentMillis, answer, judge(watched, Optional.of(answer)));
     if (watched.isInDoubt() && sentMillis > watched.rolledMillis()) {
       judge(watched, watched.answerSince(sentMillis)).ifPresent(this::review);
     }

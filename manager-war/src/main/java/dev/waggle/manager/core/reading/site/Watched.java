@@ -72,6 +72,9 @@ public final class Watched {
   /** When a task was first found not to listen on the site's port. */
   private long elsewhereMillis = Long.MAX_VALUE;
 
+  /** When a task was last found to listen nowhere yet. */
+  private long startingMillis = Long.MIN_VALUE;
+
   /** The services behind the site that have changed since it was last seen to be no worse. */
   private final Set<String> unproved = new HashSet<>();
 
@@ -220,6 +223,15 @@ public final class Watched {
         .toMillis();
   }
 
+  /** Whether a health check, or the user's own grace period, says when a start is over. */
+  boolean limitsItsStart() {
+    return hasHealthCheck(service) || SiteLabels.of(service.spec()).grace().isPresent();
+  }
+
+  long startingMillis() {
+    return startingMillis;
+  }
+
   private static boolean hasHealthCheck(Service one) {
     return one.spec()
         .taskTemplateOrEmpty()
@@ -310,13 +322,16 @@ public final class Watched {
   }
 
   /** Takes the answer to the request that was sent at {@code millis}. */
-  void end(Trigger trigger, long millis, Answer next, boolean listensElsewhere) {
+  void end(Trigger trigger, long millis, Answer next, Optional<SiteJudgement> judged) {
     asking.remove(trigger);
     if (millis < askedMillis) {
       return;
     }
     askedMillis = millis;
     answer = next;
+    startingMillis =
+        judged.filter(SiteJudgement::mayBeStarting).isPresent() ? millis : startingMillis;
+    boolean listensElsewhere = judged.filter(SiteJudgement::listensElsewhere).isPresent();
     elsewhereMillis = listensElsewhere ? Math.min(elsewhereMillis, millis) : Long.MAX_VALUE;
     if (millis >= loadedMillis()) {
       history = history.with(next);

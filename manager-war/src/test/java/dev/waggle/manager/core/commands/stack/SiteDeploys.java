@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 
 /** Deploys, and a manager's tracker whose requests a scripted proxy answers. */
 abstract class SiteDeploys {
@@ -108,12 +109,14 @@ abstract class SiteDeploys {
     return file.replace("web:1", "web:" + number);
   }
 
-  void listenOn(int port) {
+  void listenOn(int... ports) {
+    List<Listener> all =
+        IntStream.of(ports).mapToObj(port -> new Listener("0.0.0.0", port)).toList();
     for (var task : shop.world.running("shop_web")) {
       var status =
           task.status()
               .withContainerStatus(new ContainerStatus("c", 7, 0))
-              .withListeners(Optional.of(List.of(new Listener("0.0.0.0", port))));
+              .withListeners(Optional.of(all));
       shop.world.change(draft -> draft.put(task.withStatus(status)));
     }
   }
@@ -196,7 +199,7 @@ abstract class SiteDeploys {
 
   Outcome follow(SiteCheck.Request request, LongFunction<Answer> proxy) {
     for (took = 0; ; took++) {
-      assertThat(took).isLessThan(200);
+      assertThat(took).isLessThan(1_000);
       answer = proxy.apply(took);
       ask(request);
       if (last.with(Outcome.PENDING).isEmpty()) {

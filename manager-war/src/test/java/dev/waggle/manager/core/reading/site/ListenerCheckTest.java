@@ -101,7 +101,8 @@ class ListenerCheckTest {
     assertThat(cause()).startsWith("shop_web listens on port 8000, not on 80");
 
     report(1);
-    assertThat(cause()).startsWith("shop_web listens on no port");
+    assertThat(state()).isEqualTo(State.SILENT);
+    assertThat(checks().get(0).cause().orElseThrow()).startsWith("shop_web listens on no port");
 
     for (Listener one :
         List.of(on("shop_default", 1), new Listener("127.0.0.1", 80), new Listener("::1", 80))) {
@@ -116,7 +117,7 @@ class ListenerCheckTest {
     assertThat(state()).isEqualTo(State.UNKNOWN);
 
     report(0);
-    assertThat(state()).isEqualTo(State.WRONG);
+    assertThat(state()).isEqualTo(State.SILENT);
   }
 
   @Test
