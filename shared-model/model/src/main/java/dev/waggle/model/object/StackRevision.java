@@ -6,6 +6,7 @@ import dev.waggle.model.stack.Baseline;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.Runs;
 import dev.waggle.model.stack.StackContent;
 import dev.waggle.model.stack.StackMemory;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -14,7 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A stack as one deploy or rollback left it. Only its state, baseline and source ever change.
+ * A stack as one deploy or rollback left it. Only its state, baseline, runs and source ever change.
  *
  * @param createdMillis cluster time of the summary's {@code createdAt}
  * @param check the checksum of the revision's plan, which identifies a repeated request
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param bytes the revision's size, including the secrets and configs that it added
  * @param memory empty from older versions
  * @param baseline empty from older versions, and for a state that was found
+ * @param runs empty if its state says all, and from older versions
  */
 @RecordBuilder
 public record StackRevision(
@@ -35,7 +37,8 @@ public record StackRevision(
     Optional<KeptSource> source,
     long bytes,
     Optional<StackMemory> memory,
-    Optional<Baseline> baseline)
+    Optional<Baseline> baseline,
+    Optional<Runs> runs)
     implements StoredObject, StackRevisionBuilder.With {
   public StackRevision {
     leftOver = List.copyOf(leftOver);
@@ -65,9 +68,18 @@ public record StackRevision(
         .findFirst();
   }
 
-  /** Whether it has converged, or was found running. */
+  public Runs runsOrDefault() {
+    return runs.orElse(Runs.AS_STATED);
+  }
+
+  /** Whether it has converged, and not only for want of a node to try it on. */
+  public boolean hasWorked() {
+    return hasConverged() && !runsOrDefault().nowhere();
+  }
+
+  /** Whether it has worked, or was found running. */
   public boolean isGood() {
-    return hasConverged() || (summary.origin() == RevisionSummary.Origin.FOUND && !hasFailed());
+    return hasWorked() || (summary.origin() == RevisionSummary.Origin.FOUND && !hasFailed());
   }
 
   /** The newest revision has this state only if its tasks have converged, and a site has failed. */

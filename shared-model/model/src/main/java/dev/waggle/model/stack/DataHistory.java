@@ -122,15 +122,40 @@ public record DataHistory(
 
   /** Without {@code depends_on}, only their likeness tells a move from two unrelated services. */
   private List<Swap> swaps(Map<String, User> next) {
+    Set<Write> ofApplications = new HashSet<>();
+    for (String name : users.keySet()) {
+      if (isApplication(users, name)
+          && isApplication(next, name)
+          && dependencies(users, name).equals(dependencies(next, name))) {
+        ofApplications.addAll(own(users, name));
+        ofApplications.addAll(own(next, name));
+      }
+    }
+    BiPredicate<Write, Write> mayReplace =
+        (a, b) -> a.hasTargetOf(b) || !(ofApplications.contains(a) || ofApplications.contains(b));
     List<Swap> swaps =
-        new ArrayList<>(swaps("", all(users), all(next), Write::hasDataOf, Write::isAlike));
+        new ArrayList<>(
+            swaps("", all(users), all(next), Write::hasDataOf, mayReplace.and(Write::isAlike)));
     for (String name : users.keySet()) {
       swaps.addAll(
-          swaps(name, usedBy(users, name), usedBy(next, name), Write::hasDataOf, (a, b) -> true));
+          swaps(name, usedBy(users, name), usedBy(next, name), Write::hasDataOf, mayReplace));
       swaps.addAll(
           swaps(name, own(users, name), own(next, name), Write::isSameMount, Write::hasTargetOf));
     }
     return swaps;
+  }
+
+  /**
+   * Whether the service uses the data of others, and none uses its own. While it keeps its
+   * dependencies, its mounts are caches, uploads and the like, which only their targets relate.
+   */
+  private static boolean isApplication(Map<String, User> users, String service) {
+    return usedBy(users, service).size() > own(users, service).size()
+        && users.values().stream().noneMatch(user -> user.dependsOn.contains(service));
+  }
+
+  private static Set<String> dependencies(Map<String, User> users, String service) {
+    return users.containsKey(service) ? Set.copyOf(users.get(service).dependsOn) : Set.of();
   }
 
   private static List<Swap> swaps(

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.commands.stack;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
 import dev.waggle.manager.core.deciders.stack.Drift;
+import dev.waggle.manager.core.deciders.stack.RevisionRuns;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackReport;
@@ -105,7 +106,8 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
 
   /**
    * An update that is replaced before its spec has run is no target for a rollback. Nor is a
-   * revision whose site has failed, if no service with a site was changed since.
+   * revision whose site has failed, if no service with a site was changed since. Scaling proves
+   * nothing about one that ran nowhere.
    */
   private Rollout foundState() {
     RolloutScope scope = RolloutScope.of(before);
@@ -131,7 +133,13 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
             .filter(StackRevision::hasFailed)
             .filter(failed -> Drift.of(before, failed).stream().noneMatch(this::mayMendASite))
             .isPresent();
-    return neverRan || stillFails
+    boolean isStillUntried =
+        before
+            .newest()
+            .filter(newest -> newest.runsOrDefault().nowhere())
+            .filter(newest -> Drift.of(before, newest).stream().noneMatch(Drift::isBeyondScaling))
+            .isPresent();
+    return neverRan || stillFails || isStillUntried
         ? Rollout.FAILED
         : StackReport.worst(
             judged.stream().map(one -> StackReport.rollout(before, one).progress()).toList());
@@ -163,7 +171,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
         || before.services().stream()
             .filter(service -> scope.awaits(service.name()))
             .allMatch(service -> StackReport.rollout(before, service).isStable())) {
-      draft.put(revision.withState(finalState));
+      draft.put(new RevisionRuns(before, revision).withState(finalState));
     }
   }
 
@@ -189,6 +197,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
         Optional.empty(),
         0,
         Optional.of(before.memory()),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -64,6 +64,8 @@ final class RollbackTarget {
         new ArrayList<>(List.of(Note.info("data in volumes is not restored, and no job runs")));
     if (!target.hasConverged()) {
       notes.add(Note.warning("revision " + target.number() + " did not converge"));
+    } else if (!target.hasWorked()) {
+      notes.add(Note.warning("revision " + target.number() + " has never run: a node was away"));
     }
     StackContent content = target.content();
     List<String> spared = new ArrayList<>(spared(stack, target));
@@ -156,7 +158,7 @@ final class RollbackTarget {
 
   /** Whether the stack drifted from its newest revision, so that a rollback returns to that. */
   private static boolean hasDrifted(Stack stack, StackRevision newest) {
-    return newest.hasConverged()
+    return newest.hasWorked()
         && Drift.of(stack, newest).stream()
             .anyMatch(
                 change ->

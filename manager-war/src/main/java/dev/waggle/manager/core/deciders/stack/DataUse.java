@@ -18,9 +18,11 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Reads from a stack's revisions which data it uses, and has used. A revision may turn good, and
@@ -42,11 +44,38 @@ public record DataUse(Stack stack) {
         stored = revision.memory().flatMap(StackMemory::dataHistory);
         history = stored.orElse(history);
       }
-      if (revision.number() < number && revision.isGood()) {
-        history = history.after(users(revision.content().services(), dropped(revision)));
+      if (revision.number() < number) {
+        history = after(history, revision);
       }
     }
     return history;
+  }
+
+  /** Of a revision that is not good, only the services count that have run on their new data. */
+  private DataHistory after(DataHistory history, StackRevision revision) {
+    List<String> moved = revision.runsOrDefault().onNewData();
+    if (!revision.isGood() && moved.isEmpty()) {
+      return history;
+    }
+    Map<String, DataHistory.User> users = users(revision);
+    if (!revision.isGood()) {
+      StackReport.awaitedServices(revision)
+          .filter(name -> !moved.contains(name))
+          .forEach(name -> users.compute(name, (any, next) -> history.users().get(name)));
+    }
+    return history.after(users);
+  }
+
+  /** Returns the services that the revision gives other data or dependencies. */
+  Stream<String> changedUsers(StackRevision revision) {
+    Map<String, DataHistory.User> before = historyBefore(revision.number()).users();
+    Map<String, DataHistory.User> after = users(revision);
+    return StackReport.awaitedServices(revision)
+        .filter(name -> !Objects.equals(before.get(name), after.get(name)));
+  }
+
+  private Map<String, DataHistory.User> users(StackRevision revision) {
+    return users(revision.content().services(), dropped(revision));
   }
 
   /** Returns the services that stay although they have left the file. */

@@ -10,14 +10,15 @@ import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.stack.Rollout;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Marks a stack's newest revision as converged. Removes the revisions together with the stack's
- * last service, because they may contain passwords.
+ * Marks a stack's newest revision as converged, and stores what has run of one that is not good.
+ * Removes the revisions together with the stack's last service, because they may contain passwords.
  */
 public final class RevisionReconciler implements Decider {
   /** Minimum delay before a check. A check reads all of the stack's tasks, so it is batched. */
@@ -40,7 +41,7 @@ public final class RevisionReconciler implements Decider {
       if (!draft.state().hasStack(name) && !revisions.isEmpty()) {
         RemovedStacks.add(draft, new Stack(draft.state(), name));
         revisions.forEach(draft::remove);
-      } else if (!revisions.isEmpty() && revisions.get(0).isRollingOut()) {
+      } else if (!revisions.isEmpty() && !revisions.get(0).isGood()) {
         long tasks =
             draft.state().servicesOfStack(name).stream()
                 .mapToLong(service -> draft.state().taskCountOf(service.id()))
@@ -60,6 +61,7 @@ public final class RevisionReconciler implements Decider {
           .newest()
           .filter(StackRevision::isRollingOut)
           .ifPresent(newest -> check(draft, stack, newest, now));
+      observeRuns(draft, name, now);
     }
   }
 
@@ -73,6 +75,12 @@ public final class RevisionReconciler implements Decider {
     if (draft.isFullCheck() || !draft.changedNodes().isEmpty()) {
       draft.state().stackRevisions().forEach(revision -> names.add(revision.stack()));
     }
+    if (draft.state().stackRevisions() != draft.base().stackRevisions()) {
+      // A site may have failed a revision.
+      draft.state().stackRevisions().stream()
+          .filter(draft::hasChanged)
+          .forEach(revision -> names.add(revision.stack()));
+    }
     Set<ServiceId> services = draft.dirtyServices();
     services.addAll(draft.writtenServices());
     for (ClusterState state : List.of(draft.base(), draft.state())) {
@@ -80,6 +88,18 @@ public final class RevisionReconciler implements Decider {
           id -> state.services().get(id).flatMap(Service::stack).ifPresent(names::add));
     }
     return names;
+  }
+
+  private void observeRuns(Draft draft, String name, long nowMillis) {
+    Stack stack = new Stack(draft.state(), name);
+    StackRevision newest = stack.newest().orElse(null);
+    if (newest != null) {
+      RevisionRuns runs = new RevisionRuns(stack, newest);
+      Optional.of(runs.at(nowMillis)).filter(next -> !next.equals(newest)).ifPresent(draft::put);
+      runs.deadlines()
+          .filter(at -> at > nowMillis)
+          .forEach(at -> dueMillis.merge(name, at, Math::min));
+    }
   }
 
   private void check(Draft draft, Stack stack, StackRevision newest, long nowMillis) {
@@ -96,7 +116,7 @@ public final class RevisionReconciler implements Decider {
         && StackReport.status(stack).verdictOrState() != Rollout.FAILED) {
       long steadyAt = services.stream().mapToLong(ServiceRollout::steadyAtMillis).max().orElse(0);
       if (steadyAt <= nowMillis) {
-        draft.put(newest.withState(Rollout.CONVERGED));
+        draft.put(new RevisionRuns(stack, newest).withState(Rollout.CONVERGED));
       } else {
         dueMillis.put(stack.name(), steadyAt);
       }

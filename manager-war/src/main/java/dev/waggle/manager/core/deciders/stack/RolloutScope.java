@@ -42,7 +42,7 @@ public record RolloutScope(Stack stack) {
         .filter(one -> !one.leftOver().contains(service))
         .filter(
             one ->
-                one.hasConverged()
+                one.hasWorked()
                     || (one.number() == 1
                         && one.summary().origin() == RevisionSummary.Origin.FOUND))
         .findFirst()

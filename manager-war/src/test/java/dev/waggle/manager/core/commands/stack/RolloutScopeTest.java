@@ -39,6 +39,7 @@ class RolloutScopeTest {
         pg: {name: '{{.Service.Name}}-{{.Task.Slot}}'}
       """;
   private static final String NEW_WEB = FILE.replace("web:1", "web:2");
+  private static final String NEW_CACHE = FILE.replace("cache:1", "cache:2");
 
   private final Shop shop = new Shop();
   private final PolicyWorld world = shop.world;
@@ -108,6 +109,70 @@ class RolloutScopeTest {
     assertThat(shop.history()).startsWith("2 deploy converged");
     assertThat(world.starts()).filteredOn("pg:2"::equals).hasSize(2);
     assertThat(warnings()).hasSize(2);
+  }
+
+  private void releaseThatRunsNowhere() {
+    switchOff();
+    assertThat(release(NEW_CACHE)).isEqualTo(Rollout.CONVERGED);
+    assertThat(world.starts()).doesNotContain("cache:2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_release_that_ran_nowhere_is_no_target_of_a_rollback(boolean isScaledByHand) {
+    releaseThatRunsNowhere();
+    if (isScaledByHand) {
+      world.deploy(world.stored("shop_worker").spec().withReplicas(2));
+      world.pass(30);
+    }
+
+    long failed = shop.deploy(shop.request(NEW_CACHE.replace("web:1", "web:2"))).revision();
+
+    assertThat(shop.rollBack("{\"From\":" + failed + "}").target()).contains(1L);
+  }
+
+  @Test
+  void nor_is_it_one_if_it_is_replaced_at_once() {
+    switchOff();
+    shop.deploy(NEW_CACHE);
+    shop.deploy(NEW_CACHE.replace("web:1", "web:2"));
+
+    assertThat(shop.rollBack().target()).contains(1L);
+  }
+
+  @Test
+  void it_becomes_one_when_it_runs() {
+    releaseThatRunsNowhere();
+    world.set("n3", NodeState.READY);
+    world.pass(60);
+
+    shop.deploy(NEW_CACHE.replace("web:1", "web:2"));
+
+    assertThat(shop.rollBack().target()).contains(2L);
+  }
+
+  @Test
+  void it_excuses_no_later_deploy_if_it_crashes_when_its_machine_is_back() {
+    releaseThatRunsNowhere();
+    world.set("n3", NodeState.READY);
+    crashLoop("shop_cache");
+
+    shop.deploy(NEW_CACHE.replace("web:1", "web:2"));
+    crashLoop("shop_cache");
+
+    assertThat(shop.status().verdictOrState()).isEqualTo(Rollout.FAILED);
+    assertThat(shop.rollBack().target()).contains(1L);
+  }
+
+  /** To skip it would undo the releases of web for as long as the machine is away. */
+  @Test
+  void a_release_that_ran_in_part_stays_a_target() {
+    switchOff();
+    release(NEW_CACHE.replace("web:1", "web:2"));
+
+    shop.deploy(NEW_CACHE.replace("web:1", "web:3"));
+
+    assertThat(shop.rollBack().target()).contains(2L);
   }
 
   @Test

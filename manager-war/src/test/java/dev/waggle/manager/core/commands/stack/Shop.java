@@ -251,7 +251,7 @@ public final class Shop {
   }
 
   /** The newest task of the service fails, once it runs. */
-  void crash(String service) {
+  public void crash(String service) {
     end(service, TaskState.FAILED);
   }
 
@@ -288,7 +288,7 @@ public final class Shop {
     return StackReport.status(stack());
   }
 
-  List<String> history() {
+  public List<String> history() {
     return StackReport.history(stack()).stream()
         .map(row -> row.number() + " " + row.origin().apiName() + " " + row.state().apiName())
         .toList();

@@ -170,6 +170,97 @@ class OldDataTest extends MovedProject {
     release(MOVED);
   }
 
+  /** The worker's new release never runs, so the revision never turns good. */
+  private void deployBesideBrokenWorker(String... services) {
+    String worker =
+        "worker: {image: 'worker:2', depends_on: [db], deploy: {update_config: {monitor: 2m}}}";
+    release(file(DB, WEB, "worker: {image: 'worker:1', depends_on: [db]}"));
+    shop.deploy(file(String.join(", ", services), worker));
+    disks.settle(world);
+    for (int crashes = 0; crashes < 6; crashes++) {
+      shop.crash("shop_worker");
+    }
+    world.hang(task -> task.serviceId().equals(Optional.of(world.stored("shop_worker").id())));
+    assertThat(shop.status().verdictOrState()).isEqualTo(Rollout.FAILED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {UPGRADED, PROXY + ", " + PG})
+  void a_move_that_lasts_counts_although_another_service_fails_its_revision(String moved) {
+    deployBesideBrokenWorker(moved, WEB);
+    world.pass(120);
+    assertThat(shop.plan(SINGLE).useData()).isEmpty();
+
+    world.pass(600);
+    assertThat(shop.history()).startsWith("2 deploy failed");
+    assertThatThrownBy(shop::rollBack).hasMessageEndingWith("--use-data shop_data");
+
+    // Neither a fix that fails, nor its automatic rollback, nor a removal forgets it.
+    shop.deploy(file(moved, WEB, "worker: {image: 'worker:3', depends_on: [db]}"));
+    assertThatThrownBy(() -> shop.rollBack("{\"From\":3}")).hasMessageEndingWith(" shop_data");
+    remove();
+    assertRefused(SINGLE, "shop_data");
+  }
+
+  @Test
+  void a_move_that_lasts_counts_although_a_site_fails_its_revision() {
+    release(SINGLE, MOVED);
+    world.submit(new SiteVerdict("shop", 2, Rollout.FAILED));
+    world.pass(600);
+
+    assertThatThrownBy(shop::rollBack).hasMessageEndingWith("--use-data shop_data");
+  }
+
+  @Test
+  void a_database_that_never_ran_on_its_new_volume_goes_back_at_any_time() {
+    release(SINGLE);
+    world.hang(task -> task.serviceId().equals(Optional.of(world.stored("shop_db").id())));
+    shop.deploy(file(UPGRADED, WEB, WIKI));
+    disks.settle(world);
+    world.pass(3_600);
+
+    assertThat(shop.rollBack().useData()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"media:/tmp/thumbs,pg:/uploads,false", "media:/files,pg:/files/new,true"})
+  void a_mount_of_an_application_is_replaced_only_at_its_target(
+      String dropped, String added, boolean needsConsent) {
+    String web = "web: {image: web, depends_on: [db], volumes: ['%s']}";
+    release(file(DB, web.formatted(dropped)), file(DB, web.formatted(added)));
+
+    assertThat(shop.plan(file(DB, web.formatted(dropped))).useData()).hasSize(needsConsent ? 1 : 0);
+  }
+
+  @Test
+  void a_mount_of_an_application_does_not_replace_that_of_another_service() {
+    String web = "web: {image: web, depends_on: [db, redis], volumes: [%s]}";
+    release(
+        file(DB, web.formatted(""), "redis: {image: redis, volumes: ['media:/data']}"),
+        file(DB, web.formatted("'pg:/uploads'"), "redis: {image: redis}"));
+
+    assertThat(shop.rollBack().useData()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "db: {image: db, volumes: ['data:/db']}",
+        "db: {image: db, volumes: ['data:/db']}, " + WEB,
+        "db: {image: db, depends_on: [wiki], volumes: ['data:/db']}, " + WIKI + ", " + WEB
+      })
+  void a_database_that_changes_both_volume_and_target_counts(String services) {
+    release(file(services), file(services.replace("data:/db", "pg:/other")));
+    assertRefused(file(services), "shop_data");
+  }
+
+  @Test
+  void so_does_an_application_that_leaves_its_own_files_for_a_database() {
+    String first = file(WIKI, "web: {image: web, depends_on: [wiki], volumes: ['data:/sqlite']}");
+    release(first, file(WIKI, PG, "web: {image: web, depends_on: [wiki, pg]}"));
+    assertRefused(first, "shop_data");
+  }
+
   @Test
   void an_automatic_rollback_undoes_only_its_own_revision() {
     release(SINGLE, MOVED);
