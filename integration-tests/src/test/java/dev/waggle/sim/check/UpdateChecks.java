@@ -104,7 +104,7 @@ final class UpdateChecks {
   private static Optional<UpdateStatus> withoutWait(Service service) {
     return service
         .updateStatus()
-        .map(status -> status.withMessage(WaitMessage.withoutLimit(service)));
+        .map(status -> status.withMessage(WaitMessage.without(service)));
   }
 
   private static boolean isAutomaticRollback(UpdateStatus status) {

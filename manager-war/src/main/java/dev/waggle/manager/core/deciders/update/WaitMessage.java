@@ -62,7 +62,7 @@ public final class WaitMessage {
   }
 
   /** Returns the status message without its wait. */
-  static String without(Service service) {
+  public static String without(Service service) {
     return message(service).replace(of(service), "");
   }
 
