@@ -429,8 +429,8 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "The old data of {{ $labels.data }} has turned up, and its services run without it"
-          description: "Go back to it or delete it. docker info on a manager says how."
+          summary: "Another copy of {{ $labels.data }} has turned up, and its services do not use it"
+          description: "Choose the copy that counts. docker info on a manager says how."
       - alert: WaggleNetworkNearlyFull
         expr: |
           min by (job, network) (

@@ -37,6 +37,7 @@ public final class SimLocalVolumes {
   /** The newest row in each copy, or 0 if it is empty. */
   private final SortedMap<String, Long> rows = new TreeMap<>();
 
+  private final Map<String, Instant> created = new HashMap<>();
   private final Set<String> oldCopies = new HashSet<>();
   private final Map<TaskId, Mounts> containers = new HashMap<>();
   private final Map<NodeId, Note> nodes = new LinkedHashMap<>();
@@ -59,6 +60,7 @@ public final class SimLocalVolumes {
   /** Notes that the machine runs as this node now. */
   public void renewNote(Instant now) {
     nodes.put(self, new Note(now, new HashSet<>(rows.keySet())));
+    rows.keySet().forEach(source -> created.putIfAbsent(source, now));
   }
 
   /** Why the agent's guard lets the task wait: pinned data is gone, or is an old copy. */
@@ -207,6 +209,7 @@ public final class SimLocalVolumes {
   public void remove(String source) {
     rows.remove(source);
     oldCopies.remove(source);
+    created.remove(source);
     nodes.values().forEach(note -> note.data().remove(source));
   }
 
@@ -237,6 +240,7 @@ public final class SimLocalVolumes {
     other.storage = storage;
     other.nodes.putAll(nodes);
     other.rows.putAll(rows);
+    other.created.putAll(created);
     other.oldCopies.addAll(oldCopies);
     other.containers.putAll(containers);
     rows.clear();
@@ -266,7 +270,8 @@ public final class SimLocalVolumes {
         formerNodes(query),
         Map.of(),
         Optional.of(oldCopies.stream().map(old -> LocalData.named(old).key()).sorted().toList()),
-        Map.of());
+        Map.of(),
+        Map.copyOf(created));
   }
 
   /** No node lies here, so none needs a proof. */

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.commands.data.reset.DataReset;
 import dev.waggle.manager.core.membership.backup.RestoreHold;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.DataClaims;
+import dev.waggle.manager.core.state.data.NewerCopy;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Proposals;
@@ -96,6 +97,28 @@ record Remedies(Operator operator, Fleet fleet, RowChecks rows, Set<Situation> r
           && !RestoreHold.isActive(world().state())) {
         pin(LocalData.named(source));
       }
+      newerCopyOf(source).ifPresent(this::choose);
+    }
+  }
+
+  private Optional<NewerCopy> newerCopyOf(String source) {
+    ClusterState state = world().state();
+    return state.nodes().stream()
+        .flatMap(node -> NewerCopy.of(state, node, LocalData.named(source).key()).stream())
+        .findFirst();
+  }
+
+  /** Follows the message: moves the pin to the newest rows, or keeps it if it has them. */
+  private void choose(NewerCopy copy) {
+    String source = copy.data().source();
+    if (RestoreHold.isActive(world().state())
+        || rows.holders(source).findFirst().filter(one -> one.is(Membership.IN)).isEmpty()) {
+      return;
+    }
+    reached.add(Situation.NEWER_COPY_FOUND);
+    pin(copy.data());
+    if (newerCopyOf(source).isPresent()) {
+      copies().reuse(source);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.waggle.sim.manager;
 
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.deciders.data.RestoredPins;
 import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
@@ -48,6 +49,7 @@ final class SimSearches {
   void start() {
     repeat(WAITING_EVERY, DataSearch::ofWaiting);
     repeat(LOST_EVERY, DataSearch::ofLostNodes);
+    repeat(WAITING_EVERY, RestoredPins::search);
     repeat(UNUSED_EVERY, DataSearch::ofUnusedPins);
   }
 

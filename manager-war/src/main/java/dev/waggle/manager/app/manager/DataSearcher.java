@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.GivenUpCopies;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.data.RestoredPins;
 import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
@@ -78,6 +79,7 @@ public final class DataSearcher implements AutoCloseable {
                 new Kind(GivenUpCopies::search, Duration.ofSeconds(15), marker),
                 new Kind(AdoptedVolumes::search, Duration.ofSeconds(15), nothing),
                 new Kind(DataSearch::ofLostNodes, Duration.ofSeconds(5), nothing),
+                new Kind(RestoredPins::search, Duration.ofSeconds(3), nothing),
                 new Kind(DataSearch::ofUnusedPins, Duration.ofSeconds(30), nothing))
             .map(kind -> new DataSearcher(leaderState, manager::submit, disks, kind))
             .toList();

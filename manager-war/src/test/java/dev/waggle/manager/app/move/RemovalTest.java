@@ -11,9 +11,11 @@ import dev.waggle.manager.core.commands.data.reset.DataReset;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.Disks;
+import dev.waggle.manager.core.deciders.data.RestoredPins;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.reading.data.VolumeScan;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.data.NewerCopy;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Proposals;
@@ -117,6 +119,22 @@ class RemovalTest implements Proposals, DataCleaner {
     assertRefused(() -> removeOld("data", "n1"), "nothing was removed");
     commands.reuse("data");
     assertThat(disks.marksOf("n1")).isEmpty();
+  }
+
+  @Test
+  void a_person_prefers_the_pinned_copy_to_a_newer_one() {
+    start("data");
+    world.change(
+        draft ->
+            RestoredPins.note(
+                draft,
+                world.now().wallClock(),
+                world.node("n1").id(),
+                "data",
+                Optional.of(world.node("n2").id())));
+    assertThat(NewerCopy.of(world.state(), world.node("n1"), "data")).isPresent();
+    commands.reuse("data");
+    assertThat(NewerCopy.of(world.state(), world.node("n1"), "data")).isEmpty();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.waggle.model.object;
 
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.AnswerForm;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Feature;
@@ -216,6 +217,8 @@ public record Cluster(
    * @param originalManager host and port of a manager of the original swarm that was seen with a
    *     leader
    * @param rehearsal whether this swarm is only a copy for inspection
+   * @param searched the nodes that were searched for data that is newer than the backup. Older
+   *     versions have no such search, and drop this
    */
   @RecordBuilder
   public record Restoration(
@@ -223,7 +226,8 @@ public record Cluster(
       Optional<Instant> restoredAt,
       boolean holding,
       Optional<String> originalManager,
-      boolean rehearsal)
+      boolean rehearsal,
+      Optional<List<NodeId>> searched)
       implements ClusterRestorationBuilder.With {}
 
   /**

@@ -2,6 +2,7 @@ package dev.waggle.protocol.data;
 
 import dev.waggle.model.api.DataSize;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.Optional;
  *     version that neither tells nor removes them
  * @param sizes by volume name or path; none from an older version, or a node that cannot read all
  *     files
+ * @param created when each volume or path was created, if the node can tell
  */
 @RecordBuilder
 public record DataReport(
@@ -37,7 +39,8 @@ public record DataReport(
     List<FormerNode> formerNodes,
     Map<String, Map<String, String>> digests,
     Optional<List<String>> oldCopies,
-    Map<String, DataSize> sizes)
+    Map<String, DataSize> sizes,
+    Map<String, Instant> created)
     implements DataReportBuilder.With {
   public DataReport(
       String storage,
@@ -56,6 +59,7 @@ public record DataReport(
         List.of(),
         Map.of(),
         Optional.of(List.of()),
+        Map.of(),
         Map.of());
   }
 

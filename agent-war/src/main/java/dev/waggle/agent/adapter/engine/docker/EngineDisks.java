@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.docker.keep.VolumeKeepers;
+import dev.waggle.agent.adapter.engine.docker.move.CreationTimes;
 import dev.waggle.agent.adapter.engine.docker.move.NodeNotes;
 import dev.waggle.agent.adapter.engine.docker.move.OldCopies;
 import dev.waggle.agent.adapter.engine.docker.move.VolumeEngine;
@@ -24,6 +25,7 @@ import dev.waggle.protocol.data.DataReport.DataUser;
 import dev.waggle.protocol.data.DataReport.UsedMount;
 import dev.waggle.protocol.data.DataReport.VolumeCopy;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -229,13 +231,17 @@ final class EngineDisks implements VolumeEngine {
             List.of(),
             paths.digests(query.files()),
             Optional.of(oldCopies().map(OldCopies::keys).orElse(List.of())),
-            measures ? usage.of(directories) : Map.of());
+            measures ? usage.of(directories) : Map.of(),
+            Map.of());
     Optional<Path> root =
         paths.areOfThisProcess()
             ? cachedInfo.get().flatMap(EngineAnswers::dataRoot)
             : Optional.empty();
-    return report.withFormerNodes(
-        root.flatMap(at -> notes.map(own -> own.formerNodes(at, report))).orElse(List.of()));
+    Map<String, Instant> created = root.map(at -> CreationTimes.of(at, report)).orElse(Map.of());
+    return report
+        .withCreated(created)
+        .withFormerNodes(
+            root.flatMap(at -> notes.map(own -> own.formerNodes(at, created))).orElse(List.of()));
   }
 
   /** Empty with containerd's image store, which lists every image's own id as a digest. */

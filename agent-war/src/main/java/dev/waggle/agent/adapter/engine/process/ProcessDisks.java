@@ -34,6 +34,7 @@ public final class ProcessDisks {
             ? usage.of(
                 query.paths().stream()
                     .collect(Collectors.toMap(path -> path, path -> path, (one, same) -> one)))
-            : Map.of());
+            : Map.of(),
+        Map.of());
   }
 }

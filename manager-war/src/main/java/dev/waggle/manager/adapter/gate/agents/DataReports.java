@@ -79,7 +79,8 @@ final class DataReports {
         raw.formerNodes().stream().limit(FormerNode.MAX).map(DataReports::sanitized).toList(),
         Map.copyOf(raw.digests()),
         raw.oldCopies().map(List::copyOf),
-        Map.copyOf(raw.sizes()));
+        Map.copyOf(raw.sizes()),
+        Map.copyOf(raw.created()));
   }
 
   /** Its texts are only compared, never shown. */

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.DataClaims;
+import dev.waggle.manager.core.state.data.NewerCopy;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.slot.DesiredState;
@@ -226,7 +227,12 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
     if (search.isPresent() && task.dataHint().searched()) {
       return search;
     }
-    return pins.pinnedData(task).stream()
+    List<LocalData> pinned = pins.pinnedData(task);
+    Optional<String> newerCopy = NewerCopy.whyWaits(state, pins, pinned);
+    if (newerCopy.isPresent()) {
+      return newerCopy;
+    }
+    return pinned.stream()
         .flatMap(
             data ->
                 pins

@@ -191,6 +191,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
       new UnusedPins(draft.state()).release(draft, now, query, inventory);
     }
     Takeover.apply(draft, now, query, inventory);
+    RestoredPins.apply(draft, now, query, inventory);
     if (tasks.isEmpty()) {
       return;
     }

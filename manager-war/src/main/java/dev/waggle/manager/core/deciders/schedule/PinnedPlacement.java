@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.DataGroup;
 import dev.waggle.manager.core.state.data.DataOwners;
+import dev.waggle.manager.core.state.data.NewerCopy;
 import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.slot.DesiredState;
@@ -73,11 +74,12 @@ final class PinnedPlacement {
       RefusalMemory.Group group,
       Function<Map<NodeId, Integer>, SpreadRanker.Branch> ranked,
       Consumer<NodeView> assign) {
-    Optional<String> waitReason = DataSearch.whyWaits(state, pins, task);
+    List<LocalData> taskData = pins.pinnedData(task);
+    Optional<String> waitReason =
+        DataSearch.whyWaits(state, pins, task).or(() -> NewerCopy.whyWaits(state, pins, taskData));
     if (waitReason.isPresent()) {
       return waitReason;
     }
-    List<LocalData> taskData = pins.pinnedData(task);
     List<String> obstacles = new ArrayList<>();
     Predicate<NodeView> tryAssign =
         view -> {

@@ -6,6 +6,7 @@ import dev.waggle.manager.core.deciders.schedule.NodeChecks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.data.DataOwners;
+import dev.waggle.manager.core.state.data.NewerCopy;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.slot.DesiredState;
@@ -100,6 +101,10 @@ public final class Successors {
   private Optional<String> obstacle(DataOwners owners, Service service, Task old) {
     VolumePins pins = owners.pins();
     List<LocalData> pinned = pins.pinnedData(service, old.slot());
+    Optional<String> newerCopy = NewerCopy.whyWaits(state, pins, pinned);
+    if (newerCopy.isPresent()) {
+      return newerCopy;
+    }
     List<LocalData> unlocated = pins.withoutNode(pinned);
     for (Node node : unlocated.isEmpty() ? List.<Node>of() : DataSearch.nodesOf(state)) {
       if (NodeConditions.isLost(state, node.id())) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.membership.backup;
 
+import dev.waggle.manager.core.deciders.data.RestoredPins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
@@ -20,7 +21,8 @@ import java.util.function.Predicate;
  * given out after the backup, and the allocator would give out exactly those again.
  *
  * <p>The pause ends when each node is Down or removed, or has rejoined, applied its network table,
- * and stopped the containers that the backup does not know. In a {@link Rehearsal} it never ends.
+ * stopped the containers that the backup does not know, and was searched for newer data. In a
+ * {@link Rehearsal} it never ends.
  */
 public final class RestoreHold implements Decider {
   /** The time limit for rejoined nodes to clean up, so a faulty node cannot block the swarm. */
@@ -67,10 +69,12 @@ public final class RestoreHold implements Decider {
     }
     dueMillis = since + CLEANUP_MILLIS;
     return nowMillis >= dueMillis
-        || state.nodes().stream()
-            .filter(node -> node.status().state() != NodeState.DOWN)
-            .allMatch(
-                node -> takesTasks.test(node.id()) && Impairment.of(node).lastTable().isEmpty());
+        || (!RestoredPins.awaitsAnswer(state)
+            && state.nodes().stream()
+                .filter(node -> node.status().state() != NodeState.DOWN)
+                .allMatch(
+                    node ->
+                        takesTasks.test(node.id()) && Impairment.of(node).lastTable().isEmpty()));
   }
 
   @Override

@@ -96,7 +96,8 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
     CronRuns.afterRestore(draft, context);
     Cluster cluster = draft.state().cluster().orElseThrow();
     Cluster.Restoration restoration =
-        new Cluster.Restoration(takenAt, Optional.empty(), true, Optional.empty(), false);
+        new Cluster.Restoration(
+            takenAt, Optional.empty(), true, Optional.empty(), false, Optional.of(List.of()));
     draft.put(
         cluster.withBookkeeping(cluster.bookkeeping().withRestoration(Optional.of(restoration))));
     return apply(draft, context);

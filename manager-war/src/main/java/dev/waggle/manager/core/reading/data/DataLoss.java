@@ -3,6 +3,7 @@ package dev.waggle.manager.core.reading.data;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.LostData;
+import dev.waggle.manager.core.state.data.NewerCopy;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Printable;
@@ -20,7 +21,8 @@ import java.util.Optional;
 
 /**
  * Tells that data has started empty after {@code docker node rm --force}, until a person accepts
- * that. Or that the old data has turned up, until it is pinned or deleted.
+ * that. Or that the old data has turned up, until it is pinned or deleted. Or that a restore has
+ * found a {@link NewerCopy}.
  */
 public record DataLoss(LocalData data, NodeId node, boolean hasTurnedUp, String text) {
   public static List<DataLoss> all(ClusterState state) {
@@ -43,6 +45,7 @@ public record DataLoss(LocalData data, NodeId node, boolean hasTurnedUp, String 
         if (removedWith.containsKey(key)) {
           all.add(startedEmpty(state, NodePins.data(node, key), node, removedWith.get(key)));
         }
+        NewerCopy.of(state, node, key).map(DataLoss::turnedUp).ifPresent(all::add);
       }
     }
     return all;
@@ -71,6 +74,10 @@ public record DataLoss(LocalData data, NodeId node, boolean hasTurnedUp, String 
     return DataClaims.isOfMember(state.servicesWithPolicies().values(), data)
         ? "Its replica copies it from the other members, so restore a backup only if all of them were lost"
         : "Restore it, or let that machine join again";
+  }
+
+  private static DataLoss turnedUp(NewerCopy copy) {
+    return new DataLoss(copy.data(), copy.other().id(), true, Printable.line(copy.text()));
   }
 
   private static DataLoss turnedUp(

@@ -94,7 +94,7 @@ final class SwarmMetrics {
     metrics.add(
         gauge(
             "waggle_data_turned_up",
-            "1 for data whose old copy has turned up after docker node rm --force.",
+            "1 for data whose old copy has turned up after docker node rm --force, or whose newer copy after a restore.",
             samples(losses, true)));
     metrics.add(
         gauge(

@@ -54,13 +54,18 @@ public final class NodePins {
 
   /** Adds a pin for data that is known to exist on the node. */
   public static Node withWritten(Node node, LocalData data) {
-    return with(node, data.key(), new PinNote(data.path(), false, false, false));
+    return withNewerCopyKept(node, data.key(), new PinNote(data.path(), false, false, false));
   }
 
   /** Adds a pin for data that a task may still have to create. */
   public static Node withUnwritten(Node node, LocalData data) {
-    return with(
+    return withNewerCopyKept(
         node, data.key(), new PinNote(data.path(), true, note(node, data.key()).manual(), false));
+  }
+
+  /** Only a person decides between a pin and a {@link NewerCopy}. */
+  private static Node withNewerCopyKept(Node node, String key, PinNote note) {
+    return with(node, key, note.withNewerOn(note(node, key).newerOn()));
   }
 
   public static Node with(Node node, String key, PinNote note) {

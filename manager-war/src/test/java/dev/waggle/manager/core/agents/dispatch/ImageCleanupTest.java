@@ -155,7 +155,12 @@ class ImageCleanupTest {
                 .withRestoration(
                     Optional.of(
                         new Cluster.Restoration(
-                            World.WALL, Optional.empty(), true, Optional.empty(), false)))));
+                            World.WALL,
+                            Optional.empty(),
+                            true,
+                            Optional.empty(),
+                            false,
+                            Optional.empty())))));
     assertThat(unused("app")).isEmpty();
   }
 

@@ -16,6 +16,7 @@ import dev.waggle.protocol.data.DataReport.DataUser;
 import dev.waggle.protocol.data.DataReport.HostPath;
 import dev.waggle.protocol.data.DataReport.VolumeCopy;
 import dev.waggle.protocol.data.FormerNode;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +42,7 @@ public final class Disks implements NodeDisks {
   public final Set<String> missingImages = new HashSet<>();
   public final Map<String, Boolean> imagesFromRegistry = new HashMap<>();
   public final Map<String, List<FormerNode>> formerNodes = new HashMap<>();
+  public final Map<String, Map<String, Instant>> created = new HashMap<>();
   public boolean oneEngine;
 
   /** The nodes that digest no files and report no marks, as those of 0.4. */
@@ -107,7 +109,8 @@ public final class Disks implements NodeDisks {
         formerNodes.getOrDefault(node, List.of()),
         older.contains(node) ? Map.of() : digests(node, query),
         older.contains(node) ? Optional.empty() : Optional.of(List.copyOf(marksOf(node))),
-        Map.of());
+        Map.of(),
+        created.getOrDefault(node, Map.of()));
   }
 
   /** Puts a file into a directory. Its text serves as its digest. */
@@ -155,6 +158,7 @@ public final class Disks implements NodeDisks {
           List.of(
               DataSearch.ofWaiting(world.state()),
               DataSearch.ofLostNodes(world.state()),
+              RestoredPins.search(world.state()),
               DataSearch.ofUnusedPins(world.state()))) {
         search
             .flatMap(

@@ -205,7 +205,8 @@ class RejoinedMachineTest {
     world.pass(7_200);
     Cluster cluster = world.state().cluster().orElseThrow();
     Cluster.Restoration restored =
-        new Cluster.Restoration(backup, Optional.of(now()), false, Optional.empty(), false);
+        new Cluster.Restoration(
+            backup, Optional.of(now()), false, Optional.empty(), false, Optional.empty());
     world.change(
         draft ->
             draft.put(

@@ -19,16 +19,19 @@ import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
+import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.api.BackupRequest;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.Epoch;
 import dev.waggle.protocol.RaftMembership;
@@ -167,6 +170,29 @@ class RestoredSwarmTest {
     swarm.pass(10);
 
     assertThat(RestoreHold.isActive(swarm.state())).isTrue();
+  }
+
+  @Test
+  void with_pins_the_swarm_waits_a_minute_for_the_search_for_newer_data() {
+    swarm.done(
+        (draft, context) -> {
+          for (Node node : draft.state().nodes()) {
+            draft.put(
+                node.withBookkeeping(
+                    node.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT))));
+          }
+          NodePins.change(
+              draft,
+              context.wallClock(),
+              Clusters.nodeId("n2"),
+              node -> NodePins.withWritten(node, LocalData.volume("data")));
+          return Verdict.accepted(true);
+        });
+    swarm.restore(swarm.state());
+    swarm.pass(55);
+    assertThat(RestoreHold.isActive(swarm.state())).isTrue();
+    swarm.pass(10);
+    assertThat(RestoreHold.isActive(swarm.state())).isFalse();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.waggle.model.object.node;
 
+import dev.waggle.model.id.NodeId;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param givenUp whether a person has given that copy up, so that tasks start without it. A leader
  *     of 0.4 drops this, and then they wait
  * @param forced whether it was given up by removing its node by force
+ * @param newerOn the node on which a restore has found a copy that is newer than its backup
  */
 public record PinNote(
     Optional<String> path,
@@ -19,15 +21,20 @@ public record PinNote(
     boolean manual,
     boolean movedAway,
     boolean givenUp,
-    boolean forced) {
+    boolean forced,
+    Optional<NodeId> newerOn) {
   public static final PinNote NONE = new PinNote(Optional.empty(), false, false, false);
 
   public PinNote(Optional<String> path, boolean unwritten, boolean manual, boolean movedAway) {
-    this(path, unwritten, manual, movedAway, false, false);
+    this(path, unwritten, manual, movedAway, false, false, Optional.empty());
   }
 
   /** The mark of this copy once it is given up. */
   public PinNote asGivenUp(boolean byForce) {
-    return new PinNote(path, false, false, true, true, forced || byForce);
+    return new PinNote(path, false, false, true, true, forced || byForce, Optional.empty());
+  }
+
+  public PinNote withNewerOn(Optional<NodeId> node) {
+    return new PinNote(path, unwritten, manual, movedAway, givenUp, forced, node);
   }
 }

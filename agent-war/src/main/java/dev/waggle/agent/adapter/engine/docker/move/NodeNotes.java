@@ -6,8 +6,6 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.node.NodeProof;
 import dev.waggle.node.WholeFile;
-import dev.waggle.protocol.data.DataReport;
-import dev.waggle.protocol.data.DataReport.Content;
 import dev.waggle.protocol.data.FormerNode;
 import java.io.File;
 import java.io.IOException;
@@ -15,7 +13,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 
 /**
  * Notes in the engine's data root which nodes this machine has been, because Waggle's own directory
@@ -56,8 +52,12 @@ public record NodeNotes(NodeId self, String certificate, String proof) {
     }
   }
 
-  /** The nodes that ended before this one began. Others share the engine with it. */
-  public List<FormerNode> formerNodes(Path dataRoot, DataReport report) {
+  /**
+   * The nodes that ended before this one began. Others share the engine with it.
+   *
+   * @param created the {@link CreationTimes} of the queried data
+   */
+  public List<FormerNode> formerNodes(Path dataRoot, Map<String, Instant> created) {
     long began = began(dataRoot);
     File[] files = dataRoot.resolve(DIRECTORY).toFile().listFiles();
     List<File> ended =
@@ -66,7 +66,6 @@ public record NodeNotes(NodeId self, String certificate, String proof) {
             .sorted(Comparator.comparingLong(File::lastModified).reversed())
             .limit(FormerNode.MAX)
             .toList();
-    Map<String, Instant> created = ended.isEmpty() ? Map.of() : creationTimes(dataRoot, report);
     List<FormerNode> found = new ArrayList<>();
     for (File file : ended) {
       try {
@@ -98,31 +97,6 @@ public record NodeNotes(NodeId self, String certificate, String proof) {
       return Long.parseLong(text.lines().findFirst().orElse(""));
     } catch (IOException | NumberFormatException notYet) {
       return System.currentTimeMillis();
-    }
-  }
-
-  private static Map<String, Instant> creationTimes(Path dataRoot, DataReport report) {
-    Map<String, Instant> times = new TreeMap<>();
-    for (DataReport.VolumeCopy volume : report.volumes()) {
-      // The engine changes the directory around the data only when it creates the volume.
-      addTime(times, volume.name(), dataRoot.resolve("volumes").resolve(volume.name()), false);
-    }
-    for (DataReport.HostPath path : report.paths()) {
-      if (path.content() == Content.FILLED || path.content() == Content.EMPTY) {
-        addTime(times, path.path(), Path.of(path.path()), path.content() == Content.FILLED);
-      }
-    }
-    return times;
-  }
-
-  /** Without a birth time Java gives the last change, which says nothing of data that is in use. */
-  private static void addTime(Map<String, Instant> times, String name, Path path, boolean changes) {
-    try {
-      BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
-      boolean isUnknown = changes && file.creationTime().equals(file.lastModifiedTime());
-      times.put(name, isUnknown ? Instant.EPOCH : file.creationTime().toInstant());
-    } catch (IOException e) {
-      LOG.log(Level.DEBUG, "cannot read {0}: {1}", path, e.toString());
     }
   }
 

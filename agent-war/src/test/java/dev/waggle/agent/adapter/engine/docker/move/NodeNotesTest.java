@@ -52,15 +52,17 @@ class NodeNotesTest {
   private List<FormerNode> formerNodes(List<String> volumes, String... emptyDirectories) {
     return PRESENT.formerNodes(
         root,
-        new DataReport(
-            "s",
-            volumes.stream().map(name -> new VolumeCopy(name, false, false)).toList(),
-            Stream.of(emptyDirectories)
-                .map(name -> root.resolve(name).toString())
-                .map(path -> new HostPath(path, Content.EMPTY, path, "", false))
-                .toList(),
-            List.of(),
-            Map.of()));
+        CreationTimes.of(
+            root,
+            new DataReport(
+                "s",
+                volumes.stream().map(name -> new VolumeCopy(name, false, false)).toList(),
+                Stream.of(emptyDirectories)
+                    .map(name -> root.resolve(name).toString())
+                    .map(path -> new HostPath(path, Content.EMPTY, path, "", false))
+                    .toList(),
+                List.of(),
+                Map.of())));
   }
 
   @Test

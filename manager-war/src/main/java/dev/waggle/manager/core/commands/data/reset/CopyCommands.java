@@ -5,10 +5,13 @@ import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.data.RestoredPins;
 import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.data.NewerCopy;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.api.VolumeRemoval;
 import dev.waggle.model.object.Node;
@@ -64,13 +67,24 @@ public record CopyCommands(Proposals proposals, NodeDisks disks, DataCleaner cle
     ClusterState state = proposals.read();
     LocalData data = KnownData.named(state, name);
     Node holder = KnownData.holder(state, data);
-    CopyAges ages = new CopyAges(ask(state, data), data, Optional.of(holder));
-    if (!ages.isMarked(holder)) {
+    boolean isMarked = new CopyAges(ask(state, data), data, Optional.of(holder)).isMarked(holder);
+    boolean hasNewerCopy = NewerCopy.of(state, holder, data.key()).isPresent();
+    if (!isMarked && !hasNewerCopy) {
       throw KnownData.refusal(
           "%s is pinned to %s, which reports no old copy of it: see \"waggle volume ls\""
               .formatted(data.kindAndName(), holder.displayName()));
     }
-    cleaner.unmark(holder, data);
+    if (isMarked) {
+      cleaner.unmark(holder, data);
+    }
+    if (hasNewerCopy) {
+      proposals.submit(
+          (draft, context) -> {
+            RestoredPins.note(
+                draft, context.wallClock(), holder.id(), data.key(), Optional.empty());
+            return Verdict.accepted(true);
+          });
+    }
   }
 
   private Inventory ask(ClusterState state, LocalData data) {

@@ -1,0 +1,124 @@
+package dev.waggle.manager.core.deciders.data;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.data.NewerCopy;
+import dev.waggle.manager.core.state.data.NodePins;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.protocol.data.DataQuery;
+import dev.waggle.protocol.data.DataReport;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Searches each node once after a restore for a {@link NewerCopy} of pinned data. The backup knows
+ * nothing of a later move, reset or forced removal, and the pinned copy may have no mark.
+ */
+public final class RestoredPins {
+  private RestoredPins() {}
+
+  public static Optional<DataSearch> search(ClusterState state) {
+    Set<NodeId> due = Set.copyOf(unsearched(state));
+    return due.isEmpty()
+        ? Optional.empty()
+        : DataSearch.of(state, node -> due.contains(node.id()), pinned(state));
+  }
+
+  /** Whether a node that is up may still report a newer copy. */
+  public static boolean awaitsAnswer(ClusterState state) {
+    return !unsearched(state).isEmpty() && !pinned(state).isEmpty();
+  }
+
+  static void apply(Draft draft, Instant now, DataQuery query, Inventory inventory) {
+    List<NodeId> answered =
+        unsearched(draft.state()).stream().filter(inventory.reports()::containsKey).toList();
+    if (answered.isEmpty()
+        || !pinned(draft.state()).stream().allMatch(data -> DataSearch.covers(query, data))) {
+      return;
+    }
+    Cluster.Restoration restore = restoration(draft.state()).orElseThrow();
+    Instant end = restore.restoredAt().orElse(Instant.MAX);
+    for (Node holder : draft.state().nodes()) {
+      for (String key : Labels.pins(holder.spec())) {
+        LocalData data = NodePins.data(holder, key);
+        answered.stream()
+            .filter(id -> !id.equals(holder.id()))
+            .filter(
+                id ->
+                    createdAt(draft.state(), inventory, id, data)
+                        .filter(time -> time.isAfter(restore.takenAt()) && time.isBefore(end))
+                        .isPresent())
+            .findFirst()
+            .ifPresent(other -> note(draft, now, holder.id(), key, Optional.of(other)));
+      }
+    }
+    List<NodeId> searched = new ArrayList<>(restore.searched().orElseThrow());
+    searched.removeIf(id -> !draft.state().nodes().contains(id));
+    searched.addAll(answered);
+    Cluster cluster = draft.state().cluster().orElseThrow();
+    draft.put(
+        cluster.withBookkeeping(
+            cluster
+                .bookkeeping()
+                .withRestoration(Optional.of(restore.withSearched(Optional.of(searched))))));
+  }
+
+  /** Notes on the pin which node has a newer copy, or that none counts. */
+  public static void note(
+      Draft draft, Instant now, NodeId holder, String key, Optional<NodeId> other) {
+    NodePins.change(
+        draft,
+        now,
+        holder,
+        node ->
+            NodePins.has(node, key)
+                ? NodePins.with(node, key, NodePins.note(node, key).withNewerOn(other))
+                : node);
+  }
+
+  /** Empty unless the node has files of its own there, which no move or reset has left. */
+  private static Optional<Instant> createdAt(
+      ClusterState state, Inventory inventory, NodeId id, LocalData data) {
+    DataReport report = Objects.requireNonNull(inventory.reports().get(id));
+    DataReport.HostPath copy = DataCopies.lookUp(report, data);
+    boolean isOld =
+        new CopyAges(inventory, data, Optional.empty())
+            .isMarked(state.nodes().get(id).orElseThrow());
+    return copy.content() == DataReport.Content.FILLED && !copy.network() && !isOld
+        ? Optional.ofNullable(report.created().get(data.location()))
+        : Optional.empty();
+  }
+
+  private static List<NodeId> unsearched(ClusterState state) {
+    return restoration(state)
+        .filter(restore -> !restore.rehearsal())
+        .flatMap(Cluster.Restoration::searched)
+        .map(Set::copyOf)
+        .map(
+            searched ->
+                DataSearch.nodesOf(state).stream()
+                    .filter(node -> !searched.contains(node.id()) && !Takeover.isLost(node))
+                    .map(Node::id)
+                    .toList())
+        .orElse(List.of());
+  }
+
+  private static List<LocalData> pinned(ClusterState state) {
+    return state.nodes().stream()
+        .flatMap(node -> Labels.pins(node.spec()).stream().map(key -> NodePins.data(node, key)))
+        .filter(data -> data.path().isPresent() || !LocalData.isKeyOfPath(data.key()))
+        .toList();
+  }
+
+  private static Optional<Cluster.Restoration> restoration(ClusterState state) {
+    return state.cluster().flatMap(cluster -> cluster.bookkeeping().restoration());
+  }
+}
