@@ -312,29 +312,69 @@ public final class FaultSwarm implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** Pauses each leader in turn until a wanted manager leads. */
+  /** Replaces the leader until a wanted manager leads. */
   void letLead(IntPredicate wanted) {
+    int next = managers().stream().filter(wanted::test).findFirst().orElseThrow();
     eventually("a wanted manager leads")
         .until(
             () -> {
-              if (wanted.test(leader())) {
-                return true;
+              int leader = leader();
+              if (!wanted.test(leader)) {
+                handOver(leader, next);
               }
-              deposeLeader();
-              return false;
+              return wanted.test(leader());
             });
+  }
+
+  /**
+   * Candidates campaign in a fixed order, so the last of three never wins by itself. Here the
+   * others miss an entry, and so do not get its vote.
+   */
+  private void handOver(int leader, int next) {
+    List<Integer> others = managers().stream().filter(one -> one != leader && one != next).toList();
+    others.forEach(other -> dropRaft(other, leader, "-I"));
+    try {
+      post(leader, "/configs/create", "{\"Name\":\"election\",\"Data\":\"eA==\"}");
+      delete(leader, "/configs/election");
+      pauseUntilReplaced(leader, next);
+    } finally {
+      others.forEach(other -> dropRaft(other, leader, "-D"));
+    }
+    awaitHealthy();
+  }
+
+  private void dropRaft(int host, int from, String verb) {
+    run(
+        host,
+        "iptables",
+        "-w",
+        verb,
+        "INPUT",
+        "-s",
+        hosts().address(from),
+        "-p",
+        "tcp",
+        "-m",
+        "multiport",
+        "--ports",
+        "2378",
+        "-j",
+        "DROP");
   }
 
   void deposeLeader() {
     int leader = leader();
-    int other = follower(leader);
+    pauseUntilReplaced(leader, follower(leader));
+    awaitHealthy();
+  }
+
+  private void pauseUntilReplaced(int leader, int asked) {
     nodes.signal(leader, "STOP");
     try {
-      eventually("another leader").until(() -> leaderAt(other) != leader);
+      eventually("another leader").until(() -> leaderAt(asked) != leader);
     } finally {
       nodes.signal(leader, "CONT");
     }
-    awaitHealthy();
   }
 
   /** Kills the nodes at once, and starts them in this order with their data. */

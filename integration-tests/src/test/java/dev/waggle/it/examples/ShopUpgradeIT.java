@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows {@code docs/operation/upgrading.md} with the shop that 0.4's tutorial leaves: built
- * images, a moved volume, HTTPS, alerts and backups. Visitors and a clerk use it all the time.
+ * Follows {@code docs/operation/upgrading.md} with the shop that the tutorial of 0.5 or 0.4 leaves:
+ * built images, a moved volume, HTTPS, alerts and backups. Visitors and a clerk use it all the
+ * time.
  */
 @Timeout(5400)
 class ShopUpgradeIT {
@@ -40,7 +41,7 @@ class ShopUpgradeIT {
           entrypoint: [sh, -c]
           command:
             - export PGPASSWORD=$$(cat /run/secrets/db_password);
-              while sleep 1; do psql -h db -U postgres -qAtc 'insert into orders default values returning id'; done
+              while sleep 1; do psql -h db -U postgres -qAtc "insert into orders (item) values ('tea') returning id"; done
           secrets: [db_password]
       """;
 
@@ -49,14 +50,19 @@ class ShopUpgradeIT {
   private final WaggleBuild released = Swarms.released();
   private final WaggleSwarm nodes = new WaggleSwarm(hosts, released);
   private final String recipes =
-      released.script().resolveSibling("../ear/dist/src/examples").toString();
+      released
+          .script()
+          .resolveSibling(isFrom04() ? "../ear/dist/src/examples" : "../examples")
+          .toString();
   @AutoClose private final ExampleSwarm example = new ExampleSwarm(FaultSwarm.of(nodes, 3, 0));
   @AutoClose private Pebble ca;
   @AutoClose private Webhook webhook;
 
   @Test
   void no_visitor_and_no_order_is_lost() throws IOException {
-    assertThat(Swarms.releasedCommit()).as("give make RELEASED=2d70465").startsWith("2d70465");
+    assertThat(Swarms.releasedCommit())
+        .as("give make RELEASED=e96d416 or 2d70465")
+        .matches("(e96d416|2d70465).*");
     setUpRecipes();
     deployShop();
     String snapshot = old(BACKUP + "list | grep postgres.dump | cut -c -8");
@@ -77,7 +83,7 @@ class ShopUpgradeIT {
       run("waggle stack plan --resolve-image never --exit-code");
       run("waggle stack rollback");
       assertPage("Second");
-      visitors.assertAllServed("a rollback to an image of 0.4");
+      visitors.assertAllServed("a rollback to an image of the released version");
       upgradeRecipes();
       visitors.assertAllServed("the upgrade of the recipes");
       upgradeProject();
@@ -86,14 +92,23 @@ class ShopUpgradeIT {
     List<String> acknowledged = run("docker service logs --raw shop_clerk").lines().toList();
     run("waggle stack stop clerk");
     assertThat(acknowledged).as("the clerk's output").hasSizeGreaterThan(60);
-    assertThat(run(PSQL + "'table orders'").lines()).containsAll(acknowledged);
+    upgradeDatabase();
+    assertThat(orders()).containsAll(acknowledged);
     assertThat(databaseMachine()).isEqualTo(second);
 
     run("waggle volume rm --yes --old --node " + first + " shop_data");
     run("waggle volume move --yes shop_data " + first);
-    assertThat(run(PSQL + "'table orders'").lines()).containsAll(acknowledged);
+    assertThat(orders()).containsAll(acknowledged);
     run(BACKUP + "restore --replace " + snapshot);
-    assertThat(run(PSQL + "'table orders'")).isEqualTo("1");
+    assertThat(orders()).containsExactly("1");
+  }
+
+  private static boolean isFrom04() {
+    return Swarms.releasedCommit().startsWith("2d70465");
+  }
+
+  private List<String> orders() {
+    return run(PSQL + "'select id from orders'").lines().toList();
   }
 
   private void setUpRecipes() throws IOException {
@@ -113,13 +128,17 @@ class ShopUpgradeIT {
 
   private void deployShop() throws IOException {
     example.startBucket("");
-    Files.write(home.resolve("shop/.env"), List.of("SITE=" + SITE, "DB_PASSWORD=word"));
+    Files.write(
+        home.resolve("shop/.env"),
+        List.of("SITE=" + SITE, "DB_PASSWORD=word", "COMPOSE_PROFILES=backup"));
     Files.write(
         home.resolve("shop/backup.env"),
         List.of(
             "RESTIC_REPOSITORY=rest:http://" + example.bucket() + "/shop", "RESTIC_PASSWORD=word"));
     release("First");
-    old(PSQL + "'create table orders (id serial); insert into orders default values'");
+    old(
+        PSQL
+            + "\"create table if not exists orders (id serial, item text); insert into orders (item) values ('tea')\"");
     old(BACKUP + "now");
   }
 
@@ -138,7 +157,7 @@ class ShopUpgradeIT {
     assertThat(containers()).isEqualTo(before);
   }
 
-  /** Without arguments both keep the choices of 0.4. */
+  /** Without arguments both keep the earlier choices. */
   private void upgradeRecipes() throws IOException {
     String pageAndChain = ca.visit(SITE, 1).required();
     run(ExampleSwarm.EXAMPLES + "/https/setup");
@@ -150,13 +169,26 @@ class ShopUpgradeIT {
   }
 
   private void upgradeProject() {
-    run("rm -r backup; cp -r " + ExampleSwarm.EXAMPLES + "/backup .; echo Fourth >site/index.html");
-    run(
-        "sed -i '/traefik/d; /external/d; s/networks: .default, web./x-waggle-site: %s:8000/' compose.yaml"
-            .formatted(SITE));
+    run("cp -r " + ExampleSwarm.EXAMPLES + "/backup .; echo Fourth >site/index.html");
+    if (isFrom04()) {
+      run(
+          "sed -i '/traefik/d; /external/d; s/networks: .default, web./x-waggle-site: %s:8000/' compose.yaml"
+              .formatted(SITE));
+    }
     assertThat(run(DEPLOY)).containsPattern("https://" + SITE + " +200");
     assertPage("Fourth");
+    assertThat(run(BACKUP + "verify")).as("the released job's snapshot").contains("Verified");
     run(BACKUP + "now");
+    assertThat(run(BACKUP + "verify")).contains("public.orders");
+  }
+
+  /** This restarts the single database, so the visitors have gone. */
+  private void upgradeDatabase() throws IOException {
+    run(
+        "sed -i 's/postgres:18.6-alpine/postgres:18.7-alpine\\n    pull_policy: missing/' compose.yaml");
+    Files.delete(home.resolve("shop/compose.override.yaml"));
+    assertThat(run(DEPLOY + " --prune")).contains("18.7-alpine");
+    assertPage("Fourth");
   }
 
   private void assertPage(String heading) {
@@ -179,7 +211,7 @@ class ShopUpgradeIT {
     return run("docker service ps -f desired-state=running --format '{{.Node}}' shop_db");
   }
 
-  /** Runs a line in the project, with the command of 0.4. */
+  /** Runs a line in the project, with the released command. */
   private String old(String line) {
     return run(
         "export WAGGLE_HOME=%s PATH=%s:$PATH; %s"
