@@ -18,10 +18,10 @@ from report import Results
 from swarms import PEERS, DockerSwarm, Swarm
 from timeline import Task, Timeline, epoch
 
-CASES = ("start-first", "stop-first", "lost-node")
+CASES = ("start-first", "short-interval", "stop-first", "lost-node")
 REPLICAS = 6
 PULL_SECONDS = 15
-PORTS = {"web": 8080, "one": 8081}
+PORTS = {"web": 8080, "one": 8081, "short": 8082}
 PROGRAM = {
     "Cmd": ["sh", "-c", "sleep 2; WHO=$(cat /version) exec traffic serve 80"],
     "Healthcheck": {"Test": ["CMD-SHELL", "nc 127.0.0.1 80 -e true"]},
@@ -95,23 +95,30 @@ class Bench(Clients):
         self.add("first deploy, image on the nodes → six tasks serve", took, "s", "Docker's / 5")
         self.show("first deploy", began, [], tasks)
 
-    def start_first(self) -> None:
-        image = self.registry.push("2", PULL_SECONDS, PROGRAM)
-        old = self.timeline.poll("web")
-        with self.client("web") as requests:
+    def start_first(self, title: str, name: str, version: str, goal: str) -> None:
+        image = self.registry.push(version, PULL_SECONDS, PROGRAM)
+        old = self.timeline.poll(name)
+        with self.client(name) as requests:
             began = time.time()
-            self.service(f"update -d --image {image} web")
-            new = self.until_serving("web", REPLICAS, old)
-            completed = self.until_completed("web")
+            self.service(f"update -d --image {image} {name}")
+            new = self.until_serving(name, REPLICAS, old)
+            completed = self.until_completed(name)
         took = self.timeline.last("running", new) - began
-        self.add("start-first → six new tasks serve", took, "s", "Docker's / 3.5")
-        self.add("start-first → the update is completed", completed - began, "s")
+        self.add(title + " → six new tasks serve", took, "s", goal)
+        self.add(title + " → the update is completed", completed - began, "s")
         nodes = [task["NodeID"] for task in new]
-        self.add("start-first: most tasks on one node", max(map(nodes.count, nodes)), "", "2")
+        self.add(title + ": most tasks on one node", max(map(nodes.count, nodes)), "", "2")
         if requests:
-            self.add("start-first: requests", len(requests), "")
-            self.add("start-first: lost", sum(1 for request in requests if request[2]), "", "0")
-        self.show("start-first", began, old, new)
+            self.add(title + ": requests", len(requests), "")
+            self.add(title + ": lost", sum(1 for request in requests if request[2]), "", "0")
+        self.show(title, began, old, new)
+
+    def short_interval(self) -> None:
+        """With the health check of the guides."""
+        check = "--health-interval 5s --health-start-period 1m"
+        self.create("short", REPLICAS, "--update-order start-first " + check)
+        self.start_first("start-first, interval of 5 s", "short", "4", "")
+        self.service("rm short")
 
     def stop_first(self) -> None:
         # On one node, so that the way back finds its image.
@@ -162,7 +169,9 @@ def run(rounds: int, sides: list[str], cases: list[str], verbose: bool) -> Resul
                 bench = Bench(swarm, results, Path(directory), verbose)
                 bench.deploy()
                 if "start-first" in cases:
-                    bench.start_first()
+                    bench.start_first("start-first", "web", "2", "Docker's / 3.5")
+                if "short-interval" in cases:
+                    bench.short_interval()
                 if "stop-first" in cases:
                     bench.stop_first()
                 if "lost-node" in cases:
