@@ -85,7 +85,7 @@ public final class NodeLauncher {
       System.setProperty(LIBRARIES, server.toString());
       System.setProperty(BOOT_JAR, server.resolve("launch-micro.jar").toFile().toURI().toString());
       int port = ServerPorts.first(data, ThreadLocalRandom.current().nextInt());
-      start(root, port, serverArgs);
+      start(root, port, serverArgs, warNames(arguments));
       TimeUnit.SECONDS.sleep(ANNOUNCED_SECONDS);
       announcer.close();
     } catch (InterruptedException e) {
@@ -131,6 +131,14 @@ public final class NodeLauncher {
     return changed;
   }
 
+  private static List<String> warNames(String[] arguments) {
+    return Stream.of(arguments)
+        .map(WAR::matcher)
+        .filter(Matcher::matches)
+        .map(war -> war.group(2))
+        .toList();
+  }
+
   /** Unpacks into the data directory or, if the disk is full, the in-memory run directory. */
   private static Path unpack(Path war, String name, Path data, Path run) {
     Path onDisk = RunDirectory.APPLICATIONS.resolve(name);
@@ -158,14 +166,16 @@ public final class NodeLauncher {
     return String.valueOf(failure).lines().findFirst().orElse("");
   }
 
-  private static void start(Path root, int port, String[] arguments) {
+  private static void start(Path root, int port, String[] arguments, List<String> wars) {
     String[] all = Arrays.copyOf(arguments, arguments.length + 4);
     all[arguments.length] = "--rootdir";
     all[arguments.length + 1] = root.toString();
     all[arguments.length + 2] = "--port";
     all[arguments.length + 3] = Integer.toString(port);
     try {
-      Class.forName(SERVER).getMethod("main", String[].class).invoke(null, (Object) all);
+      Class<?> server = Class.forName(SERVER);
+      server.getMethod("main", String[].class).invoke(null, (Object) all);
+      Deployments.require(wars, server);
     } catch (InvocationTargetException e) {
       // Standard output is DATA/log/server.out.
       e.printStackTrace(System.out);

@@ -5,7 +5,9 @@ import dev.waggle.manager.adapter.gate.upstream.LocalServer;
 import dev.waggle.node.ClassLoaderLeaks;
 import dev.waggle.node.Hosting;
 import dev.waggle.node.ServerStart;
+import jakarta.servlet.Registration;
 import jakarta.servlet.ServletContext;
+import java.util.Collection;
 import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.config.Config;
 
@@ -26,6 +28,7 @@ final class Deployment implements AutoCloseable {
    * @throws RuntimeException with a one-line message for the operator
    */
   static Deployment start(Config settings, ServletContext servlets) {
+    requireGateFilter(servlets);
     if (!Hosting.shared()) {
       return new Deployment(ManagerNode.start(settings, new ServerPort()), () -> true, servlets);
     }
@@ -35,6 +38,23 @@ final class Deployment implements AutoCloseable {
             ManagerConfig.text(settings, "waggle.heap"), Runtime.getRuntime().maxMemory()));
     ClassLoaderLeaks.startJdkThreads();
     return new Deployment(startOnOwnThread(settings, server), server::isListening, servlets);
+  }
+
+  /**
+   * Payara skips all servlets and filters if a garbage collection takes its temporary class loader.
+   * No agent could connect then, and the server's own port would be open to each local user.
+   */
+  static void requireGateFilter(ServletContext servlets) {
+    Collection<? extends Registration> filters;
+    try {
+      filters = servlets.getFilterRegistrations().values();
+    } catch (UnsupportedOperationException hidden) {
+      return; // a server may hide them from the listener that starts CDI
+    }
+    if (filters.stream().noneMatch(one -> GateFilter.class.getName().equals(one.getClassName()))) {
+      throw new IllegalStateException(
+          "the server has deployed the manager without its servlets: start it again");
+    }
   }
 
   private static ManagerNode startOnOwnThread(Config settings, LocalServer server) {
