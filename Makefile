@@ -72,7 +72,7 @@ chaos: ## check histories of API calls to three and five managers under faults f
 soak: ## keep three managers and two workers busy with PostgreSQL, Redis, nginx and Gunicorn under changes and faults for an hour; then check rows, failed requests and leaks. Takes MINUTES=60 and SEED=7 (needs dockerd, docker-registry, docker-compose, mmdebstrap, micromamba, Debian's mirror and root)
 	$(ITS) -Dit.test=SoakIT $(if $(SEED),-Dwaggle.soak.seed=$(SEED)) $(if $(MINUTES),-Dwaggle.soak.minutes=$(MINUTES))
 
-upgrade: $(RELEASED_DIR)/built ## build the released version once, and upgrade a swarm of it node by node under load. RELEASED=2d70465 starts from 0.4, 1ff6247 from 0.3, 268f6a9 from 0.2, 3bd6566 from 0.1, 1c6774b from 0.0; RELEASED=2d70465 TEST=ShopUpgradeIT takes 0.4's shop and recipes (needs dockerd and root)
+upgrade: $(RELEASED_DIR)/built ## build the released version once, and upgrade a swarm of it node by node under load. RELEASED=2d70465 starts from 0.4, 1ff6247 from 0.3, 268f6a9 from 0.2, 3bd6566 from 0.1, 1c6774b from 0.0; TEST=ShopUpgradeIT takes the shop and recipes of 0.5 or 0.4 (needs dockerd and root)
 	$(ITS) -Dit.test=$(or $(TEST),RollingUpgradeIT) -Dwaggle.released='$(CURDIR)/$(RELEASED_DIR)' \
 	  -Dwaggle.released.commit=$$(git rev-parse '$(RELEASED)^{commit}')
 

@@ -385,13 +385,16 @@ public final class FaultSwarm implements AutoCloseable {
     awaitHealthy();
   }
 
-  /** Waits until every manager lists all nodes ready and reachable. Asserts a single leader. */
+  /** Waits until every manager lists all nodes ready and reachable, and names the same leader. */
   public void awaitHealthy() {
     for (int asked : managers()) {
       eventually("all ready, asked at machine " + asked)
           .untilAsserted(() -> assertThat(unwell(asked)).isEmpty());
     }
-    assertThat(managers().stream().map(this::leaderAt).distinct()).hasSize(1);
+    // An election may fall between two of the questions.
+    eventually("all name one leader")
+        .untilAsserted(
+            () -> assertThat(managers().stream().map(this::leaderAt).distinct()).hasSize(1));
   }
 
   private List<String> unwell(int asked) throws IOException {
