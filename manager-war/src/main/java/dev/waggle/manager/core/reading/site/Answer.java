@@ -88,6 +88,11 @@ public record Answer(
     return isWorseThan(Grade.CLIENT_ERROR);
   }
 
+  /** Some applications say this, and not 400, to a name that they do not know. */
+  boolean isForbidden() {
+    return kind == Kind.HTTP && status == 403;
+  }
+
   boolean isMaintenance() {
     return kind == Kind.HTTP && status == 503;
   }

@@ -126,9 +126,9 @@ final class LikelyCause {
     Watched watched = judged.watched();
     Answer answer = judged.answer();
     String service = watched.site().service();
-    if (answer.is(Answer.Grade.BAD_REQUEST)) {
-      return "%s refuses the request: if it has a list of allowed hosts, add this name. If 400 is right here, name another path to check"
-          .formatted(service);
+    if (answer.is(Answer.Grade.BAD_REQUEST) || answer.isForbidden()) {
+      return "%s refuses the request: if it has a list of allowed hosts, add this name. If %s is right here, name another path to check"
+          .formatted(service, answer.status());
     }
     if (!watched.routing().networks().contains(RecipeProxy.NETWORK)) {
       return "add %s to the network %s".formatted(service, RecipeProxy.NETWORK);

@@ -95,6 +95,9 @@ record SiteDeployCheck(
     SiteHistory history = site.watched().history();
     return (history.wasSuccess() && site.answer().isWorseThan(Grade.SUCCESS))
         || (site.answer().is(Grade.BAD_REQUEST) && !history.excuses(site.answer()))
+        || (site.answer().isForbidden()
+            && !site.provesNothing()
+            && history.before().filter(Answer::isForbidden).isEmpty())
         || (site.provesNothing() && site.listener().state() != ListenerCheck.State.LISTENS);
   }
 

@@ -174,6 +174,13 @@ class SiteComparisonTest extends SiteDeploys {
   }
 
   @Test
+  void a_new_site_that_forbids_every_visitor_warns_once() {
+    assertThat(deploy(DECLARED, http(403))).isEqualTo(Outcome.WARNING);
+    assertThat(cause()).contains("allowed hosts", "If 403 is right here");
+    assertThat(deploy(release(DECLARED, 2), http(403))).isEqualTo(Outcome.PASSED);
+  }
+
+  @Test
   void a_400_fails_only_under_all_names_also_if_they_are_new() {
     deploy(DECLARED, http(200));
     assertThat(deploy(DECLARED.replace("shop.test", "new.test"), http(400)))
