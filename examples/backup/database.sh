@@ -18,6 +18,13 @@ await() {
   until "$@" &>/dev/null || ((SECONDS > end)); do sleep 1; done
 }
 
+# The same for the job's server, whose name $2 comes from the variable $1.
+await_host() {
+  "${@:3}" &>/dev/null && return
+  echo "Waiting for $2 to answer. If your database's service has another name, set $1 in this job." >&2
+  await "${@:3}"
+}
+
 exists() {
   local all
   all=$(databases) || exit

@@ -45,7 +45,7 @@ prepare() {
   [ -z "${user:-}" ] || password=$(option PASSWORD)
   user=${user:-root}
   own=$(series "$("$flavor" --version)")
-  await client mysqladmin mariadb-admin --connect-timeout=5 ping
+  await_host MYSQL_HOST "$host" client mysqladmin mariadb-admin --connect-timeout=5 ping
   server=$(sql -e 'select version()') || die "Cannot log in as $user with the client of $own. $advice
 If the database has another version, name its image: build: {args: {IMAGE: \"NAME:TAG\"}}"
   server=$(series "$server")

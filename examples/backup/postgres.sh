@@ -17,7 +17,7 @@ prepare() {
   PGPASSWORD=$(setting POSTGRES_PASSWORD "${PGPASSWORD:-}")
   export PGUSER PGPASSWORD PGHOST=${PGHOST:-db} PGCONNECT_TIMEOUT=30
   local major
-  await pg_isready -q
+  await_host PGHOST "$PGHOST" pg_isready -q
   major=$(ask -c "select current_setting('server_version_num')::int / 10000")
   # A newer pg_dump works, but this server may be unable to load its dump.
   [ "$major" = "$PG_MAJOR" ] || die "The database is PostgreSQL $major, but pg_dump is $PG_MAJOR. Add to this service:

@@ -49,6 +49,20 @@ class ServerBackupIT {
 
   @ParameterizedTest
   @EnumSource
+  void a_job_that_finds_no_server_names_the_variable_for_its_host(Server kind) {
+    begin(kind, "host");
+    engine.run(job.with("-d --name lost -e PGHOST=other -e MYSQL_HOST=other").line("now"));
+    engine
+        .shell()
+        .await(
+            "docker logs lost 2>&1",
+            "Waiting for other",
+            kind == Server.POSTGRES ? "set PGHOST" : "set MYSQL_HOST");
+    engine.run("docker rm -f lost");
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void databases_and_roles_come_back_on_an_empty_server(Server kind) {
     begin(kind, "whole");
     fill();

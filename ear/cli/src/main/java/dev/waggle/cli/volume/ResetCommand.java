@@ -147,10 +147,7 @@ public final class ResetCommand extends DataCommand {
               + names(refilled)
               + ": a member of a cluster copies its data from the others.");
     }
-    if (servers(done).isEmpty() && !stopped.isEmpty()) {
-      lines.add(
-          "If the restore needs a stopped database, stop its clients in other stacks, and start only it: docker service scale NAME=1");
-    }
+    lines.addAll(startsForRestore(done));
     lines.add(
         (lacksMembers(done)
                 ? "Restore only if all members are lost, and each is reset"
@@ -169,6 +166,22 @@ public final class ResetCommand extends DataCommand {
       stopped.stream().map(one -> startCommand(one, stopped)).distinct().forEach(lines::add);
     }
     return lines;
+  }
+
+  private static List<String> startsForRestore(List<VolumeReset> done) {
+    if (done.stream().anyMatch(one -> one.stoppedServers().isEmpty())) {
+      return servers(done).isEmpty() && !stopped(done).isEmpty()
+          ? List.of(
+              "If the restore needs a stopped database, stop its clients in other stacks, and start only it: docker service scale NAME=1")
+          : List.of();
+    }
+    return all(done, one -> one.stoppedServers().orElseThrow()).stream()
+        .map(
+            one ->
+                "%1$s is stopped, too: it has a published port, a shared network or depends_on. If the restore goes through it, keep its other clients away, and start only it:\n  docker service scale %1$s=1"
+                    .formatted(one.service()))
+        .flatMap(String::lines)
+        .toList();
   }
 
   /** No deploy: it would also release whatever files the present directory has. */

@@ -61,6 +61,11 @@ class DataCommandTest {
     assertThat(
             type("reset shop_data -y", 0, RESET.replaceFirst("Servers\":\\[.*?]", "Servers\":[]")))
         .containsSubsequence("other stacks", "docker service scale NAME=1", "backup restore");
+    String named =
+        RESET.replace("{\"Name", "{\"StoppedServers\":[{\"Service\":\"shop_pg\"}],\"Name");
+    assertThat(type("reset shop_data -y", 0, named))
+        .containsSubsequence(
+            "published port", "  docker service scale shop_pg=1\n", "backup restore");
   }
 
   @Test

@@ -86,6 +86,11 @@ final class DataDependents {
         .toList();
   }
 
+  /** The services that store the data, but are no backends. */
+  List<Service> stoppedServers() {
+    return applications().stream().filter(this::stores).toList();
+  }
+
   /** The scheduled jobs that mount the data, or else those that have no data of their own. */
   List<Service> jobs() {
     List<Service> jobs = applications().stream().filter(one -> one.spec().isJob()).toList();

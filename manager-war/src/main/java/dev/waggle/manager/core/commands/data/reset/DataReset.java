@@ -184,6 +184,7 @@ public final class DataReset {
         isOfMember,
         affected(dependents.applications()),
         affected(dependents.servers()),
+        Optional.of(affected(dependents.stoppedServers())),
         affected(dependents.jobs()),
         oldCopies);
   }

@@ -65,6 +65,16 @@ class StackResetTest extends MovedProject {
   }
 
   @Test
+  void a_database_with_a_published_port_is_stopped_and_named_for_the_restore() {
+    deployAndLose(
+        "db: {image: db, volumes: ['data:/data'], ports: [{target: 5432, published: 5432, mode: host}]}",
+        BACKUP);
+    VolumeReset database = reset("shop_data");
+    assertThat(database.servers()).isEmpty();
+    assertThat(names(database.stoppedServers().orElseThrow())).containsExactly("db");
+  }
+
+  @Test
   void the_database_runs_for_the_restore_and_a_deploy_starts_the_rest() {
     String[] services = {DB, WEB, APP, BACKUP, FILES};
     deployAndLose(services);
