@@ -11,9 +11,11 @@ import dev.waggle.manager.core.deciders.update.UpdateRetry;
 import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.CronState;
@@ -231,7 +233,39 @@ public record Dependencies(
             && !progress.lacksCompletions(job)
             && job.runFailure().or(() -> failedRun(job)).isEmpty()
             && (job.hold().isEmpty() || job.previousSpecServes());
-    return complete ? Optional.empty() : Optional.of("its run is not complete");
+    return complete ? Optional.empty() : Optional.of("its run is not complete" + lostNeed(job));
+  }
+
+  /** Passes the cause on: a deploy shows the waits only of the services that it has changed. */
+  private String lostNeed(Service job) {
+    return job.policies().dependsOn().stream()
+        .flatMap(name -> state.serviceNamed(name).stream())
+        .flatMap(
+            other ->
+                lostNode(other)
+                    .map(
+                        node ->
+                            ", and needs %s, whose node %s is Down".formatted(other.name(), node))
+                    .stream())
+        .findFirst()
+        .orElse("");
+  }
+
+  /** The Down node on which a service has run, if its tasks have no other. */
+  private Optional<String> lostNode(Service service) {
+    List<Task> tasks = List.copyOf(state.tasksOf(service.id()));
+    if (tasks.stream()
+        .filter(DesiredState::isWanted)
+        .flatMap(task -> task.nodeId().stream())
+        .anyMatch(node -> !NodeConditions.isLost(state, node))) {
+      return Optional.empty();
+    }
+    return tasks.stream()
+        .filter(task -> task.state() == TaskState.RUNNING)
+        .flatMap(task -> task.nodeId().flatMap(state.nodes()::get).stream())
+        .filter(node -> NodeConditions.isLost(state, node.id()))
+        .findFirst()
+        .map(Node::displayName);
   }
 
   private Optional<String> whyUnready(Service service, Predicate<Task> qualifies) {
@@ -255,7 +289,8 @@ public record Dependencies(
       return Optional.of(
           "0 of "
               + (service.spec().isReplicated() ? service.spec().replicas() : wanted.size())
-              + " tasks run");
+              + " tasks run"
+              + lostNode(service).map(node -> ", and its node " + node + " is Down").orElse(""));
     }
     return Optional.of(
         wanted.stream().anyMatch(task -> task.status().isProvisional())

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.deciders.policy;
 
 import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.deciders.policy.Specs.inShop;
+import static dev.waggle.manager.core.deciders.policy.Specs.mounting;
 import static dev.waggle.manager.core.deciders.policy.Specs.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,6 +15,7 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.container.SecretReference;
 import dev.waggle.model.spec.network.EndpointSpec;
@@ -87,6 +89,26 @@ class StartOrderTest {
         .singleElement()
         .asString()
         .contains("shop_migrate, which does not exist");
+  }
+
+  @Test
+  void a_wait_names_the_node_that_is_down_also_behind_a_job() {
+    ServiceSpec db = inShop(spec(mounting(service("db").replicas(1), "data"), "volumes=pinned"));
+    ServiceSpec app2 =
+        inShop(spec(service("app").replicas(1).image("app:2"), "depends-on=migrate"));
+    world.deploy(db, migrate(1));
+    migration(TaskState.COMPLETE);
+    String node = world.nodesOf("shop_db").get(0);
+    world.set(node, NodeState.DOWN);
+    world.deploy(db, migrate(2), app2);
+    world.pass(30);
+
+    assertThat(world.waits("shop_app"))
+        .containsExactly(
+            "waits for shop_migrate: its run is not complete, and needs shop_db, whose node %s is Down"
+                .formatted(node));
+    assertThat(new Dependencies(world.state(), any -> true, 0).of("shop_db").orElseThrow().why())
+        .isEqualTo("0 of 1 tasks run, and its node %s is Down".formatted(node));
   }
 
   @Test
