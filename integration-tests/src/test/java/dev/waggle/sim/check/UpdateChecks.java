@@ -102,9 +102,7 @@ final class UpdateChecks {
   }
 
   private static Optional<UpdateStatus> withoutWait(Service service) {
-    return service
-        .updateStatus()
-        .map(status -> status.withMessage(WaitMessage.without(service)));
+    return service.updateStatus().map(status -> status.withMessage(WaitMessage.without(service)));
   }
 
   private static boolean isAutomaticRollback(UpdateStatus status) {

@@ -35,6 +35,7 @@ record ImageUpload(ImageApi api, DockerCli engine) {
     String usual = Files.isWritable(Path.of("/var/tmp")) ? "/var/tmp" : "/tmp";
     Path directory = Path.of(engine.caller().setting("TMPDIR").orElse(usual));
     try (NewFiles files = new NewFiles(directory, Set.copyOf(terms.layers()))) {
+      api.progress().accept("Reading the image from the engine; a large one takes minutes");
       engine
           .connection()
           .send("GET", "/images/" + tag + "/get", "", SAVE_TIMEOUT, saved -> read(saved, files));

@@ -58,7 +58,7 @@ record KeptValues(KeptNames names, List<Input> inputs) {
    * service.
    */
   LoadedStack excuse(LoadedStack loaded) {
-    String advice = ". If it has a kept variable, set that here";
+    String advice = ". If it has a kept variable, set that in this command's environment";
     List<Note> errors =
         Stream.concat(
                 loaded.missing().stream()
@@ -108,7 +108,7 @@ record KeptValues(KeptNames names, List<Input> inputs) {
             .toList();
     if (!needed.isEmpty()) {
       throw new Failure(
-          "the build of %s needs %s, and no kept value leaves the swarm: set that here"
+          "the build of %s needs %s, and no kept value leaves the swarm: set that in this command's environment"
               .formatted(service, Words.names(needed)));
     }
   }

@@ -103,7 +103,7 @@ class ClientBuildTest {
   void a_key_needs_no_option() {
     manager(KEY, ADDED);
     assertThat(user.type("deploy")).as(user.err).isZero();
-    assertThat(user.err).contains("Uploading");
+    assertThat(user.err).containsSubsequence("Reading ", "Uploading");
     assertRefused("deploy --build-on manager", "leave out --build-on");
   }
 

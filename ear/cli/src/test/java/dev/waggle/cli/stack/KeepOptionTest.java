@@ -94,7 +94,8 @@ class KeepOptionTest {
     session.file("big.yaml", FILE.replace("image: nginx", "build: {context: ., pull: '${WHO}'}"));
 
     assertThat(session.type("deploy --keep shop")).isEqualTo(1);
-    assertThat(session.err).contains("services.web.build.pull", "set that here");
+    assertThat(session.err)
+        .contains("services.web.build.pull", "set that in this command's environment");
   }
 
   @Test

@@ -75,7 +75,10 @@ public final class SearchMerge implements LogStream {
       } else if (!hasEnded) {
         hasEnded = true;
         nodes.forEach(node -> warnings.addAll(node.warnings()));
-        whyNothing(LogSettings.of(state)).ifPresent(warnings::add);
+        // Lines that a node could not give explain an empty result better than their age.
+        if (warnings.isEmpty()) {
+          whyNothing(LogSettings.of(state)).ifPresent(warnings::add);
+        }
       } else if (warnings.isEmpty()) {
         return true;
       } else {

@@ -90,6 +90,15 @@ class SearchMergeTest implements Calls, LogMerge.Output {
   }
 
   @Test
+  void nothing_found_while_a_node_is_down_is_not_blamed_on_the_retention() {
+    state = swarm(node("n2").down());
+    merge.pump(state, 0);
+    says("n1", END);
+    merge.pump(state, 1);
+    assertThat(texts()).containsExactly("n2 is Down, so its lines are missing");
+  }
+
+  @Test
   void a_long_search_is_awaited_while_its_node_is_alive_and_a_slow_client_is_no_nodes_fault() {
     merge.pump(state, 0);
     says("n1", line(GONE, 1, "a"), END);
