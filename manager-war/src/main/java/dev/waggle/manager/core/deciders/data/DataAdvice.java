@@ -228,9 +228,8 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
       return search;
     }
     List<LocalData> pinned = pins.pinnedData(task);
-    Optional<String> newerCopy = NewerCopy.whyWaits(state, pins, pinned);
-    if (newerCopy.isPresent()) {
-      return newerCopy;
+    if (NewerCopy.whyWaits(state, pins, pinned).isPresent()) {
+      return Optional.empty(); // the task's error says so, and the swarm's own warning
     }
     return pinned.stream()
         .flatMap(
