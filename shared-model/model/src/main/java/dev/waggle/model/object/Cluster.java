@@ -228,7 +228,11 @@ public record Cluster(
       Optional<String> originalManager,
       boolean rehearsal,
       Optional<List<NodeId>> searched)
-      implements ClusterRestorationBuilder.With {}
+      implements ClusterRestorationBuilder.With {
+    public Restoration {
+      searched = searched.map(Copies::of);
+    }
+  }
 
   /**
    * Settings that Docker does not have.
