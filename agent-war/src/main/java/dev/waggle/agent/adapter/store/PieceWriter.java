@@ -18,7 +18,7 @@ public final class PieceWriter implements Closeable {
   private static final String TEMP_SUFFIX = ".part";
   private static final int BUFFER_BYTES = 32 << 10;
 
-  /** Three times as fast as the default, for files that are a fifth larger. */
+  /** Faster than the default, for slightly larger files: a container stays until it is copied. */
   private static final int LEVEL = 3;
 
   private final LogOrigin origin;
