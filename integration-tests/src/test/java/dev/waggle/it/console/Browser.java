@@ -45,10 +45,11 @@ final class Browser implements AutoCloseable {
       return all.find((e) => name(e) === arguments[0])
         ?? all.find((e) => name(e).replace(/ [\\d,]+$/, '') === arguments[0]) ?? null;""";
 
+  /** A preload would inline a stylesheet that failed to load, against the page's policy. */
   private static final String AXE =
       """
       const done = arguments[0];
-      axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'], resultTypes: ['violations']})
+      axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'], resultTypes: ['violations'], preload: false})
         .then((found) => found.violations.flatMap((v) => v.nodes.slice(0, 3)
           .map((n) => `${v.id} at ${n.target}: ${n.failureSummary}`)))
         .then((found) => document.documentElement.scrollWidth > innerWidth
