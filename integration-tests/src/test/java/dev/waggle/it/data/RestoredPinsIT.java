@@ -52,6 +52,8 @@ class RestoredPinsIT {
             .map(found -> found.group(1))
             .toList();
     assertThat(advice).hasSize(2);
+    assertThat(manager.run(1, "waggle volume move rows " + hosts.name(SUCCESSOR)))
+        .contains("created since");
     manager.run("docker service scale -d db=0");
     advice.forEach(manager::run);
     manager.run("docker service scale db=1");

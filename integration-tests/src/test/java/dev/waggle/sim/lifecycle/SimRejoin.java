@@ -5,6 +5,7 @@ import dev.waggle.manager.core.membership.backup.CallList;
 import dev.waggle.manager.core.membership.backup.LeaderAfterRestore;
 import dev.waggle.manager.core.membership.backup.OldSwarmSigns;
 import dev.waggle.manager.core.membership.backup.RejoinRule;
+import dev.waggle.manager.core.state.Restorations;
 import dev.waggle.model.object.Node;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.Followed;
@@ -69,7 +70,7 @@ public final class SimRejoin {
   /** Calls the absent nodes. Never detects old managers, so only the nodes' checks apply. */
   private void callAll(SimManager leader) {
     for (Node absent : CallList.nodesToCall(leader.state(), host.wallClock())) {
-      Optional<Instant> at = CallList.restoration(leader.state()).orElseThrow().restoredAt();
+      Optional<Instant> at = Restorations.of(leader.state()).orElseThrow().restoredAt();
       if (at.isEmpty()) {
         leader.submit(BackupCommands.recordRestore(), Optional.empty(), verdict -> {});
         return;

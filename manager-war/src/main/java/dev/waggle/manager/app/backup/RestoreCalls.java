@@ -6,6 +6,7 @@ import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.membership.backup.BackupCommands;
 import dev.waggle.manager.core.membership.backup.CallList;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Restorations;
 import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -168,7 +169,7 @@ public final class RestoreCalls implements AutoCloseable {
   /** Returns the time of the restore. If a crash left it unrecorded, records the current time. */
   private Instant restoredAt() {
     Optional<Instant> restoredAt =
-        CallList.restoration(current.stale()).flatMap(Cluster.Restoration::restoredAt);
+        Restorations.of(current.stale()).flatMap(Cluster.Restoration::restoredAt);
     if (restoredAt.isEmpty()) {
       current.submit(BackupCommands.recordRestore());
     }

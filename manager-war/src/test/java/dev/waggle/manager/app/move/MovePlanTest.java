@@ -10,12 +10,14 @@ import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.data.NewerCopy;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.Availability;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +56,23 @@ class MovePlanTest {
         .asString()
         .endsWith("update --force other");
     assertThat(swarm.pinsOf("n1")).isEmpty();
+  }
+
+  @Test
+  void a_restored_pin_does_not_move_until_a_person_has_chosen_its_copy() {
+    pinned(service("db"), "data", "log");
+    world.change(
+        draft ->
+            NewerCopy.note(
+                draft,
+                world.now().wallClock(),
+                world.node("n1").id(),
+                "data",
+                Optional.of(world.node("n2").id())));
+    assertRefused("data", "n2 has a copy that was created since");
+    assertRefused("log", "n2 has a copy that was created since");
+    assertThatThrownBy(() -> swarm.plan("data", "n1")).hasMessageContaining("created since");
+    assertThat(swarm.copied).isEmpty();
   }
 
   @Test

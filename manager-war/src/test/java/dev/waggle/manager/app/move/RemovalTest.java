@@ -11,7 +11,6 @@ import dev.waggle.manager.core.commands.data.reset.DataReset;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.Disks;
-import dev.waggle.manager.core.deciders.data.RestoredPins;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.reading.data.VolumeScan;
 import dev.waggle.manager.core.state.ClusterState;
@@ -126,7 +125,7 @@ class RemovalTest implements Proposals, DataCleaner {
     start("data");
     world.change(
         draft ->
-            RestoredPins.note(
+            NewerCopy.note(
                 draft,
                 world.now().wallClock(),
                 world.node("n1").id(),

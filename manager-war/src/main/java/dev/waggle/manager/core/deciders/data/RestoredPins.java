@@ -2,6 +2,7 @@ package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Restorations;
 import dev.waggle.manager.core.state.data.NewerCopy;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.model.id.NodeId;
@@ -44,7 +45,7 @@ public final class RestoredPins {
         || !pinned(draft.state()).stream().allMatch(data -> DataSearch.covers(query, data))) {
       return;
     }
-    Cluster.Restoration restore = restoration(draft.state()).orElseThrow();
+    Cluster.Restoration restore = Restorations.of(draft.state()).orElseThrow();
     Instant end = restore.restoredAt().orElse(Instant.MAX);
     for (Node holder : draft.state().nodes()) {
       for (String key : Labels.pins(holder.spec())) {
@@ -57,31 +58,13 @@ public final class RestoredPins {
                         .filter(time -> time.isAfter(restore.takenAt()) && time.isBefore(end))
                         .isPresent())
             .findFirst()
-            .ifPresent(other -> note(draft, now, holder.id(), key, Optional.of(other)));
+            .ifPresent(other -> NewerCopy.note(draft, now, holder.id(), key, Optional.of(other)));
       }
     }
     List<NodeId> searched = new ArrayList<>(restore.searched().orElseThrow());
     searched.removeIf(id -> !draft.state().nodes().contains(id));
     searched.addAll(answered);
-    Cluster cluster = draft.state().cluster().orElseThrow();
-    draft.put(
-        cluster.withBookkeeping(
-            cluster
-                .bookkeeping()
-                .withRestoration(Optional.of(restore.withSearched(Optional.of(searched))))));
-  }
-
-  /** Notes on the pin which node has a newer copy, or that none counts. */
-  public static void note(
-      Draft draft, Instant now, NodeId holder, String key, Optional<NodeId> other) {
-    NodePins.change(
-        draft,
-        now,
-        holder,
-        node ->
-            NodePins.has(node, key)
-                ? NodePins.with(node, key, NodePins.note(node, key).withNewerOn(other))
-                : node);
+    Restorations.update(draft, was -> was.withSearched(Optional.of(searched)));
   }
 
   /** Empty unless the node has files of its own there, which no move or reset has left. */
@@ -98,7 +81,7 @@ public final class RestoredPins {
   }
 
   private static List<NodeId> unsearched(ClusterState state) {
-    return restoration(state)
+    return Restorations.of(state)
         .filter(restore -> !restore.rehearsal())
         .flatMap(Cluster.Restoration::searched)
         .map(Set::copyOf)
@@ -116,9 +99,5 @@ public final class RestoredPins {
         .flatMap(node -> Labels.pins(node.spec()).stream().map(key -> NodePins.data(node, key)))
         .filter(data -> data.path().isPresent() || !LocalData.isKeyOfPath(data.key()))
         .toList();
-  }
-
-  private static Optional<Cluster.Restoration> restoration(ClusterState state) {
-    return state.cluster().flatMap(cluster -> cluster.bookkeeping().restoration());
   }
 }

@@ -6,6 +6,7 @@ import dev.waggle.manager.core.membership.cluster.Rehearsals;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.Restorations;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.api.BackupRequest;
@@ -96,7 +97,7 @@ public final class BackupCommands {
   /** Records the time at which the restored manager began to lead. Idempotent. */
   public static Command<ClusterId> recordRestore() {
     return (draft, context) -> {
-      updateRestoration(
+      Restorations.update(
           draft,
           was -> was.withRestoredAt(was.restoredAt().or(() -> Optional.of(context.wallClock()))));
       return confirmWritten().decide(draft, context); // a backup cannot hold its own confirmation
@@ -106,15 +107,8 @@ public final class BackupCommands {
   /** Notes that the backup's swarm still runs, with a manager at that host and port. */
   public static Command<ClusterId> recordOriginalRunning(String addr) {
     return (draft, context) -> {
-      updateRestoration(draft, was -> was.withOriginalManager(Optional.of(addr)));
+      Restorations.update(draft, was -> was.withOriginalManager(Optional.of(addr)));
       return Verdict.accepted(draft.state().cluster().orElseThrow().id());
     };
-  }
-
-  static void updateRestoration(Draft draft, UnaryOperator<Cluster.Restoration> change) {
-    Cluster cluster = draft.state().cluster().orElseThrow();
-    Cluster.Bookkeeping internal = cluster.bookkeeping();
-    draft.put(
-        cluster.withBookkeeping(internal.withRestoration(internal.restoration().map(change))));
   }
 }

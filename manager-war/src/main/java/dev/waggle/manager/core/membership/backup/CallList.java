@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.membership.backup;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Restorations;
 import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
@@ -41,7 +42,7 @@ public final class CallList {
   /** Returns the nodes that have not rejoined, or none once the calls have ended. */
   public static List<Node> nodesToCall(ClusterState state, Instant now) {
     boolean isCalling =
-        restoration(state)
+        Restorations.of(state)
             .filter(last -> last.originalManager().isEmpty() && !last.rehearsal())
             .filter(last -> now.isBefore(last.restoredAt().orElse(now).plus(CALL_PERIOD)))
             .isPresent();
@@ -52,13 +53,9 @@ public final class CallList {
     return state.nodes().stream().filter(node -> NodeConditions.missesRestore(state, node));
   }
 
-  public static Optional<Cluster.Restoration> restoration(ClusterState state) {
-    return state.cluster().flatMap(cluster -> cluster.bookkeeping().restoration());
-  }
-
   /** Warns if nodes are missing and calls have stopped because the original swarm still ran. */
   public static Optional<String> originalSwarmWarning(ClusterState state) {
-    String addr = restoration(state).flatMap(Cluster.Restoration::originalManager).orElse(null);
+    String addr = Restorations.of(state).flatMap(Cluster.Restoration::originalManager).orElse(null);
     if (addr == null || missing(state).findAny().isEmpty()) {
       return Optional.empty();
     }

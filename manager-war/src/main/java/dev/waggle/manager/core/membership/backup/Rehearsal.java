@@ -3,6 +3,7 @@ package dev.waggle.manager.core.membership.backup;
 import dev.waggle.manager.core.membership.cluster.NewCluster;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Restorations;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
@@ -71,7 +72,7 @@ public record Rehearsal(ClusterId id, NewCluster.Authority authority) {
         asDown(node, context)
             .withSpec(node.spec().withAvailability(Availability.DRAIN))
             .withDescription(node.description().withHostname(Optional.of("rehearsal"))));
-    BackupCommands.updateRestoration(draft, was -> was.withRehearsal(true));
+    Restorations.update(draft, was -> was.withRehearsal(true));
     return RestoredState.apply(draft, context);
   }
 

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.membership.backup;
 import dev.waggle.manager.core.deciders.data.RestoredPins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Restorations;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.NodeConditions;
@@ -48,7 +49,7 @@ public final class RestoreHold implements Decider {
   public void decide(Draft draft, DecisionContext context) {
     holding = isActive(draft.state());
     if (holding && isOver(draft.state(), context.clusterMillis())) {
-      BackupCommands.updateRestoration(draft, was -> was.withHolding(false));
+      Restorations.update(draft, was -> was.withHolding(false));
       holding = false;
       draft.requestFullCheck(); // the held deciders have missed all changes so far
     }
@@ -86,7 +87,7 @@ public final class RestoreHold implements Decider {
   }
 
   public static boolean isActive(ClusterState state) {
-    return CallList.restoration(state).filter(Cluster.Restoration::holding).isPresent();
+    return Restorations.of(state).filter(Cluster.Restoration::holding).isPresent();
   }
 
   private static boolean isRehearsal(ClusterState state) {

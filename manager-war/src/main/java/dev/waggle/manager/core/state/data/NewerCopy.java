@@ -1,9 +1,12 @@
 package dev.waggle.manager.core.state.data;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.DataCommands;
 import dev.waggle.model.policy.LocalData;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,13 +24,26 @@ public record NewerCopy(LocalData data, Node holder, Node other) {
         .map(other -> new NewerCopy(NodePins.data(holder, key), holder, other));
   }
 
-  /** Why a task with this data may not start. */
+  /** Why this data may not move, and no task may start with it. */
   public static Optional<String> whyWaits(
       ClusterState state, VolumePins pins, List<LocalData> data) {
     return data.stream()
         .flatMap(one -> pins.holder(one).flatMap(holder -> of(state, holder, one.key())).stream())
         .findFirst()
         .map(NewerCopy::text);
+  }
+
+  /** Notes on the pin which node has a newer copy, or that none counts. */
+  public static void note(
+      Draft draft, Instant now, NodeId holder, String key, Optional<NodeId> other) {
+    NodePins.change(
+        draft,
+        now,
+        holder,
+        node ->
+            NodePins.has(node, key)
+                ? NodePins.with(node, key, NodePins.note(node, key).withNewerOn(other))
+                : node);
   }
 
   public String text() {

@@ -18,6 +18,7 @@ import dev.waggle.manager.core.reading.history.HistoryRows;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Restorations;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.decision.Command;
@@ -253,7 +254,7 @@ class RestoredSwarmTest {
     Instant earlier = Clusters.WALL_CLOCK.minus(Duration.ofDays(3));
     swarm.done(
         (draft, context) -> {
-          BackupCommands.updateRestoration(draft, was -> was.withRestoredAt(Optional.of(earlier)));
+          Restorations.update(draft, was -> was.withRestoredAt(Optional.of(earlier)));
           return BackupCommands.recordOriginalRunning("old:2377").decide(draft, context);
         });
     Node self = swarm.state().nodes().get(Clusters.nodeId("n1")).orElseThrow();
@@ -262,7 +263,7 @@ class RestoredSwarmTest {
         new RaftMembership.Voter(self.bookkeeping().raftId().orElseThrow(), "n1:2");
     swarm.done(RoleCommands.forceNewEpoch(self.id(), epoch, "n1:1", voter));
 
-    assertThat(CallList.restoration(swarm.state()).orElseThrow().restoredAt().orElseThrow())
+    assertThat(Restorations.of(swarm.state()).orElseThrow().restoredAt().orElseThrow())
         .isAfterOrEqualTo(Clusters.WALL_CLOCK);
     assertThat(called(Duration.ZERO)).map(Node::hostname).containsExactly("n3");
     n3.runs = true;

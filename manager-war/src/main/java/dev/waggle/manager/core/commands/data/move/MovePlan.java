@@ -6,6 +6,7 @@ import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.data.NewerCopy;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.Verdict;
@@ -163,7 +164,10 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
   private Verdict<MovePlan> checked() {
     return Verdict.of(
         this,
-        otherMove().or(() -> isDone() ? Optional.empty() : obstacle()).map(Rejection::conflict));
+        otherMove()
+            .or(() -> NewerCopy.whyWaits(state, VolumePins.of(state), group.data()))
+            .or(() -> isDone() ? Optional.empty() : obstacle())
+            .map(Rejection::conflict));
   }
 
   private Optional<String> obstacle() {

@@ -5,7 +5,6 @@ import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
-import dev.waggle.manager.core.deciders.data.RestoredPins;
 import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.NewerCopy;
@@ -80,8 +79,7 @@ public record CopyCommands(Proposals proposals, NodeDisks disks, DataCleaner cle
     if (hasNewerCopy) {
       proposals.submit(
           (draft, context) -> {
-            RestoredPins.note(
-                draft, context.wallClock(), holder.id(), data.key(), Optional.empty());
+            NewerCopy.note(draft, context.wallClock(), holder.id(), data.key(), Optional.empty());
             return Verdict.accepted(true);
           });
     }
