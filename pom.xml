@@ -22,6 +22,7 @@
   </modules>
 
   <properties>
+    <!-- For existing application servers and Debian 12 (docs/contributing.md#versions). -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
@@ -36,47 +37,47 @@
     <liberty.version>26.0.0.3</liberty.version>
     <jakartaee.version>10.0.0</jakartaee.version>
     <microprofile.version>6.1</microprofile.version>
-    <fault-tolerance.version>4.0.2</fault-tolerance.version>
+    <fault-tolerance.version>4.1.2</fault-tolerance.version>
     <jgroups.version>5.4.13.Final</jgroups.version>
-    <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
-    <netty.version>4.1.141.Final</netty.version>
+    <jgroups-raft.version>1.1.6.Final</jgroups-raft.version>
+    <netty.version>4.1.142.Final</netty.version>
     <grpc.version>1.82.4</grpc.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <jackson.version>2.21.9</jackson.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <jackson.version>2.23.1</jackson.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <picocli.version>4.7.7</picocli.version>
-    <pcollections.version>4.0.2</pcollections.version>
+    <pcollections.version>5.0.0</pcollections.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <docker-java.version>3.7.1</docker-java.version>
-    <immutables.version>2.12.2</immutables.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <eclipselink.version>4.0.7</eclipselink.version>
+    <immutables.version>2.12.3</immutables.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <eclipselink.version>4.0.10</eclipselink.version>
     <!-- Not 2.5.252: on a full disk it goes on accepting rows that it no longer writes (HistoryProjectorTest). -->
-    <h2.version>2.4.240</h2.version>
+    <h2.version>2.6.260</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <checker-qual.version>3.43.0</checker-qual.version>
+    <checker-qual.version>4.5.0</checker-qual.version>
     <lit-html.version>3.3.3</lit-html.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <record-builder.version>52</record-builder.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <record-builder.version>53</record-builder.version>
 
-    <junit.version>5.13.4</junit.version>
-    <assertj.version>3.27.6</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.4.1</archunit.version>
+    <junit.version>5.14.5</junit.version>
+    <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
     <arquillian-payara.version>3.1</arquillian-payara.version>
-    <selenium.version>4.53.0</selenium.version>
-    <axe-core.version>4.11.1</axe-core.version>
+    <selenium.version>4.55.0</selenium.version>
+    <axe-core.version>4.14.1</axe-core.version>
     <jmh.version>1.37</jmh.version>
 
-    <error-prone.version>2.42.0</error-prone.version>
-    <nullaway.version>0.12.10</nullaway.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
-    <spotless.version>3.0.0</spotless.version>
-    <compiler-plugin.version>3.14.1</compiler-plugin.version>
-    <surefire.version>3.5.4</surefire.version>
-    <enforcer.version>3.6.2</enforcer.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
+    <spotless.version>3.12.0</spotless.version>
+    <compiler-plugin.version>3.16.0</compiler-plugin.version>
+    <surefire.version>3.7.0</surefire.version>
+    <enforcer.version>3.8.0</enforcer.version>
 
     <surefire.jvm.options/>
     <!-- ITs that run at once, each in a JVM of its own. With more than two swarms on two cores nodes take
@@ -373,12 +374,12 @@
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.21.0</version>
+        <version>2.22.0</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.19.0</version>
+        <version>3.22.0</version>
       </dependency>
 
       <dependency>
@@ -451,12 +452,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <skipIfEmpty>true</skipIfEmpty>
             <!-- A package compresses a whole jar better than a jar does each class. -->
@@ -466,7 +467,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-war-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.1</version>
           <configuration>
             <attachClasses>true</attachClasses>
             <failOnMissingWebXml>false</failOnMissingWebXml>
@@ -484,7 +485,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
           <executions>
             <execution>
               <!-- At each start the server reads every class of every library in search of
@@ -524,7 +525,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -539,17 +540,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -648,7 +649,7 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.6,4)</version>
+                  <version>[3.10,4)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[17,)</version>
@@ -694,19 +695,27 @@
         <jdk>[21,)</jdk>
       </activation>
       <properties>
-        <payara.version>7.2026.11</payara.version>
+        <payara.version>7.2026.12</payara.version>
         <waggle.variant>+java21</waggle.variant>
       </properties>
     </profile>
-    <!-- A JDK that is newer than the formatter and the linters builds without them: they use javac's
-         internals, and a new javac has new warnings. -->
+    <!-- The formatter and the linters use javac's internals, so they run on JDK 25 only. -->
+    <profile>
+      <id>other-jdk</id>
+      <activation>
+        <jdk>!25</jdk>
+      </activation>
+      <properties>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+    <!-- A new javac has new warnings. -->
     <profile>
       <id>newer-jdk</id>
       <activation>
         <jdk>[26,)</jdk>
       </activation>
       <properties>
-        <spotless.check.skip>true</spotless.check.skip>
         <waggle.warnings>-nowarn</waggle.warnings>
       </properties>
     </profile>
@@ -777,13 +786,32 @@
     <profile>
       <id>lint</id>
       <activation>
-        <jdk>[17,26)</jdk>
         <property>
           <name>lint</name>
         </property>
       </activation>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>linters</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[25,26)</version>
+                      <message>The linters need JDK 25: set JAVA_HOME.</message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>

@@ -81,7 +81,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
   /** Checks the final object of a write, since a request may carry only labels or only data. */
   Optional<Rejection> admit(Draft draft, Optional<T> stored, T next, DecisionContext context) {
     return labelFault(next.spec(), stored)
-        .or(() -> RegistrySecrets.admit(draft, context, stored.map(T::spec), next.spec()))
+        .or(() -> RegistrySecrets.admit(draft, context, stored.map(PayloadObject::spec), next.spec()))
         .or(
             () ->
                 next.spec().driverName().isEmpty()
@@ -219,7 +219,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
 
   /** Returns the services that use a payload while their update waits for its dependencies. */
   private List<Service> heldUsersOf(ClusterState state, List<T> objects) {
-    List<String> ids = objects.stream().map(T::key).toList();
+    List<String> ids = objects.stream().map(StoredObject::key).toList();
     return state.servicesWithPolicies().stream()
         .filter(Service::previousSpecServes)
         .filter(

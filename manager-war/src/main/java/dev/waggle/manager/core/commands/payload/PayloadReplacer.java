@@ -94,7 +94,7 @@ record PayloadReplacer<I, T extends StoredObject & PayloadObject<T>>(PayloadKind
         kind.versions(draft.state(), stored).stream()
             .filter(version -> !same || version.isSuperseded())
             .toList();
-    Set<String> ids = versions.stream().map(T::key).collect(Collectors.toSet());
+    Set<String> ids = versions.stream().map(StoredObject::key).collect(Collectors.toSet());
     List<Service> users = kind.usersOf(draft.state(), versions);
     Optional<Rejection> refusal =
         users.stream()

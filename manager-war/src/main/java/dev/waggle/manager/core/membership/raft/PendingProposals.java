@@ -3,6 +3,7 @@ package dev.waggle.manager.core.membership.raft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -99,7 +100,7 @@ final class PendingProposals {
             .filter(e -> e.getValue().isChange() || !leadsIn.test(e.getValue().term()))
             .map(Map.Entry::getKey)
             .toList();
-    expired.forEach(index -> failAsUnknown(index, pending.remove(index)));
+    expired.forEach(index -> failAsUnknown(index, Objects.requireNonNull(pending.remove(index))));
   }
 
   void close() {
