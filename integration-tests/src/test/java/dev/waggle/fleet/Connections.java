@@ -70,12 +70,11 @@ final class Connections {
             target,
             Unpooled.wrappedBuffer(body.orElse(new byte[0])));
     request.headers().set("Host", route.manager().addr());
-    body.ifPresent(
-        bytes ->
-            request
-                .headers()
-                .set("Content-Type", "application/json")
-                .set("Content-Length", bytes.length));
+    body.ifPresent(bytes ->
+        request
+            .headers()
+            .set("Content-Type", "application/json")
+            .set("Content-Length", bytes.length));
     if (route.relay()) {
       request.headers().set(Headers.RELAY, "leader");
     }

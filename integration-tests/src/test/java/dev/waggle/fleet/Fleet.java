@@ -114,12 +114,11 @@ public final class Fleet {
   private void join(String manager, String token, String address) {
     try {
       PlayedNode node = PlayedNode.join(manager, token, address);
-      loop.execute(
-          () -> {
-            PlayedAgent agent = new PlayedAgent(node, loop, texts, tally);
-            agents.put(address, agent);
-            agent.start();
-          });
+      loop.execute(() -> {
+        PlayedAgent agent = new PlayedAgent(node, loop, texts, tally);
+        agents.put(address, agent);
+        agent.start();
+      });
     } catch (InterruptedException | RuntimeException e) {
       loop.execute(() -> failures.add(e.toString()));
     }

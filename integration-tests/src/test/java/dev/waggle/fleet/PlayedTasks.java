@@ -138,13 +138,12 @@ final class PlayedTasks {
     Map<TaskId, Use> uses = new HashMap<>();
     statuses.keySet().stream()
         .filter(this::runs)
-        .forEach(
-            task ->
-                uses.put(
-                    task,
-                    Use.of(
-                        random.nextLong(50_000_000, 150_000_000),
-                        random.nextLong(50 << 20, 150 << 20))));
+        .forEach(task ->
+            uses.put(
+                task,
+                Use.of(
+                    random.nextLong(50_000_000, 150_000_000),
+                    random.nextLong(50 << 20, 150 << 20))));
     return new UsageReport(
         Use.of((running + 1) * 100_000_000, (running + 10) * (100 << 20)),
         Use.of(16_000_000_000L, 64L << 30),

@@ -186,15 +186,14 @@ class ReleasedSchemaTest {
 
   private void parts(Map<String, Type> released, Type old, Type type, String name) {
     old.parts()
-        .forEach(
-            (part, form) -> {
-              String where = name + "." + part;
-              if (type.parts().containsKey(part)) {
-                compare(released, form, type.parts().get(part), where);
-              } else {
-                troubles.add(where + " is gone, which released versions store and send");
-              }
-            });
+        .forEach((part, form) -> {
+          String where = name + "." + part;
+          if (type.parts().containsKey(part)) {
+            compare(released, form, type.parts().get(part), where);
+          } else {
+            troubles.add(where + " is gone, which released versions store and send");
+          }
+        });
     if (!old.what().equals("fields")) {
       type.parts().keySet().stream()
           .filter(part -> !old.parts().containsKey(part))

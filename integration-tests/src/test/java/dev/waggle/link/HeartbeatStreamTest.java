@@ -195,11 +195,10 @@ class HeartbeatStreamTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(5))
-        .until(
-            () -> {
-              agent.heartbeat(session, FIRST);
-              return taken.stream().anyMatch(one -> one.way() == way);
-            });
+        .until(() -> {
+          agent.heartbeat(session, FIRST);
+          return taken.stream().anyMatch(one -> one.way() == way);
+        });
   }
 
   private HttpManagers client() throws GeneralSecurityException {

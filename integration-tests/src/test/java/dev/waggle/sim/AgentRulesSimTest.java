@@ -136,11 +136,10 @@ class AgentRulesSimTest {
           assertThat(copy.containers().running()).isEmpty();
           assertThat(original.containers().running()).isEqualTo(before);
           assertThat(liveStatus(world, original))
-              .hasValueSatisfying(
-                  status -> {
-                    assertThat(status.state()).isEqualTo(NodeState.READY);
-                    assertThat(status.message()).contains("was its disk copied?");
-                  });
+              .hasValueSatisfying(status -> {
+                assertThat(status.state()).isEqualTo(NodeState.READY);
+                assertThat(status.message()).contains("was its disk copied?");
+              });
           copy.powerOff();
           world.forget(copy);
           endsWell(work);
@@ -172,9 +171,8 @@ class AgentRulesSimTest {
 
           assertThat(running(workers)).as("what runs where no manager was").isEqualTo(before);
           assertThat(liveStatus(world, workers.get(0)))
-              .hasValueSatisfying(
-                  status ->
-                      assertThat(status.message()).contains("seen a newer state of the swarm"));
+              .hasValueSatisfying(status ->
+                  assertThat(status.message()).contains("seen a newer state of the swarm"));
         });
   }
 
@@ -222,11 +220,10 @@ class AgentRulesSimTest {
           world.pass(2 * NodeTasks.LIST_MILLIS);
           assertThat(reborn.containers().running()).containsAll(before);
           assertThat(liveStatus(world, reborn))
-              .hasValueSatisfying(
-                  status -> {
-                    assertThat(status.state()).isEqualTo(NodeState.READY);
-                    assertThat(status.message()).contains(former.id().value());
-                  });
+              .hasValueSatisfying(status -> {
+                assertThat(status.state()).isEqualTo(NodeState.READY);
+                assertThat(status.message()).contains(former.id().value());
+              });
           work.operator().removeNode(former);
           world.forget(former);
           world.await(
@@ -240,19 +237,18 @@ class AgentRulesSimTest {
   /** A removed node cannot report container exits. One of its containers has yet to start. */
   @Test
   void what_a_removed_node_that_lives_had_is_given_the_time_to_stop_before_it_runs_elsewhere() {
-    holds(
-        work -> {
-          Simulation world = world(work);
-          SimHost removed = busiest(work.workers());
-          removed.engine().stopsTake(5_000);
-          work.operator().scale(Workload.SERVICE, 2L * REPLICAS);
-          work.operator().removeNode(removed);
-          world.await("its end", 10_000, () -> removed.containers().running().isEmpty());
-          world.forget(removed);
-          work.operator().awaitRunning(Workload.SERVICE, 2L * REPLICAS, Budgets.ATTEMPTS);
-          work.operator().scale(Workload.SERVICE, REPLICAS);
-          endsWell(work);
-        });
+    holds(work -> {
+      Simulation world = world(work);
+      SimHost removed = busiest(work.workers());
+      removed.engine().stopsTake(5_000);
+      work.operator().scale(Workload.SERVICE, 2L * REPLICAS);
+      work.operator().removeNode(removed);
+      world.await("its end", 10_000, () -> removed.containers().running().isEmpty());
+      world.forget(removed);
+      work.operator().awaitRunning(Workload.SERVICE, 2L * REPLICAS, Budgets.ATTEMPTS);
+      work.operator().scale(Workload.SERVICE, REPLICAS);
+      endsWell(work);
+    });
   }
 
   private static int runningOf(Workload work) {

@@ -38,11 +38,10 @@ class ArticleSimTest {
   @Test
   void a_seed_fixes_everything() {
     Seeds.toRepeat(5)
-        .forEach(
-            seed ->
-                assertThat(seed(seed).trace().digest())
-                    .as("seed " + seed)
-                    .isEqualTo(seed(seed).trace().digest()));
+        .forEach(seed ->
+            assertThat(seed(seed).trace().digest())
+                .as("seed " + seed)
+                .isEqualTo(seed(seed).trace().digest()));
   }
 
   private static Simulation seed(long seed) {

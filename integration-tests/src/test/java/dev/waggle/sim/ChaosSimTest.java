@@ -33,11 +33,10 @@ class ChaosSimTest {
   @Test
   void a_seed_fixes_everything() {
     Seeds.toRepeat(3)
-        .forEach(
-            seed ->
-                assertThat(run(seed).trace().digest())
-                    .as("seed " + seed)
-                    .isEqualTo(run(seed).trace().digest()));
+        .forEach(seed ->
+            assertThat(run(seed).trace().digest())
+                .as("seed " + seed)
+                .isEqualTo(run(seed).trace().digest()));
   }
 
   static Simulation run(long seed, Bug... planted) {

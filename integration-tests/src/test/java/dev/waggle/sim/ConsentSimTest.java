@@ -74,10 +74,9 @@ class ConsentSimTest {
 
   private static long privileged(SimHost host) {
     return host.agent().orElseThrow().work().tasks().values().stream()
-        .filter(
-            task ->
-                host.containers().runs(task.id())
-                    && task.run().filter(RunOptions::privileged).isPresent())
+        .filter(task ->
+            host.containers().runs(task.id())
+                && task.run().filter(RunOptions::privileged).isPresent())
         .count();
   }
 

@@ -75,18 +75,17 @@ final class DataWorkload {
   /** Moves volumes between and during the steps. Returns how the moves have ended. */
   Set<String> runWithMoves() {
     SimMoves moves = new SimMoves(world);
-    run(
-        step -> {
-          if (dice.chance(0.3)) {
+    run(step -> {
+      if (dice.chance(0.3)) {
+        step.run();
+      }
+      moves.move(
+          dice.oneOf(List.of(DB, DB, "shard-1", "shard-2")),
+          () -> {
             step.run();
-          }
-          moves.move(
-              dice.oneOf(List.of(DB, DB, "shard-1", "shard-2")),
-              () -> {
-                step.run();
-                linger();
-              });
-        });
+            linger();
+          });
+    });
     return moves.outcomes();
   }
 
@@ -221,11 +220,10 @@ final class DataWorkload {
 
   private Stream<SimHost> hostsOf(String service) {
     return world.hosts().stream()
-        .filter(
-            host ->
-                host.containers().running().stream()
-                    .flatMap(task -> host.volumes().writer(task).stream())
-                    .anyMatch(writer -> writer.service().equals(service)));
+        .filter(host ->
+            host.containers().running().stream()
+                .flatMap(task -> host.volumes().writer(task).stream())
+                .anyMatch(writer -> writer.service().equals(service)));
   }
 
   /** Heals the swarm and asserts that all services run again without manual repair. */

@@ -114,10 +114,8 @@ class EarlyChecksSimTest {
         EngineJson.api()
             .fromJson("{\"StartPeriod\":" + startPeriod * 1_000_000_000 + "}", Healthcheck.class);
     begin(
-        Mishap.task(
-                task ->
-                    task.withContainerSpec(
-                        task.containerOrEmpty().withHealthcheck(Optional.of(check))))
+        Mishap.task(task ->
+                task.withContainerSpec(task.containerOrEmpty().withHealthcheck(Optional.of(check))))
             .apply(Operator.pinging(APP, 6)),
         "stop-first",
         1);

@@ -255,9 +255,8 @@ class InvariantsTest {
             new Transaction(
                 manager.term(), manager.state().clusterMillis(), List.of(), List.of(unknown)));
 
-    assertThatThrownBy(
-            () ->
-                manager.apply(new SimLog.Entry(manager.appliedIndex() + 1, manager.term(), bytes)))
+    assertThatThrownBy(() ->
+            manager.apply(new SimLog.Entry(manager.appliedIndex() + 1, manager.term(), bytes)))
         .hasMessageContaining("void entry");
   }
 
@@ -272,11 +271,10 @@ class InvariantsTest {
     Snapshot held = manager.state().snapshot();
     List<StoredObject> fewer = held.objects().subList(1, held.objects().size());
 
-    assertThatThrownBy(
-            () ->
-                other.install(
-                    new Snapshot(
-                        held.index(), held.term(), held.clusterMillis(), held.answered(), fewer)))
+    assertThatThrownBy(() ->
+            other.install(
+                new Snapshot(
+                    held.index(), held.term(), held.clusterMillis(), held.answered(), fewer)))
         .hasMessageContaining("states differ");
   }
 

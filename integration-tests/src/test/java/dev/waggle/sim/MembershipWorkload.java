@@ -118,12 +118,9 @@ final class MembershipWorkload {
   void removeOldManagers() {
     for (SimHost old : world.voters()) {
       last.manager()
-          .ifPresent(
-              restored ->
-                  restored.submit(
-                      NodeCommands.remove(old.id().value(), true),
-                      Optional.empty(),
-                      verdict -> {}));
+          .ifPresent(restored ->
+              restored.submit(
+                  NodeCommands.remove(old.id().value(), true), Optional.empty(), verdict -> {}));
     }
   }
 

@@ -103,15 +103,13 @@ class NetworksSimTest {
         String ticket = round + host.name() + "x" + i;
         network(world.state(), 1)
             .filter(any -> host.agent().isPresent())
-            .ifPresent(
-                network ->
-                    host.later(
-                        world.workDice().between(0, 5_000),
-                        () ->
-                            host.agent()
-                                .ifPresent(
-                                    agent ->
-                                        agent.table().standalone().create(ticket, network.id()))));
+            .ifPresent(network ->
+                host.later(
+                    world.workDice().between(0, 5_000),
+                    () ->
+                        host.agent()
+                            .ifPresent(
+                                agent -> agent.table().standalone().create(ticket, network.id()))));
       }
     }
   }
@@ -144,16 +142,14 @@ class NetworksSimTest {
     List<String> inUse =
         world.hosts().stream()
             .filter(SimHost::isPowered)
-            .flatMap(
-                host ->
-                    host.disk().tasks().stream()
-                        .map(LocalTask::assigned)
-                        .filter(task -> host.containers().runs(task.id())))
+            .flatMap(host ->
+                host.disk().tasks().stream()
+                    .map(LocalTask::assigned)
+                    .filter(task -> host.containers().runs(task.id())))
             .flatMap(assigned -> assigned.task().attachmentsOrEmpty().stream())
-            .flatMap(
-                on ->
-                    on.addresses().stream()
-                        .map(address -> address + " in " + on.network().driverState()))
+            .flatMap(on ->
+                on.addresses().stream()
+                    .map(address -> address + " in " + on.network().driverState()))
             .toList();
     world
         .invariants()

@@ -60,29 +60,28 @@ class NewEpochSimTest {
   /** Until a new cluster is forced, nodes reject the restored state: they saw a later one. */
   @Test
   void the_swarm_of_a_restored_backup_goes_on_once_it_is_made_anew() {
-    holds(
-        work -> {
-          Simulation world = world(work);
-          SimLog.Backup backup = world.log().backup();
-          work.operator().create("later", 3);
-          work.operator().awaitRunning("later", 3, Budgets.ATTEMPTS);
-          for (int i = 0; i < 4; i++) {
-            world.log().stepDown(world.log().leader().orElseThrow(), "the test wants another");
-            world.await("leader", Budgets.LEADER, () -> world.leader().isPresent());
-          }
-          work.operator().awaitSessions(world.hosts().toArray(SimHost[]::new));
-          world.pass(2_000);
-          work.workers().forEach(SimHost::restartProcess);
-          world.swarm().restore(backup);
-          world.await("leader", Budgets.LEADER, () -> world.leader().isPresent());
-          world.pass(Budgets.SESSION);
-          SimHost survivor = world.leader().orElseThrow().host();
-          List<SimHost> others = work.managers().stream().filter(m -> m != survivor).toList();
-          others.forEach(SimHost::powerOff); // forcing is refused while there is a leader
-          world.swarm().forceNewCluster(survivor);
-          others.forEach(SimHost::powerOn);
-          endsWell(work);
-        });
+    holds(work -> {
+      Simulation world = world(work);
+      SimLog.Backup backup = world.log().backup();
+      work.operator().create("later", 3);
+      work.operator().awaitRunning("later", 3, Budgets.ATTEMPTS);
+      for (int i = 0; i < 4; i++) {
+        world.log().stepDown(world.log().leader().orElseThrow(), "the test wants another");
+        world.await("leader", Budgets.LEADER, () -> world.leader().isPresent());
+      }
+      work.operator().awaitSessions(world.hosts().toArray(SimHost[]::new));
+      world.pass(2_000);
+      work.workers().forEach(SimHost::restartProcess);
+      world.swarm().restore(backup);
+      world.await("leader", Budgets.LEADER, () -> world.leader().isPresent());
+      world.pass(Budgets.SESSION);
+      SimHost survivor = world.leader().orElseThrow().host();
+      List<SimHost> others = work.managers().stream().filter(m -> m != survivor).toList();
+      others.forEach(SimHost::powerOff); // forcing is refused while there is a leader
+      world.swarm().forceNewCluster(survivor);
+      others.forEach(SimHost::powerOn);
+      endsWell(work);
+    });
   }
 
   private static void endsWell(Workload work) {

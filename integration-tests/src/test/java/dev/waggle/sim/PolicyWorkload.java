@@ -67,10 +67,9 @@ final class PolicyWorkload {
   Set<PolicyChecks.Situation> run() {
     work.begin(2, 2);
     work.managers()
-        .forEach(
-            host ->
-                host.setClock(
-                    1, Duration.ofSeconds(dice.between(-SKEW.toSeconds(), SKEW.toSeconds()))));
+        .forEach(host ->
+            host.setClock(
+                1, Duration.ofSeconds(dice.between(-SKEW.toSeconds(), SKEW.toSeconds()))));
     boolean moves = policies.contains(Policy.REBALANCE);
     if (moves) {
       operator.attempt(
@@ -157,10 +156,9 @@ final class PolicyWorkload {
       case 7 ->
           deploy(
               specs.stream()
-                  .filter(
-                      spec ->
-                          spec.nameOrEmpty().equals(service)
-                              || spec.nameOrEmpty().startsWith(PolicySpecs.STACK))
+                  .filter(spec ->
+                      spec.nameOrEmpty().equals(service)
+                          || spec.nameOrEmpty().startsWith(PolicySpecs.STACK))
                   .toList());
       default -> change(service);
     }
@@ -169,10 +167,9 @@ final class PolicyWorkload {
   private void drainOrActivate(SimHost host) {
     List<SimHost> closed =
         world.hosts().stream()
-            .filter(
-                one ->
-                    Operator.node(world.state(), one).spec().availabilityOrDefault()
-                        != Availability.ACTIVE)
+            .filter(one ->
+                Operator.node(world.state(), one).spec().availabilityOrDefault()
+                    != Availability.ACTIVE)
             .toList();
     if (dice.chance(0.4 * closed.size())) {
       operator.availability(dice.oneOf(closed), Availability.ACTIVE);
@@ -227,10 +224,8 @@ final class PolicyWorkload {
           state ->
               state
                   .serviceNamed(name)
-                  .<Command<?>>map(
-                      service ->
-                          ServiceCommands.rollback(
-                              name, Operator.updateOf(service, service.spec())))
+                  .<Command<?>>map(service ->
+                      ServiceCommands.rollback(name, Operator.updateOf(service, service.spec())))
                   .orElse(ServiceCommands.create(spec, Optional.empty())));
     } else if (kind < 6 || spec.isGlobal()) {
       deploy(List.of(spec));
@@ -255,13 +250,11 @@ final class PolicyWorkload {
         state ->
             state
                 .serviceNamed(spec.nameOrEmpty())
-                .<Command<?>>map(
-                    service ->
-                        Operator.changed(
-                            service,
-                            now ->
-                                PolicySpecs.with(
-                                    change.apply(now), "at", Long.toString(world.now()))))
+                .<Command<?>>map(service ->
+                    Operator.changed(
+                        service,
+                        now ->
+                            PolicySpecs.with(change.apply(now), "at", Long.toString(world.now()))))
                 .orElseGet(() -> ServiceCommands.create(change.apply(spec), Optional.empty())));
   }
 
@@ -297,22 +290,17 @@ final class PolicyWorkload {
         .flatMap(host -> host.volumes().names().stream())
         .distinct()
         .toList()
-        .forEach(
-            volume -> {
-              List<SimHost> copies =
-                  world.hosts().stream().filter(host -> host.volumes().hasData(volume)).toList();
-              if (copies.size() > 1
-                  && world.state().tasks().stream()
-                      .filter(Invariants::wanted)
-                      .anyMatch(
-                          task ->
-                              task.status()
-                                  .err()
-                                  .orElse("")
-                                  .contains("each have volume " + volume))) {
-                pin(dice.oneOf(copies), volume);
-              }
-            });
+        .forEach(volume -> {
+          List<SimHost> copies =
+              world.hosts().stream().filter(host -> host.volumes().hasData(volume)).toList();
+          if (copies.size() > 1
+              && world.state().tasks().stream()
+                  .filter(Invariants::wanted)
+                  .anyMatch(task ->
+                      task.status().err().orElse("").contains("each have volume " + volume))) {
+            pin(dice.oneOf(copies), volume);
+          }
+        });
   }
 
   /** Heals the swarm, deploys a working image, and asserts that all services converge. */
@@ -406,10 +394,8 @@ final class PolicyWorkload {
         && spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty().startsWith("alpine")
         && wanted.size() == count
         && wanted.stream()
-            .allMatch(
-                task ->
-                    task.state() == TaskState.RUNNING
-                        && !TaskStaleness.isDirty(state, service, task));
+            .allMatch(task ->
+                task.state() == TaskState.RUNNING && !TaskStaleness.isDirty(state, service, task));
   }
 
   private List<ServiceSpec> shuffled(List<ServiceSpec> some) {

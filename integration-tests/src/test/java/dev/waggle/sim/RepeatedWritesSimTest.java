@@ -89,12 +89,11 @@ class RepeatedWritesSimTest {
     List<Verdict<ServiceId>> answers = new ArrayList<>();
     leader
         .host()
-        .process(
-            () ->
-                leader.submit(
-                    ServiceCommands.create(Operator.pinging("", 0), Optional.empty()),
-                    Optional.of(request),
-                    answers::add));
+        .process(() ->
+            leader.submit(
+                ServiceCommands.create(Operator.pinging("", 0), Optional.empty()),
+                Optional.of(request),
+                answers::add));
     boolean breaks = world.workDice().chance(0.3);
     long end = world.now() + (breaks ? world.workDice().between(0, 60) : CONNECTION);
     while (answers.isEmpty() && world.queue().runNext(end)) {

@@ -86,9 +86,8 @@ class ShutdownSimTest {
                 "{\"Type\":\"volume\",\"Source\":\"data\",\"Target\":\"/data\"}", Mount.class);
     work.operator()
         .create(
-            Mishap.task(
-                    task ->
-                        task.withContainerSpec(task.containerOrEmpty().withMounts(List.of(volume))))
+            Mishap.task(task ->
+                    task.withContainerSpec(task.containerOrEmpty().withMounts(List.of(volume))))
                 .apply(Operator.pinging("db", 1)));
     work.operator().create(Operator.pinging("logs", 1).withMode(new ServiceMode.Global()));
     work.operator().awaitRunning("db", 1, Budgets.ATTEMPTS);

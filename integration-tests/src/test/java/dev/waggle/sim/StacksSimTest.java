@@ -158,18 +158,16 @@ class StacksSimTest {
             "the newest revision is not what was written");
     state
         .stackRevisions()
-        .forEach(
-            revision ->
-                revision
-                    .content()
-                    .payloads()
-                    .forEach(
-                        owned ->
-                            world
-                                .invariants()
-                                .require(
-                                    StackPayloads.of(state, owned).isPresent(),
-                                    "a revision has lost its secret")));
+        .forEach(revision ->
+            revision
+                .content()
+                .payloads()
+                .forEach(owned ->
+                    world
+                        .invariants()
+                        .require(
+                            StackPayloads.of(state, owned).isPresent(),
+                            "a revision has lost its secret")));
   }
 
   private static String text(Secret secret) {

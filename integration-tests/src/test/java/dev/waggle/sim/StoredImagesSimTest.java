@@ -126,11 +126,10 @@ class StoredImagesSimTest {
                 .map(state::templateOf))
         .map(TaskSpec::imageOrEmpty)
         .filter(StoredImageName::isReserved)
-        .forEach(
-            name ->
-                world
-                    .invariants()
-                    .require(state.images().contains(name), name + " is needed, and gone"));
+        .forEach(name ->
+            world
+                .invariants()
+                .require(state.images().contains(name), name + " is needed, and gone"));
     for (int number = 0; number <= RELEASES + 1; number++) {
       SimHost other = world.host(workerOf(number + 1));
       world

@@ -54,14 +54,13 @@ final class Witness {
       }
     }
     Map<TaskId, Move> running = running(state);
-    moves.forEach(
-        (id, move) -> {
-          boolean isDone =
-              state.tasks().get(id).filter(task -> task.state() == TaskState.COMPLETE).isPresent();
-          if (!running.containsKey(id) && !isDone) {
-            stops.add(move);
-          }
-        });
+    moves.forEach((id, move) -> {
+      boolean isDone =
+          state.tasks().get(id).filter(task -> task.state() == TaskState.COMPLETE).isPresent();
+      if (!running.containsKey(id) && !isDone) {
+        stops.add(move);
+      }
+    });
     moves.clear();
     moves.putAll(running);
     fewest.replaceAll((service, min) -> Math.min(min, runningOf(service)));

@@ -243,12 +243,11 @@ public final class Workload {
         .nodes()
         .keys()
         .filter(id -> world.hostOf(id).isEmpty())
-        .forEach(
-            id ->
-                operator.achieve(
-                    "removal of " + id,
-                    state -> !state.nodes().contains(id),
-                    state -> NodeCommands.remove(id.value(), true)));
+        .forEach(id ->
+            operator.achieve(
+                "removal of " + id,
+                state -> !state.nodes().contains(id),
+                state -> NodeCommands.remove(id.value(), true)));
     // A worker whose clock is set back before it follows would refuse the restore.
     world.await(
         "workers of the restored swarm",

@@ -75,12 +75,10 @@ class StartAnnouncerTest {
         MachineProbes probes = new MachineProbes(new PeerHttp(Optional::empty))) {
       await()
           .atMost(TIMEOUT)
-          .until(
-              () -> {
-                probes.probe(
-                    LEADER, List.of(new ProbeRequest(NODE, address, 1, false)), results::add);
-                return results.contains(heard);
-              });
+          .until(() -> {
+            probes.probe(LEADER, List.of(new ProbeRequest(NODE, address, 1, false)), results::add);
+            return results.contains(heard);
+          });
       assertThat(Greetings.bootIdIfStarting(LEADER.nodeId(), address))
           .as("of another node")
           .isEmpty();

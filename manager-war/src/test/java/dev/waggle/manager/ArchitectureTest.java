@@ -67,12 +67,11 @@ class ArchitectureTest {
   @Test
   void the_node_runs_without_microprofile_health_and_metrics() {
     assertThat(MANAGER)
-        .filteredOn(
-            type ->
-                type.getDirectDependenciesFromSelf().stream()
-                    .map(use -> use.getTargetClass().getName())
-                    .anyMatch(
-                        name -> name.matches(".*(microprofile.(health|metrics).*|RegistryMirror)")))
+        .filteredOn(type ->
+            type.getDirectDependenciesFromSelf().stream()
+                .map(use -> use.getTargetClass().getName())
+                .anyMatch(
+                    name -> name.matches(".*(microprofile.(health|metrics).*|RegistryMirror)")))
         .extracting("simpleName")
         .containsExactlyInAnyOrder(
             "ManagerProbes", "ManagerLiveness", "ManagerGauges", "RegistryMirror");

@@ -199,11 +199,10 @@ public class AgentWiring {
                 MoveStep.CALL_TYPE,
                 new MoveCalls(dockerEngine.map(DockerEngine::volumes), stagings)));
     managers.setCallHandler(standby);
-    dockerEngine.ifPresent(
-        docker ->
-            docker.pullStoredImagesFrom(
-                new ImageDownloads(
-                    standby, new PullSpace(standby, config.dataDir(), docker::directories))));
+    dockerEngine.ifPresent(docker ->
+        docker.pullStoredImagesFrom(
+            new ImageDownloads(
+                standby, new PullSpace(standby, config.dataDir(), docker::directories))));
     ManagerClient managerClient = guarded(ManagerClient.class, managers);
     UsageMeter meter = new UsageMeter(gaugesOf(runtime), UsageReport.PERIOD);
     usage = Optional.of(meter);
@@ -222,9 +221,8 @@ public class AgentWiring {
                   managers.use(HttpManagers.withTls(tls));
                   standby.setIdentity(identity.nodeId(), tls);
                   tls.proof(identity.nodeId())
-                      .map(
-                          proof ->
-                              new NodeNotes(identity.nodeId(), credentials.certificate(), proof))
+                      .map(proof ->
+                          new NodeNotes(identity.nodeId(), credentials.certificate(), proof))
                       .ifPresent(
                           notes -> dockerEngine.ifPresent(docker -> docker.keepNotes(notes)));
                   return new AgentPorts.Link(managerClient, tls.tlsInfo());

@@ -51,25 +51,23 @@ final class ContainerChecks implements Engine.ChangeListener {
 
   @Override
   public void signalled(TaskId task) {
-    loop.execute(
-        () -> {
-          if (shouldRun(task)) {
-            signalled.add(task);
-            onUnexpectedStop.run();
-          }
-        });
+    loop.execute(() -> {
+      if (shouldRun(task)) {
+        signalled.add(task);
+        onUnexpectedStop.run();
+      }
+    });
   }
 
   @Override
   public void exited(TaskId task, ContainerView container) {
-    loop.execute(
-        () -> {
-          if (shouldRun(task)) {
-            exited.put(task, container);
-            onUnexpectedStop.run();
-          }
-          check(task);
-        });
+    loop.execute(() -> {
+      if (shouldRun(task)) {
+        exited.put(task, container);
+        onUnexpectedStop.run();
+      }
+      check(task);
+    });
   }
 
   /** Returns the tasks whose exit event has arrived, but whose inspection is still pending. */
@@ -97,11 +95,10 @@ final class ContainerChecks implements Engine.ChangeListener {
       return;
     }
     TaskRef ref = TaskRef.of(local.get().assigned());
-    runner.runShort(
-        () -> {
-          Optional<Optional<ContainerView>> result = tryInspect(ref);
-          loop.execute(() -> onInspected(task, result));
-        });
+    runner.runShort(() -> {
+      Optional<Optional<ContainerView>> result = tryInspect(ref);
+      loop.execute(() -> onInspected(task, result));
+    });
   }
 
   private Optional<Optional<ContainerView>> tryInspect(TaskRef ref) {

@@ -115,12 +115,11 @@ final class EffectRunner {
   /** Saves the pending changes. Deletes come first, because they free disk space. */
   private void save() {
     Map<TaskId, Optional<LocalTask>> tasks = pending.tasks();
-    tasks.forEach(
-        (id, stored) -> {
-          if (stored.isEmpty()) {
-            store.forget(id);
-          }
-        });
+    tasks.forEach((id, stored) -> {
+      if (stored.isEmpty()) {
+        store.forget(id);
+      }
+    });
     pending.fence().ifPresent(highest -> store.putFence(highest.fence()));
     store.put(tasks.values().stream().flatMap(Optional::stream).toList());
   }

@@ -271,19 +271,18 @@ final class EngineLink implements AutoCloseable {
   }
 
   private <T> void queryAsync(Supplier<T> query, Consumer<T> answer, Consumer<String> onError) {
-    runner.query(
-        () -> {
-          try {
-            T result = query.get();
-            loop.execute(() -> answer.accept(result));
-          } catch (RuntimeException e) {
-            String why = GuardedEngine.errorMessage(e);
-            loop.execute(() -> onError.accept(why));
-          } catch (Error fault) {
-            // without an answer the loop would wait for ever
-            loop.execute(() -> onError.accept("internal error on this node: " + fault));
-          }
-        });
+    runner.query(() -> {
+      try {
+        T result = query.get();
+        loop.execute(() -> answer.accept(result));
+      } catch (RuntimeException e) {
+        String why = GuardedEngine.errorMessage(e);
+        loop.execute(() -> onError.accept(why));
+      } catch (Error fault) {
+        // without an answer the loop would wait for ever
+        loop.execute(() -> onError.accept("internal error on this node: " + fault));
+      }
+    });
   }
 
   private void logFailure(String why) {

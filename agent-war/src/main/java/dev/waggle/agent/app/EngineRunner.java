@@ -284,10 +284,9 @@ final class EngineRunner implements AutoCloseable {
     } catch (TimeoutException e) {
       throw e; // one slow container, with a large volume say, tells nothing about the engine
     } catch (RuntimeException e) {
-      return outcomeOf(
-          () -> {
-            throw e;
-          });
+      return outcomeOf(() -> {
+        throw e;
+      });
     }
   }
 
@@ -329,17 +328,16 @@ final class EngineRunner implements AutoCloseable {
 
     /** Runs one stage of the action, and {@code then} if it succeeds. */
     void run(ExecutorService threads, Supplier<StepOutcome> work, Runnable then) {
-      threads.execute(
-          () -> {
-            StepOutcome outcome = claim() ? outcomeOf(work) : INTERRUPTED;
-            release();
-            last = outcome;
-            if (outcome instanceof StepOutcome.Failed) {
-              end();
-            } else {
-              then.run();
-            }
-          });
+      threads.execute(() -> {
+        StepOutcome outcome = claim() ? outcomeOf(work) : INTERRUPTED;
+        release();
+        last = outcome;
+        if (outcome instanceof StepOutcome.Failed) {
+          end();
+        } else {
+          then.run();
+        }
+      });
     }
 
     void setPermit(StartLimiter.Permit taken) {

@@ -72,11 +72,10 @@ final class ImageCleaner {
       result = store.remove(removal);
     } finally {
       ImageStore.Result outcome = result;
-      loop.execute(
-          () -> {
-            sweeper.onRemovalResult(removal, outcome, clock.getAsLong());
-            measureAtMillis = Long.MIN_VALUE;
-          });
+      loop.execute(() -> {
+        sweeper.onRemovalResult(removal, outcome, clock.getAsLong());
+        measureAtMillis = Long.MIN_VALUE;
+      });
     }
   }
 }

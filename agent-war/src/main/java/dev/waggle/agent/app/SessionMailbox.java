@@ -46,12 +46,11 @@ final class SessionMailbox implements SessionEvents, AutoCloseable {
 
   /** Runs this on the loop's thread, unless the session is closed by then; any thread. */
   void post(Runnable event) {
-    loop.execute(
-        () -> {
-          if (frozen.isEmpty()) {
-            event.run();
-          }
-        });
+    loop.execute(() -> {
+      if (frozen.isEmpty()) {
+        event.run();
+      }
+    });
   }
 
   @Override

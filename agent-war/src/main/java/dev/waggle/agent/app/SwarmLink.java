@@ -140,10 +140,9 @@ final class SwarmLink implements AutoCloseable {
         member
             .identity()
             .raftMember()
-            .map(
-                own ->
-                    new ManagerAddress(
-                        member.identity().nodeId(), member.identity().listeners().localAddress()));
+            .map(own ->
+                new ManagerAddress(
+                    member.identity().nodeId(), member.identity().listeners().localAddress()));
     if (managers.filter(m -> m == client).isPresent() && session.isPresent()) {
       return;
     }
@@ -163,10 +162,9 @@ final class SwarmLink implements AutoCloseable {
     return identity.raftMember().isEmpty()
         && store
             .fence()
-            .filter(
-                held ->
-                    held.swarm().equals(identity.clusterId())
-                        && held.epoch() > identity.epoch().count())
+            .filter(held ->
+                held.swarm().equals(identity.clusterId())
+                    && held.epoch() > identity.epoch().count())
             .isPresent();
   }
 

@@ -145,11 +145,9 @@ final class UsageMeter implements AutoCloseable {
     running.entrySet().stream()
         .filter(task -> !readings.contains(task.getKey()))
         .sorted(Map.Entry.comparingByKey(oldestFirst))
-        .forEachOrdered(
-            task ->
-                queries.put(
-                    task.getKey(),
-                    engine.submit(() -> queryStats(task.getKey(), task.getValue()))));
+        .forEachOrdered(task ->
+            queries.put(
+                task.getKey(), engine.submit(() -> queryStats(task.getKey(), task.getValue()))));
     return queries;
   }
 

@@ -108,10 +108,8 @@ final class VolumeRunner {
         runAsync(
             () -> csi.describe(plugin),
             info ->
-                info.ifPresent(
-                    latest ->
-                        hasUnsavedPlugins |=
-                            !latest.equals(infoByPlugin.put(plugin.name(), latest))));
+                info.ifPresent(latest ->
+                    hasUnsavedPlugins |= !latest.equals(infoByPlugin.put(plugin.name(), latest))));
       }
     }
   }
@@ -122,11 +120,8 @@ final class VolumeRunner {
     }
     EngineDescription engine = hello.description().engine();
     List<PluginDescription> all = new ArrayList<>(engine.plugins().orElse(List.of()));
-    plugins.forEach(
-        plugin ->
-            plugin
-                .capabilities()
-                .forEach(type -> all.add(new PluginDescription(type, plugin.name()))));
+    plugins.forEach(plugin ->
+        plugin.capabilities().forEach(type -> all.add(new PluginDescription(type, plugin.name()))));
     List<PluginDescription> sorted =
         all.stream()
             .distinct()
@@ -144,11 +139,10 @@ final class VolumeRunner {
   }
 
   private <T> void runAsync(Supplier<T> work, Consumer<T> then) {
-    worker.execute(
-        () -> {
-          T answer = work.get();
-          loop.execute(() -> then.accept(answer));
-        });
+    worker.execute(() -> {
+      T answer = work.get();
+      loop.execute(() -> then.accept(answer));
+    });
   }
 
   private List<CsiInfo> infos() {

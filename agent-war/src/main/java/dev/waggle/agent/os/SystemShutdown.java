@@ -27,19 +27,18 @@ public final class SystemShutdown {
     }
     ClassLoader application = Thread.currentThread().getContextClassLoader();
     try {
-      onSigterm(
-          () -> {
-            Thread.currentThread().setContextClassLoader(application); // by which CDI finds beans
-            try {
-              if (isShuttingDown()) {
-                action.run();
-              }
-            } catch (RuntimeException | Error e) {
-              LOG.log(Level.ERROR, "cannot announce the shutdown", e);
-            } finally {
-              Runtime.getRuntime().exit(EXIT_STATUS);
-            }
-          });
+      onSigterm(() -> {
+        Thread.currentThread().setContextClassLoader(application); // by which CDI finds beans
+        try {
+          if (isShuttingDown()) {
+            action.run();
+          }
+        } catch (RuntimeException | Error e) {
+          LOG.log(Level.ERROR, "cannot announce the shutdown", e);
+        } finally {
+          Runtime.getRuntime().exit(EXIT_STATUS);
+        }
+      });
     } catch (ReflectiveOperationException e) {
       LOG.log(
           Level.WARNING, "cannot handle SIGTERM, so a reboot is not announced: {0}", e.toString());

@@ -233,12 +233,9 @@ class AgentLoopTest {
 
     await()
         .atMost(BUDGET)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        manager.heartbeats.stream()
-                            .flatMap(heartbeat -> heartbeat.usage().stream()))
-                    .anySatisfy(sample -> assertThat(sample.tasks()).containsOnlyKeys(id(1))));
+        .untilAsserted(() ->
+            assertThat(manager.heartbeats.stream().flatMap(heartbeat -> heartbeat.usage().stream()))
+                .anySatisfy(sample -> assertThat(sample.tasks()).containsOnlyKeys(id(1))));
   }
 
   @Test
@@ -275,10 +272,9 @@ class AgentLoopTest {
     awaitReport(id(2), TaskState.RUNNING);
     assertThat(manager.reports.stream().flatMap(report -> report.updates().stream()))
         .filteredOn(update -> update.status().state() == TaskState.RUNNING)
-        .allMatch(
-            update ->
-                update.status().containerBookkeeping().listeners().isPresent()
-                    == update.taskId().equals(id(1)));
+        .allMatch(update ->
+            update.status().containerBookkeeping().listeners().isPresent()
+                == update.taskId().equals(id(1)));
 
     listeners = Optional.of(List.of(new Listener("::", 80)));
     await().atMost(BUDGET).until(() -> reportedListeners(1).equals(listeners));
@@ -303,11 +299,10 @@ class AgentLoopTest {
     long pid = reported(id(1)).orElseThrow().containerStatus().orElseThrow().pid();
     await()
         .atMost(BUDGET)
-        .until(
-            () ->
-                ProcessHandle.of(pid).stream()
-                    .flatMap(first -> Stream.concat(Stream.of(first), first.descendants()))
-                    .anyMatch(one -> one.info().commandLine().orElse("").matches("\\S*sleep 100")));
+        .until(() ->
+            ProcessHandle.of(pid).stream()
+                .flatMap(first -> Stream.concat(Stream.of(first), first.descendants()))
+                .anyMatch(one -> one.info().commandLine().orElse("").matches("\\S*sleep 100")));
 
     manager.send(
         new ManagerMessage.Incremental(
@@ -441,9 +436,8 @@ class AgentLoopTest {
     say(task(1, TaskState.RUNNING, "while :; do sleep 1; done"));
     awaitReport(id(1), TaskState.RUNNING);
     assertThat(manager.heartbeats)
-        .anySatisfy(
-            heartbeat ->
-                assertThat(heartbeat.remark()).get().asString().contains("zip file closed"));
+        .anySatisfy(heartbeat ->
+            assertThat(heartbeat.remark()).get().asString().contains("zip file closed"));
   }
 
   @Test
@@ -458,10 +452,8 @@ class AgentLoopTest {
     await().atMost(BUDGET).until(() -> condition.current().notReady().equals(why));
     await()
         .atMost(BUDGET)
-        .until(
-            () ->
-                manager.heartbeats.stream()
-                    .anyMatch(heartbeat -> heartbeat.notReady().equals(why)));
+        .until(() ->
+            manager.heartbeats.stream().anyMatch(heartbeat -> heartbeat.notReady().equals(why)));
   }
 
   @Test
@@ -474,10 +466,8 @@ class AgentLoopTest {
     Files.createFile(data.resolve("go"));
     await()
         .atMost(BUDGET)
-        .until(
-            () ->
-                new LocalTaskStore(data)
-                    .tasks().stream().allMatch(t -> t.state() == TaskState.FAILED));
+        .until(() ->
+            new LocalTaskStore(data).tasks().stream().allMatch(t -> t.state() == TaskState.FAILED));
     assertThat(reported(id(1)).orElseThrow().state()).isEqualTo(TaskState.RUNNING);
     manager.refuseReports(false);
     awaitReport(id(1), TaskState.FAILED);
@@ -665,14 +655,13 @@ class AgentLoopTest {
     say();
     await()
         .atMost(BUDGET)
-        .until(
-            () -> {
-              manager.heartbeats.stream()
-                  .flatMap(heartbeat -> heartbeat.images().stream())
-                  .reduce((older, newer) -> newer)
-                  .ifPresent(open -> manager.send(Answers.all(open, Duration.ofMinutes(1))));
-              return file.read().images().isEmpty();
-            });
+        .until(() -> {
+          manager.heartbeats.stream()
+              .flatMap(heartbeat -> heartbeat.images().stream())
+              .reduce((older, newer) -> newer)
+              .ifPresent(open -> manager.send(Answers.all(open, Duration.ofMinutes(1))));
+          return file.read().images().isEmpty();
+        });
   }
 
   @Test
@@ -739,10 +728,9 @@ class AgentLoopTest {
             new AssignmentSet(fence(0, 9), 2, List.of(), List.of(), List.of())));
     await()
         .atMost(BUDGET)
-        .until(
-            () ->
-                manager.heartbeats.stream()
-                    .anyMatch(heartbeat -> heartbeat.refused().equals(Optional.of(fence(1, 5)))));
+        .until(() ->
+            manager.heartbeats.stream()
+                .anyMatch(heartbeat -> heartbeat.refused().equals(Optional.of(fence(1, 5)))));
     assertThat(engine.tasksOf(NODE)).containsExactly(id(1));
   }
 

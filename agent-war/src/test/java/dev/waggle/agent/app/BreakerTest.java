@@ -85,12 +85,11 @@ class BreakerTest {
 
   @Test
   void a_late_failure_does_not_renew_expired_trouble() {
-    calls.call(
-        () -> {
-          open();
-          now += 2 * DELAY_MILLIS;
-          throw EngineFailure.temporary("late");
-        });
+    calls.call(() -> {
+      open();
+      now += 2 * DELAY_MILLIS;
+      throw EngineFailure.temporary("late");
+    });
     assertThat(calls.trouble()).isEmpty();
   }
 
@@ -145,11 +144,10 @@ class BreakerTest {
 
   @Test
   void a_late_failure_does_not_change_the_reason() {
-    calls.call(
-        () -> {
-          open();
-          throw EngineFailure.temporary("late");
-        });
+    calls.call(() -> {
+      open();
+      throw EngineFailure.temporary("late");
+    });
     assertRejected("no room");
   }
 
@@ -196,20 +194,17 @@ class BreakerTest {
 
   private void fail(int times, String error) {
     for (int i = 0; i < times; i++) {
-      calls.call(
-          () -> {
-            throw EngineFailure.temporary(error);
-          });
+      calls.call(() -> {
+        throw EngineFailure.temporary(error);
+      });
     }
   }
 
   private void cancel() {
-    assertThatThrownBy(
-            () ->
-                calls.call(
-                    () -> {
-                      throw new CancellationException();
-                    }))
+    assertThatThrownBy(() ->
+            calls.call(() -> {
+              throw new CancellationException();
+            }))
         .isInstanceOf(CancellationException.class);
   }
 
@@ -237,11 +232,10 @@ class BreakerTest {
       return;
     }
     StepOutcome outcome =
-        calls.call(
-            () -> {
-              during(pending - 1, check);
-              return StepOutcome.done();
-            });
+        calls.call(() -> {
+          during(pending - 1, check);
+          return StepOutcome.done();
+        });
     assertThat(outcome).isEqualTo(StepOutcome.done());
   }
 }

@@ -22,20 +22,14 @@ class DataCallsTest {
   void only_a_whole_report_is_sent() {
     assertThat(kindOf(new ProcessDisks()::report)).isEqualTo(DataFrame.REPORT);
     assertThat(
-            kindOf(
-                query -> {
-                  throw EngineFailure.temporary("stopped");
-                }))
+            kindOf(query -> {
+              throw EngineFailure.temporary("stopped");
+            }))
         .isEqualTo(DataFrame.NO_ENGINE);
     assertThat(
-            kindOf(
-                query ->
-                    new DataReport(
-                        "x".repeat(DataFrame.MAX_BYTES),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        Map.of())))
+            kindOf(query ->
+                new DataReport(
+                    "x".repeat(DataFrame.MAX_BYTES), List.of(), List.of(), List.of(), Map.of())))
         .isEqualTo(DataFrame.TOO_LARGE);
   }
 }

@@ -122,12 +122,11 @@ class EngineLinkTest implements EngineLink.Listener {
     link.watchNode(Optional.of(TestTasks.NODE));
     await()
         .atMost(BUDGET)
-        .until(
-            () -> {
-              link.tick(1, tasks);
-              turn();
-              return link.trouble().isEmpty() && !engine.watching.isEmpty();
-            });
+        .until(() -> {
+          link.tick(1, tasks);
+          turn();
+          return link.trouble().isEmpty() && !engine.watching.isEmpty();
+        });
   }
 
   @Test
@@ -165,11 +164,10 @@ class EngineLinkTest implements EngineLink.Listener {
     assertThat(link.uninspectedExits()).containsExactly(running.id());
     await()
         .atMost(BUDGET)
-        .until(
-            () -> {
-              turn();
-              return link.uninspectedExits().isEmpty();
-            });
+        .until(() -> {
+          turn();
+          return link.uninspectedExits().isEmpty();
+        });
   }
 
   @Test
@@ -188,12 +186,11 @@ class EngineLinkTest implements EngineLink.Listener {
     AtomicLong now = new AtomicLong(LATER);
     await()
         .atMost(BUDGET)
-        .until(
-            () -> {
-              link.tick(now.addAndGet(LATER), tasks);
-              turn();
-              return link.uninspectedExits().isEmpty();
-            });
+        .until(() -> {
+          link.tick(now.addAndGet(LATER), tasks);
+          turn();
+          return link.uninspectedExits().isEmpty();
+        });
   }
 
   @ParameterizedTest
@@ -210,11 +207,10 @@ class EngineLinkTest implements EngineLink.Listener {
 
     await()
         .atMost(BUDGET)
-        .until(
-            () -> {
-              turn();
-              return seen.containsKey(running.id());
-            });
+        .until(() -> {
+          turn();
+          return seen.containsKey(running.id());
+        });
 
     assertThat(seen.get(running.id())).isEqualTo(Optional.of(exit).filter(any -> counts));
   }

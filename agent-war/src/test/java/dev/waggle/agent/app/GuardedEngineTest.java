@@ -55,14 +55,12 @@ class GuardedEngineTest {
       // On a busy machine the second may end before the request that hangs is sent.
       await()
           .pollInSameThread()
-          .untilAsserted(
-              () -> {
-                assertThatThrownBy(() -> guarded.stop(TASK, AT_ONCE))
-                    .isInstanceOf(EngineFailure.Temporary.class)
-                    .hasMessageStartingWith("the engine has not stopped the container for ");
-                assertThat(stuck.asked)
-                    .anyMatch(line -> line.startsWith("POST /containers/c1/stop"));
-              });
+          .untilAsserted(() -> {
+            assertThatThrownBy(() -> guarded.stop(TASK, AT_ONCE))
+                .isInstanceOf(EngineFailure.Temporary.class)
+                .hasMessageStartingWith("the engine has not stopped the container for ");
+            assertThat(stuck.asked).anyMatch(line -> line.startsWith("POST /containers/c1/stop"));
+          });
       assertThat(Thread.interrupted()).isFalse();
     }
   }

@@ -141,14 +141,13 @@ class StartLimiterTest {
     StartLimiter.Permit first = limiter.acquire();
     AtomicReference<Optional<Throwable>> end = new AtomicReference<>(Optional.empty());
     Thread waiting =
-        new Thread(
-            () -> {
-              try {
-                limiter.acquire();
-              } catch (InterruptedException e) {
-                end.set(Optional.of(e));
-              }
-            });
+        new Thread(() -> {
+          try {
+            limiter.acquire();
+          } catch (InterruptedException e) {
+            end.set(Optional.of(e));
+          }
+        });
     waiting.start();
     await().atMost(BUDGET).until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
     waiting.interrupt();

@@ -330,11 +330,10 @@ class SwarmLinkTest {
     await()
         .atMost(Duration.ofSeconds(60))
         .pollInSameThread()
-        .untilAsserted(
-            () -> {
-              following.report(tasks);
-              assertThat(store.managers()).hasSize(2);
-            });
+        .untilAsserted(() -> {
+          following.report(tasks);
+          assertThat(store.managers()).hasSize(2);
+        });
     assertThat(AssignedRole.read(data, Optional.empty()).flatMap(AssignedRole.Read::trust))
         .contains("mark");
   }

@@ -68,22 +68,20 @@ record ComposeAdvice(Map<String, String> rows) {
   private Stream<String> ofOptions(String verb, List<String> words) {
     return words.stream()
         .map(word -> word.startsWith("-") ? word.split("=", 2)[0] : ARGUMENT)
-        .flatMap(
-            option ->
-                row(verb + option)
-                    .filter(text -> !row(verb.strip()).equals(Optional.of(text)))
-                    .map(text -> ". " + option + ": " + text)
-                    .stream());
+        .flatMap(option ->
+            row(verb + option)
+                .filter(text -> !row(verb.strip()).equals(Optional.of(text)))
+                .map(text -> ". " + option + ": " + text)
+                .stream());
   }
 
   private Optional<String> ofVerb(String verb) {
     return row(verb)
         .map(advice -> advice.contains("CONTAINER") ? advice + CONTAINERS : advice)
-        .or(
-            () ->
-                Optional.of("stack " + verb)
-                    .filter(Waggle.commands()::containsKey)
-                    .map(command -> "use \"waggle " + command + "\""));
+        .or(() ->
+            Optional.of("stack " + verb)
+                .filter(Waggle.commands()::containsKey)
+                .map(command -> "use \"waggle " + command + "\""));
   }
 
   /** Returns the advice for an option that a command of {@code waggle stack} lacks. */

@@ -16,7 +16,8 @@ abstract class ScriptCommand implements Subcommand {
       data-dir=DIR socket-group=NAME listen=ADDR:PORT raft-port=PORT advertise=ADDR
       engine=unix:///PATH runtime=docker|process networks=mesh|local join=TOKEN@ADDR:PORT
       hostname=NAME cpus=N memory=SIZE moved accept-cut=NAME console=ADDR:PORT console-cert=FILE
-      console-key=FILE metrics=ADDR:PORT usage=on|off heap=SIZE""";
+      console-key=FILE metrics=ADDR:PORT usage=on|off heap=SIZE\
+      """;
 
   static void addNodeOptions(CommandSpec model) {
     for (String row : NODE_OPTIONS.split("\\s", -1)) {

@@ -26,7 +26,8 @@ class ComposeAdviceTest {
         """
         attach bridge build commit config cp create down events exec export images kill logs ls pause
         port ps publish pull push restart rm run scale start stats stop top unpause up version volumes
-        wait watch"""
+        wait watch\
+        """
             .split("\\s"));
   }
 
@@ -43,14 +44,13 @@ class ComposeAdviceTest {
 
   @Test
   void each_option_of_the_table_gets_its_advice_from_the_command() {
-    ROWS.forEach(
-        (typed, advice) -> {
-          String line = typed.replaceFirst("^(up|build) ", "deploy ").replaceFirst("^-", "ls -");
-          // A deploy has --detach and --check, too.
-          if (typed.contains("-") && !line.matches("deploy (-d|--detach|--check)")) {
-            Typed.run(home, "stack " + line + " web").failed(2, advice);
-          }
-        });
+    ROWS.forEach((typed, advice) -> {
+      String line = typed.replaceFirst("^(up|build) ", "deploy ").replaceFirst("^-", "ls -");
+      // A deploy has --detach and --check, too.
+      if (typed.contains("-") && !line.matches("deploy (-d|--detach|--check)")) {
+        Typed.run(home, "stack " + line + " web").failed(2, advice);
+      }
+    });
   }
 
   @Test
@@ -62,11 +62,10 @@ class ComposeAdviceTest {
           .matcher(advice)
           .results()
           .map(found -> found.group(1))
-          .forEach(
-              line ->
-                  assertThat(Typed.run(home, Map.of(), line, parsed -> call -> 42))
-                      .as(line)
-                      .isEqualTo(new Typed(42, "", "")));
+          .forEach(line ->
+              assertThat(Typed.run(home, Map.of(), line, parsed -> call -> 42))
+                  .as(line)
+                  .isEqualTo(new Typed(42, "", "")));
     }
   }
 

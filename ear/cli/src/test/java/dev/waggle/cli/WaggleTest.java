@@ -47,17 +47,13 @@ class WaggleTest {
     assertThat(model.args()).allMatch(one -> one.hidden() || one.description().length > 0);
     assertThat(String.join("\n", model.usageMessage().footer()).lines())
         .isNotEmpty()
-        .allSatisfy(
-            example -> {
-              assertThat(example).startsWith("waggle " + name);
-              assertThat(
-                      Typed.run(
-                          home,
-                          Map.of(),
-                          example.substring("waggle ".length()),
-                          parsed -> call -> 42))
-                  .isEqualTo(new Typed(42, "", ""));
-            });
+        .allSatisfy(example -> {
+          assertThat(example).startsWith("waggle " + name);
+          assertThat(
+                  Typed.run(
+                      home, Map.of(), example.substring("waggle ".length()), parsed -> call -> 42))
+              .isEqualTo(new Typed(42, "", ""));
+        });
     assertThat(Typed.run(home, name + " --help"))
         .isEqualTo(Typed.run(home, "help " + name))
         .isEqualTo(new Typed(0, Help.of(name), ""));

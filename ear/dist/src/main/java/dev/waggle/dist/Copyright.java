@@ -34,27 +34,26 @@ final class Copyright {
         .forEach(it -> projects.computeIfAbsent(it.project(), any -> new ArrayList<>()).add(it));
     StringBuilder text = new StringBuilder(HEAD);
     runtime.map(Copyright::of).ifPresent(text::append);
-    projects.forEach(
-        (project, parts) -> {
-          text.append("\n%s\nLicense: %s\n".formatted(project, parts.get(0).licence()));
-          for (Library part : parts) {
-            text.append("  ")
-                .append("%s:%s %s".formatted(part.group(), part.name(), part.version()).strip())
-                .append('\n');
-          }
-        });
+    projects.forEach((project, parts) -> {
+      text.append("\n%s\nLicense: %s\n".formatted(project, parts.get(0).licence()));
+      for (Library part : parts) {
+        text.append("  ")
+            .append("%s:%s %s".formatted(part.group(), part.name(), part.version()).strip())
+            .append('\n');
+      }
+    });
     return text.toString();
   }
 
   private static String of(JavaRuntime runtime) {
     return """
 
-        OpenJDK %s, built by %s
-        License: %s
-          %s has some of its modules, unchanged. Its directory legal has the licences and
-          notices, also of what OpenJDK embeds. The sources are at https://github.com/openjdk, and
-          those of this build with its maker.
-        """
+    OpenJDK %s, built by %s
+    License: %s
+      %s has some of its modules, unchanged. Its directory legal has the licences and
+      notices, also of what OpenJDK embeds. The sources are at https://github.com/openjdk, and
+      those of this build with its maker.
+    """
         .formatted(runtime.version(), runtime.vendor(), JavaRuntime.LICENCE, JavaRuntime.DIRECTORY);
   }
 
@@ -66,10 +65,9 @@ final class Copyright {
           .forEach(it -> holders.computeIfAbsent(it, any -> new ArrayList<>()).add(jar.path()));
     }
     StringBuilder text = new StringBuilder();
-    holders.forEach(
-        (notice, paths) ->
-            text.append(
-                "%s\n%s\n\n%s\n\n".formatted("=".repeat(80), String.join("\n", paths), notice)));
+    holders.forEach((notice, paths) ->
+        text.append(
+            "%s\n%s\n\n%s\n\n".formatted("=".repeat(80), String.join("\n", paths), notice)));
     return text.toString();
   }
 }

@@ -22,10 +22,9 @@ record Library(String group, String name, String version, String project, String
         .filter(row -> Pattern.compile(row.get(0)).matcher(id).lookingAt())
         .map(row -> new Library(group, name, version, row.get(1), row.get(2)))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    id + " has no licence: add a row to the table licences in ear/dist"));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                id + " has no licence: add a row to the table licences in ear/dist"));
   }
 
   /** Returns the distinct libraries, sorted by package URL. */

@@ -247,9 +247,9 @@ class ArchiveIT {
         .isEqualTo("/etc/needrestart/conf.d/waggle.conf");
     String verdicts =
         """
-    perl -e 'do shift; "waggle.service" =~ $_ and print $nrconf{override_rc}{$_}
-      for keys %%{$nrconf{override_rc}}' %s/share/waggle/needrestart.conf
-    """;
+        perl -e 'do shift; "waggle.service" =~ $_ and print $nrconf{override_rc}{$_}
+          for keys %%{$nrconf{override_rc}}' %s/share/waggle/needrestart.conf
+        """;
     assertThat(HERE.run(verdicts, tree)).isEqualTo("0");
   }
 

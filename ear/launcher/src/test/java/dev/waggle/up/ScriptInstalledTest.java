@@ -80,10 +80,10 @@ class ScriptInstalledTest {
     String said =
         typed(
             """
-    echo 'MICRO_OPENS="--add-opens=a --add-opens=b"' >waggle/lib/server/.env; %s
-    sed() { command sed "$@"; sleep 0.2; }; export -f sed
-    trap '' PIPE; %s 2>&1 | cat
-    """
+            echo 'MICRO_OPENS="--add-opens=a --add-opens=b"' >waggle/lib/server/.env; %s
+            sed() { command sed "$@"; sleep 0.2; }; export -f sed
+            trap '' PIPE; %s 2>&1 | cat
+            """
                 .formatted(SUM, NODE));
 
     assertThat(said).contains(" --add-opens=a --add-opens=b ").doesNotContain("Broken pipe");
@@ -94,10 +94,10 @@ class ScriptInstalledTest {
     String said =
         typed(
             """
-    mkdir waggle/lib/lib; touch waggle/lib/lib/{up,cli}.jar
-    echo 'echo "$root $data $java $settings $LC_ALL"' >>jdk/bin/java
-    LC_ALL=C root=r data=d java=j settings=s waggle/bin/waggle stack config -c -
-    """);
+            mkdir waggle/lib/lib; touch waggle/lib/lib/{up,cli}.jar
+            echo 'echo "$root $data $java $settings $LC_ALL"' >>jdk/bin/java
+            LC_ALL=C root=r data=d java=j settings=s waggle/bin/waggle stack config -c -
+            """);
 
     assertThat(said)
         .endsWith(" LC_ALL=C -- stack config -c -\nr d j s C.UTF-8\n")
@@ -109,10 +109,10 @@ class ScriptInstalledTest {
     String said =
         typed(
             """
-    mkdir waggle/lib/lib; touch waggle/lib/lib/{up,cli}.jar
-    echo 'echo "$LC_ALL"' >>jdk/bin/java
-    LC_ALL=C waggle/bin/waggle client add anna
-    """);
+            mkdir waggle/lib/lib; touch waggle/lib/lib/{up,cli}.jar
+            echo 'echo "$LC_ALL"' >>jdk/bin/java
+            LC_ALL=C waggle/bin/waggle client add anna
+            """);
 
     assertThat(said).endsWith("\nC.UTF-8\n");
   }

@@ -248,9 +248,9 @@ class ScriptTest {
             + jdk(
                 "17.0.1",
                 """
-        echo "$@" >&2
-        case $* in *ClassArchive*) for a; do case $a in archive=*) : >"${a#*=}" ;; esac; done ;; esac
-        """);
+                echo "$@" >&2
+                case $* in *ClassArchive*) for a; do case $a in archive=*) : >"${a#*=}" ;; esac; done ;; esac
+                """);
     List<String> node = List.of("node", "--data-dir", directory + "/d");
 
     assertThat(waggle(node, java).lines()).last().asString().doesNotContain("Relocation");
@@ -298,9 +298,9 @@ class ScriptTest {
             + jdk(
                 "17.0.1",
                 """
-        echo "$@" >&2
-        for a; do case $a in archive=*) : >"${a#*=}" ;; home=*) : >"${a#*=}/commands.jsa" ;; esac; done
-        """);
+                echo "$@" >&2
+                for a; do case $a in archive=*) : >"${a#*=}" ;; home=*) : >"${a#*=}/commands.jsa" ;; esac; done
+                """);
     built("up.jar", "cli.jar");
     List<String> stack = List.of("stack", "config");
 

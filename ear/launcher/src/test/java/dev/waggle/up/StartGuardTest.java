@@ -26,17 +26,16 @@ class StartGuardTest {
   void a_slow_start_is_waited_for_however_long_it_takes() throws InterruptedException {
     CountDownLatch asked = new CountDownLatch(1);
     Thread starter =
-        new Thread(
-            () -> {
-              try {
-                asked.await();
-                Files.createFile(data.resolve("waggle.sock"));
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            asked.await();
+            Files.createFile(data.resolve("waggle.sock"));
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
     starter.start();
     new Thread(asked::countDown).start();
 

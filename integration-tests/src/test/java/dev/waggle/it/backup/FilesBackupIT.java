@@ -67,10 +67,8 @@ class FilesBackupIT {
     engine.run("docker rm -f $(docker ps -qf label=writer)");
     assertThat(snapshots)
         .doesNotHaveDuplicates()
-        .allSatisfy(
-            id ->
-                assertThat(job.run(0, "verify " + id))
-                    .contains("wal.db: tables: 1", "*: tables: 1"));
+        .allSatisfy(id ->
+            assertThat(job.run(0, "verify " + id)).contains("wal.db: tables: 1", "*: tables: 1"));
 
     String repository = job.repository();
     job.run(0, "restore --replace");

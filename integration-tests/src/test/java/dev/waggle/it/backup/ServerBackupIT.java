@@ -101,7 +101,8 @@ class ServerBackupIT {
         create role tenant; create role auditor; create policy own on orders to tenant, auditor;
         create role migrator; create role later;
         alter default privileges for role migrator grant select on tables to later;
-        create role tuned; alter role tuned in database shop set work_mem = '7MB'""");
+        create role tuned; alter role tuned in database shop set work_mem = '7MB'\
+        """);
     assertThat(job.with(NO_DISK).run(0, "now")).contains("saved alone");
 
     newServer();

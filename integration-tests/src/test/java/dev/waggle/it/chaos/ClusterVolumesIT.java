@@ -95,10 +95,9 @@ class ClusterVolumesIT {
   @Test
   @Order(1)
   void the_answers_are_those_of_docker() throws IOException {
-    soon(
-        () ->
-            assertThat(swarm.docker("node inspect self"))
-                .contains("csicontroller", "MaxVolumesPerNode"));
+    soon(() ->
+        assertThat(swarm.docker("node inspect self"))
+            .contains("csicontroller", "MaxVolumesPerNode"));
     JsonNode[] first = {MissingNode.getInstance()};
     for (String line : Files.readAllLines(Path.of("src/test/resources/volumes/docker-28.jsonl"))) {
       JsonNode call = new ObjectMapper().readTree(line);
@@ -109,25 +108,23 @@ class ClusterVolumesIT {
               .replace("{id}", first[0].path("ID").asText())
               .replace("{version}", first[0].at("/Version/Index").asText());
       // A read may come before the plugin has answered.
-      soon(
-          () -> {
-            UnixHttp.Answer answer =
-                swarm
-                    .faults()
-                    .api(call.get("Worker").asBoolean() ? 2 : 1)
-                    .send(
-                        method, path, call.get("Body").isNull() ? "" : call.get("Body").toString());
-            if (answer.status() != call.get("Status").asInt()
-                || !general(answer.body()).equals(general(call.get("Answer").toString()))) {
-              if (method.equals("GET")) {
-                throw new AssertionError(answer + " for " + line);
-              }
-              throw new IllegalStateException(answer + " for " + line);
-            }
-            if (method.equals("GET") && first[0].isMissingNode()) {
-              first[0] = answer.json().path("ClusterVolume");
-            }
-          });
+      soon(() -> {
+        UnixHttp.Answer answer =
+            swarm
+                .faults()
+                .api(call.get("Worker").asBoolean() ? 2 : 1)
+                .send(method, path, call.get("Body").isNull() ? "" : call.get("Body").toString());
+        if (answer.status() != call.get("Status").asInt()
+            || !general(answer.body()).equals(general(call.get("Answer").toString()))) {
+          if (method.equals("GET")) {
+            throw new AssertionError(answer + " for " + line);
+          }
+          throw new IllegalStateException(answer + " for " + line);
+        }
+        if (method.equals("GET") && first[0].isMissingNode()) {
+          first[0] = answer.json().path("ClusterVolume");
+        }
+      });
     }
   }
 
@@ -220,10 +217,9 @@ class ClusterVolumesIT {
         "service update -d --no-resolve-image --constraint-rm node.hostname==%1$s --constraint-add node.hostname!=%1$s --constraint-add node.labels.off!=true db"
             .formatted(hosts.name(2)));
     soon(() -> assertThat(log("db")).content().hasLineCount(2));
-    soon(
-        () ->
-            assertThat(swarm.docker("node ls --format {{.ManagerStatus}}").lines())
-                .containsExactlyInAnyOrder("Leader", "Reachable", "Reachable"));
+    soon(() ->
+        assertThat(swarm.docker("node ls --format {{.ManagerStatus}}").lines())
+            .containsExactlyInAnyOrder("Leader", "Reachable", "Reachable"));
     soon(() -> swarm.docker("node update --label-rm off " + hosts.name(3)));
     assertThat(swarm.hostOf("db")).isEqualTo(1);
     swarm.manageBy(swarm.faults().nodes().socket(2));

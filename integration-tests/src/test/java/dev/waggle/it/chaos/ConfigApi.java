@@ -23,7 +23,8 @@ import java.util.List;
 record ConfigApi(UnixHttp socket, boolean stale) {
   private static final String SPEC =
       """
-      {"Name":"%s","Labels":{"group":"%s","value":"%d"},"Data":"%s"}""";
+      {"Name":"%s","Labels":{"group":"%s","value":"%d"},"Data":"%s"}\
+      """;
   private static final String DATA = "eA==";
 
   /**

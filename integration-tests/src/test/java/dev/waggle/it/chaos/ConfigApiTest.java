@@ -47,7 +47,8 @@ class ConfigApiTest {
   void a_success_that_the_model_cannot_express_ends_the_run() {
     String config =
         """
-        {"ID":"A","Version":{"Index":1},"Spec":{"Name":"a","Labels":{"value":"1"},"Data":"eA=="}}""";
+        {"ID":"A","Version":{"Index":1},"Spec":{"Name":"a","Labels":{"value":"1"},"Data":"eA=="}}\
+        """;
     assertThat(outcome(Request.read("a"), 200, config)).isEqualTo(Outcome.OK);
     assertThatThrownBy(() -> outcome(Request.read("a"), 200, config.replace("eA==", "")))
         .hasMessageContaining("the data has changed");

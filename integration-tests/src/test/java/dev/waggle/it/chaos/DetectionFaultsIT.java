@@ -139,16 +139,14 @@ class DetectionFaultsIT {
     swarm.nodes().powerOff(worker);
     swarm.nodes().powerOn(worker);
     eventually("the lost tasks are known to be gone")
-        .untilAsserted(
-            () ->
-                assertThat(running.tasks(1))
-                    .filteredOn(task -> lost.containsKey(task.path("ID").asText()))
-                    .hasSize(lost.size())
-                    .allSatisfy(
-                        task -> {
-                          assertThat(task.at("/Status/State").asText()).isEqualTo("failed");
-                          assertThat(task.at("/Status/Err").asText()).contains("restarted");
-                        }));
+        .untilAsserted(() ->
+            assertThat(running.tasks(1))
+                .filteredOn(task -> lost.containsKey(task.path("ID").asText()))
+                .hasSize(lost.size())
+                .allSatisfy(task -> {
+                  assertThat(task.at("/Status/State").asText()).isEqualTo("failed");
+                  assertThat(task.at("/Status/Err").asText()).contains("restarted");
+                }));
     swarm.awaitHealthy();
     running.awaitAll(1);
     running.assertUntouched(before, 1);

@@ -57,14 +57,12 @@ class EngineFaultsIT {
     String container = there.remove(task);
     new Client(swarm.hosts().engineSocket(host)).docker("rm -f " + container).required();
     eventually("the task has failed")
-        .untilAsserted(
-            () ->
-                assertThat(running.tasks(FIRST))
-                    .filteredOn(known -> known.path("ID").asText().equals(task))
-                    .first()
-                    .satisfies(
-                        known ->
-                            assertThat(known.at("/Status/State").asText()).isEqualTo("failed")));
+        .untilAsserted(() ->
+            assertThat(running.tasks(FIRST))
+                .filteredOn(known -> known.path("ID").asText().equals(task))
+                .first()
+                .satisfies(
+                    known -> assertThat(known.at("/Status/State").asText()).isEqualTo("failed")));
     running.awaitAll(FIRST);
     running.assertUntouched(before, FIRST);
     running.awaitOnly(swarm.machines(), FIRST);
@@ -76,12 +74,11 @@ class EngineFaultsIT {
     signalEngine("STOP", FAULTY, swarm);
     try {
       eventually("the node says why it takes no task")
-          .untilAsserted(
-              () -> {
-                assertThat(swarm.stateOf(FAULTY, FIRST)).isEqualTo("unknown");
-                assertThat(swarm.nodesAt(FIRST).get(FAULTY).at("/Status/Message").asText())
-                    .contains("engine");
-              });
+          .untilAsserted(() -> {
+            assertThat(swarm.stateOf(FAULTY, FIRST)).isEqualTo("unknown");
+            assertThat(swarm.nodesAt(FIRST).get(FAULTY).at("/Status/Message").asText())
+                .contains("engine");
+          });
       running.scale(6);
       running.awaitAll(FIRST);
       running.assertUntouched(Map.of(FIRST, before.get(FIRST)), FIRST);

@@ -110,15 +110,12 @@ class ExternalCaIT {
   }
 
   private static void awaitNodes(int ready, int managers) {
-    soon(
-        () -> {
-          List<String> all =
-              swarm.docker("node ls --format '{{.Status}} {{.ManagerStatus}}'").lines().toList();
-          assertThat(all).filteredOn(node -> node.startsWith("Ready")).hasSize(ready);
-          assertThat(all)
-              .filteredOn(node -> node.matches(".* (Leader|Reachable)"))
-              .hasSize(managers);
-        });
+    soon(() -> {
+      List<String> all =
+          swarm.docker("node ls --format '{{.Status}} {{.ManagerStatus}}'").lines().toList();
+      assertThat(all).filteredOn(node -> node.startsWith("Ready")).hasSize(ready);
+      assertThat(all).filteredOn(node -> node.matches(".* (Leader|Reachable)")).hasSize(managers);
+    });
   }
 
   private static void rotate(String options) {
@@ -147,15 +144,14 @@ class ExternalCaIT {
   }
 
   private static void clientReaches(int host) {
-    soon(
-        () ->
-            assertThat(
-                    sh(
-                        OUTSIDE,
-                        "DOCKER_CERT_PATH=anna docker --tlsverify -H tcp://"
-                            + hosts.address(host)
-                            + ":2377 node ls"))
-                .contains("Leader"));
+    soon(() ->
+        assertThat(
+                sh(
+                    OUTSIDE,
+                    "DOCKER_CERT_PATH=anna docker --tlsverify -H tcp://"
+                        + hosts.address(host)
+                        + ":2377 node ls"))
+            .contains("Leader"));
   }
 
   @Test
@@ -198,11 +194,10 @@ class ExternalCaIT {
     assertThat(waggle(1, "client add anna --host swarm.test")).contains("is valid until");
     clientReaches(1);
     assertThat(waggle(1, "console")).contains("https://");
-    soon(
-        () ->
-            sh(
-                OUTSIDE,
-                "curl -sS --noproxy '*' --cacert a.pem https://" + hosts.address(1) + ":9443/"));
+    soon(() ->
+        sh(
+            OUTSIDE,
+            "curl -sS --noproxy '*' --cacert a.pem https://" + hosts.address(1) + ":9443/"));
   }
 
   @Test
@@ -235,15 +230,14 @@ class ExternalCaIT {
   @Order(5)
   void a_manager_recovers_while_the_ca_is_away() {
     swarm.docker("node demote " + hosts.name(2));
-    soon(
-        () ->
-            assertThat(
-                    sh(
-                        OUTSIDE,
-                        "openssl s_client -connect "
-                            + hosts.address(2)
-                            + ":2377 </dev/null 2>&1 || true"))
-                .contains("swarm-worker"));
+    soon(() ->
+        assertThat(
+                sh(
+                    OUTSIDE,
+                    "openssl s_client -connect "
+                        + hosts.address(2)
+                        + ":2377 </dev/null 2>&1 || true"))
+            .contains("swarm-worker"));
     signal("KILL");
     swarm.docker("swarm update --autolock");
     String key = swarm.docker("swarm unlock-key -q");

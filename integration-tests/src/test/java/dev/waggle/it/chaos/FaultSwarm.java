@@ -70,13 +70,12 @@ public final class FaultSwarm implements AutoCloseable {
   /** Three managers without engines, each with its data directory on a disk of its own. */
   static FaultSwarm ofDisks() {
     FaultSwarm swarm = new FaultSwarm(Swarms.bareHosts("powr", "10.57.2"), 3, 0);
-    swarm.nodes.beforeLaunch(
-        host -> {
-          if (!Files.exists(swarm.nodes.dataDirectory(host))) {
-            swarm.addDisk(host);
-          }
-          return Map.of();
-        });
+    swarm.nodes.beforeLaunch(host -> {
+      if (!Files.exists(swarm.nodes.dataDirectory(host))) {
+        swarm.addDisk(host);
+      }
+      return Map.of();
+    });
     return begun(swarm);
   }
 
@@ -147,7 +146,8 @@ public final class FaultSwarm implements AutoCloseable {
         1,
         "/swarm/init",
         """
-        {"ListenAddr":"0.0.0.0:2377","AdvertiseAddr":"%s","Spec":{"Dispatcher":{"HeartbeatPeriod":%d}}}"""
+        {"ListenAddr":"0.0.0.0:2377","AdvertiseAddr":"%s","Spec":{"Dispatcher":{"HeartbeatPeriod":%d}}}\
+        """
             .formatted(hosts().address(1), heartbeat.toNanos()));
     for (int host = 2; host <= machines; host++) {
       join(host, 1);
@@ -183,7 +183,8 @@ public final class FaultSwarm implements AutoCloseable {
             host,
             "/swarm/join",
             """
-            {"ListenAddr":"0.0.0.0:2377","AdvertiseAddr":"%s","RemoteAddrs":["%s:2377"],"JoinToken":"%s"}"""
+            {"ListenAddr":"0.0.0.0:2377","AdvertiseAddr":"%s","RemoteAddrs":["%s:2377"],"JoinToken":"%s"}\
+            """
                 .formatted(hosts().address(host), hosts().address(by), token));
     if (!answer.body().contains("will continue in the background")) {
       assertThat(answer.status()).as(answer.body()).isEqualTo(200);
@@ -316,14 +317,13 @@ public final class FaultSwarm implements AutoCloseable {
   void letLead(IntPredicate wanted) {
     int next = managers().stream().filter(wanted::test).findFirst().orElseThrow();
     eventually("a wanted manager leads")
-        .until(
-            () -> {
-              int leader = leader();
-              if (!wanted.test(leader)) {
-                handOver(leader, next);
-              }
-              return wanted.test(leader());
-            });
+        .until(() -> {
+          int leader = leader();
+          if (!wanted.test(leader)) {
+            handOver(leader, next);
+          }
+          return wanted.test(leader());
+        });
   }
 
   /**
@@ -417,11 +417,10 @@ public final class FaultSwarm implements AutoCloseable {
   void awaitSameEverywhere(String path) {
     for (int host : managers()) {
       eventually("machine " + host + " itself knows what the leader knows")
-          .until(
-              () -> {
-                Answer own = api(host).stale(path);
-                return own.status() == 200 && own.body().equals(api(1).get(path).body());
-              });
+          .until(() -> {
+            Answer own = api(host).stale(path);
+            return own.status() == 200 && own.body().equals(api(1).get(path).body());
+          });
     }
   }
 

@@ -22,13 +22,11 @@ public final class HostRegistries implements AutoCloseable {
       servers.add(
           PrivateRegistry.start(
               directory, 5000, List.of("nsenter", "--net=/run/netns/" + hosts.name(host))));
-      StackUser.soon(
-          () ->
-              on(
-                  host,
-                  "docker --config %s login -u %s -p %s %s"
-                      .formatted(
-                          directory, PrivateRegistry.USER, PrivateRegistry.PASSWORD, name())));
+      StackUser.soon(() ->
+          on(
+              host,
+              "docker --config %s login -u %s -p %s %s"
+                  .formatted(directory, PrivateRegistry.USER, PrivateRegistry.PASSWORD, name())));
     }
     writeLogin(PrivateRegistry.USER);
   }

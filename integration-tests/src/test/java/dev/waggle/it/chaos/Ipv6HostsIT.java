@@ -42,15 +42,14 @@ class Ipv6HostsIT {
         Files.writeString(
             hosts.directory(1).resolve("names"),
             "127.0.0.1 localhost six1 six2 six3\n10.51.6.1 both.test\nfd00:51::1 both.test\n");
-    nodes.beforeLaunch(
-        host ->
-            Map.of(
-                "WAGGLE_METRICS",
-                "[::]:9323",
-                "WAGGLE_CONSOLE",
-                hosts.address(host, 8443),
-                "WAGGLE_JAVA_OPTS",
-                "-Djdk.net.hosts.file=" + names));
+    nodes.beforeLaunch(host ->
+        Map.of(
+            "WAGGLE_METRICS",
+            "[::]:9323",
+            "WAGGLE_CONSOLE",
+            hosts.address(host, 8443),
+            "WAGGLE_JAVA_OPTS",
+            "-Djdk.net.hosts.file=" + names));
     ALL.forEach(nodes::launch);
     ALL.forEach(nodes::awaitAnswer);
     assertThat(swarm.docker("swarm init --dispatcher-heartbeat 15s"))
@@ -93,23 +92,21 @@ class Ipv6HostsIT {
     swarm.docker("node promote six3");
 
     for (int host : ALL) {
-      soon(
-          () ->
-              assertThat(
-                      swarm.docker(
-                          "node inspect -f '{{json .Status}} {{json .ManagerStatus}}' six" + host))
-                  .contains(
-                      "\"Addr\":\"fd00:51::" + host + "\"",
-                      "\"reachable\",\"Addr\":\"[fd00:51::" + host + "]:2377\""));
-      soon(
-          () ->
-              assertThat(
-                      swarm
-                          .client(host)
-                          .docker("info -f '{{.Swarm.NodeAddr}} {{.Swarm.RemoteManagers}}'")
-                          .output())
-                  .startsWith("fd00:51::" + host + " ")
-                  .contains("[fd00:51::1]:2377"));
+      soon(() ->
+          assertThat(
+                  swarm.docker(
+                      "node inspect -f '{{json .Status}} {{json .ManagerStatus}}' six" + host))
+              .contains(
+                  "\"Addr\":\"fd00:51::" + host + "\"",
+                  "\"reachable\",\"Addr\":\"[fd00:51::" + host + "]:2377\""));
+      soon(() ->
+          assertThat(
+                  swarm
+                      .client(host)
+                      .docker("info -f '{{.Swarm.NodeAddr}} {{.Swarm.RemoteManagers}}'")
+                      .output())
+              .startsWith("fd00:51::" + host + " ")
+              .contains("[fd00:51::1]:2377"));
     }
   }
 
@@ -124,11 +121,10 @@ class Ipv6HostsIT {
     swarm.awaitServing("web", 3, 8080);
     for (String service : List.of("web", "db")) {
       List<String> tasks = swarm.awaitTasks(service, 3);
-      soon(
-          () ->
-              assertThat(swarm.ask(2, service, service + ":80"))
-                  .map(Reply::task)
-                  .hasSameElementsAs(tasks));
+      soon(() ->
+          assertThat(swarm.ask(2, service, service + ":80"))
+              .map(Reply::task)
+              .hasSameElementsAs(tasks));
     }
     assertThat(swarm.docker("network inspect -f '{{json .Peers}}' ingress"))
         .contains("\"IP\":\"fd00:51::3\"");
@@ -146,11 +142,10 @@ class Ipv6HostsIT {
     swarm.create("out", "--constraint node.hostname==six2 --network dual");
     swarm.awaitTasks("out", 1);
 
-    soon(
-        () ->
-            assertThat(swarm.ask(2, "out", hosts.address(OUTSIDE, 80)))
-                .map(Reply::client)
-                .containsOnly(hosts.address(2)));
+    soon(() ->
+        assertThat(swarm.ask(2, "out", hosts.address(OUTSIDE, 80)))
+            .map(Reply::client)
+            .containsOnly(hosts.address(2)));
   }
 
   @Test
@@ -205,9 +200,8 @@ class Ipv6HostsIT {
   @Order(6)
   void a_backup_is_restored_and_a_worker_follows() {
     swarm.docker("node demote six3");
-    soon(
-        () ->
-            assertThat(swarm.client(3).docker("node ls").errors()).contains("not a swarm manager"));
+    soon(() ->
+        assertThat(swarm.client(3).docker("node ls").errors()).contains("not a swarm manager"));
     List<String> tasks = swarm.awaitTasks("talker", 1);
     swarm.waggle(1, "backup saved --passphrase-file -");
     nodes.end(2, "KILL");

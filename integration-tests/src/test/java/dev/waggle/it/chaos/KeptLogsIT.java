@@ -42,13 +42,12 @@ class KeptLogsIT {
   static void form() throws IOException {
     Hosts.require("curl", "mkfs.ext4", "losetup", "fallocate");
     WaggleSwarm nodes = Swarms.ofWaggle(Swarms.hosts("klog", "10.55.125"));
-    nodes.beforeLaunch(
-        host -> {
-          if (!Files.exists(nodes.dataDirectory(host))) {
-            nodes.hosts().addDisk(host, nodes.dataDirectory(host));
-          }
-          return Map.of();
-        });
+    nodes.beforeLaunch(host -> {
+      if (!Files.exists(nodes.dataDirectory(host))) {
+        nodes.hosts().addDisk(host, nodes.dataDirectory(host));
+      }
+      return Map.of();
+    });
     swarm = FaultSwarm.of(nodes, 1, 2);
     shop = new LoggingShop(swarm, 1, "shop");
     blog = new LoggingShop(swarm, 1, "blog");
@@ -74,31 +73,28 @@ class KeptLogsIT {
     swarm.machines().forEach(swarm.nodes()::launch);
     swarm.awaitHealthy();
 
-    soon(
-        () ->
-            assertThat(shop.logs("web --since 3d --grep 'order 1234' -A 3"))
-                .containsExactly(
-                    FAILURE,
-                    "web.2 (ended) | java.net.SocketTimeoutException: Read timed out",
-                    "web.2 (ended) |     at shop.Payments.charge(Payments.java:88)",
-                    "web.2 (ended) |     at shop.Checkout.submit(Checkout.java:41)"));
+    soon(() ->
+        assertThat(shop.logs("web --since 3d --grep 'order 1234' -A 3"))
+            .containsExactly(
+                FAILURE,
+                "web.2 (ended) | java.net.SocketTimeoutException: Read timed out",
+                "web.2 (ended) |     at shop.Payments.charge(Payments.java:88)",
+                "web.2 (ended) |     at shop.Checkout.submit(Checkout.java:41)"));
     List<String> stops =
         IntStream.rangeClosed(1, 10).mapToObj("release %d of replica 1 stops"::formatted).toList();
-    soon(
-        () ->
-            assertThat(shop.logs("--no-log-prefix -i --grep 'REPLICA 1 STOPS'")).isEqualTo(stops));
+    soon(() ->
+        assertThat(shop.logs("--no-log-prefix -i --grep 'REPLICA 1 STOPS'")).isEqualTo(stops));
     assertThat(shop.logs("--until " + scaled + " --grep serves"))
         .containsExactlyInAnyOrder(
             "web.1 (ended) | release 1 of replica 1 serves",
             "web.2 (ended) | release 1 of replica 2 serves",
             "web.3 (ended) | release 1 of replica 3 serves");
-    soon(
-        () ->
-            assertThat(shop.logs("--since 1h --grep 'release 11 '"))
-                .as("the task that the power cut has ended, and its successor")
-                .containsExactly(
-                    "web.1 (ended) | release 11 of replica 1 serves",
-                    "web.1 | release 11 of replica 1 serves"));
+    soon(() ->
+        assertThat(shop.logs("--since 1h --grep 'release 11 '"))
+            .as("the task that the power cut has ended, and its successor")
+            .containsExactly(
+                "web.1 (ended) | release 11 of replica 1 serves",
+                "web.1 | release 11 of replica 1 serves"));
     assertThat(shop.warnings("--since 3d")).isEmpty();
     assertThat(shell(WORKER, "find agent/logs -perm /077")).as("for root alone").isEmpty();
   }
@@ -113,20 +109,18 @@ class KeptLogsIT {
     shop.run("docker service rm shop_mail shop_report");
     soon(() -> assertThat(shop.run("docker service ls --format {{.Name}}")).isEqualTo("shop_web"));
 
-    soon(
-        () ->
-            assertThat(shop.logs("mail --since 1h"))
-                .containsExactly("mail.1 (ended) | mail for order 1234 is sent"));
+    soon(() ->
+        assertThat(shop.logs("mail --since 1h"))
+            .containsExactly("mail.1 (ended) | mail for order 1234 is sent"));
     assertThat(shop.logs("--grep 'order 1234'"))
         .hasSize(3)
         .startsWith(FAILURE)
         .anyMatch(line -> line.matches("report\\.\\w{4} \\| the report lacks .*"));
-    soon(
-        () ->
-            assertThat(shop.logs("web --grep=-42"))
-                .singleElement()
-                .asString()
-                .matches("web\\.run-\\w{4} \\| export-42"));
+    soon(() ->
+        assertThat(shop.logs("web --grep=-42"))
+            .singleElement()
+            .asString()
+            .matches("web\\.run-\\w{4} \\| export-42"));
     assertThat(keptAnywhere()).contains("export-42").doesNotContain("dump-42");
     for (int host : swarm.machines()) {
       assertThat(shell(host, "grep -rlF dump-42 . ../data/containers ../*.log || true")).isEmpty();
@@ -173,10 +167,9 @@ class KeptLogsIT {
     assertThat(blog.warnings("--grep 'chat 3 begins'")).contains(worker + " has dropped lines");
     assertThat(blog.logs("web --grep 'order 1234'")).containsExactly(FAILURE);
     assertThat(shop.logs("web --grep 'order 1234'")).containsExactly(FAILURE);
-    soon(
-        () ->
-            assertThat(Long.parseLong(shell(WORKER, "cat agent/logs/*/*/*/*.gz | wc -c")))
-                .isLessThanOrEqualTo(10 << 20));
+    soon(() ->
+        assertThat(Long.parseLong(shell(WORKER, "cat agent/logs/*/*/*/*.gz | wc -c")))
+            .isLessThanOrEqualTo(10 << 20));
     shop.run("waggle settings logs-max-size=1GB");
   }
 

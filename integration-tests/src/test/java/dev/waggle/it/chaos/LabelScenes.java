@@ -27,12 +27,11 @@ abstract class LabelScenes {
             "LABEL=dev.waggle.depends-on=job", "wait for itself",
             "LABEL='dev.waggle.run=--cap-add NET_ADMIN'", "cap_add",
             "LABEL=a=b CONTAINER_LABEL=dev.waggle.cron=@daily", "deploy.labels")
-        .forEach(
-            (variables, advice) -> {
-              Command.Answer answer = user.tryDeploy("mistyped-labels", variables, true);
-              assertThat(answer.exitCode()).isEqualTo(1);
-              assertThat(answer.errors()).contains(advice, "Example: ");
-            });
+        .forEach((variables, advice) -> {
+          Command.Answer answer = user.tryDeploy("mistyped-labels", variables, true);
+          assertThat(answer.exitCode()).isEqualTo(1);
+          assertThat(answer.errors()).contains(advice, "Example: ");
+        });
     assertThat(user.docker("service ls -q")).isEmpty();
     user.deploy("mistyped-labels", "LABEL=dev.waggle.cron=@daily");
   }
@@ -70,19 +69,17 @@ abstract class LabelScenes {
     assertThat(user.docker("service logs s_backup")).contains(name, word);
 
     user.update(home, "--availability drain");
-    soon(
-        () ->
-            assertThat(user.waggle("explain s_db"))
-                .contains(name + " has volume s_data and is drained"));
+    soon(() ->
+        assertThat(user.waggle("explain s_db"))
+            .contains(name + " has volume s_data and is drained"));
     user.update(home, "--availability active");
     user.awaitAnswer(8126, word);
     user.whileOff(
         home,
         () ->
-            soon(
-                () ->
-                    assertThat(user.tasks("s_db", "{{.Error}}").toString())
-                        .contains(name + " has volume s_data and is Down")));
+            soon(() ->
+                assertThat(user.tasks("s_db", "{{.Error}}").toString())
+                    .contains(name + " has volume s_data and is Down")));
     user.awaitAnswer(8126, word);
 
     user.reset();

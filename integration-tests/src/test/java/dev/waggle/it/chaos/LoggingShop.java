@@ -55,11 +55,10 @@ record LoggingShop(FaultSwarm swarm, int manager, String name) {
 
   /** Waits until each replica has printed its first line of that release. */
   void awaitServing(int release, int replicas) {
-    soon(
-        () ->
-            assertThat(logs("web"))
-                .filteredOn(line -> line.matches(".*release " + release + " of .* serves"))
-                .hasSize(replicas));
+    soon(() ->
+        assertThat(logs("web"))
+            .filteredOn(line -> line.matches(".*release " + release + " of .* serves"))
+            .hasSize(replicas));
   }
 
   /** Removes the containers that have ended, on all machines. */

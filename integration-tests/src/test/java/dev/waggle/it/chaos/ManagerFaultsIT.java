@@ -30,9 +30,8 @@ class ManagerFaultsIT {
   private static final List<Fault> KINDS =
       Stream.of(System.getProperty("waggle.faults", "").split(","))
           .filter(name -> !name.isEmpty())
-          .flatMap(
-              name ->
-                  name.equals("all") ? Stream.of(Fault.values()) : Stream.of(Fault.valueOf(name)))
+          .flatMap(name ->
+              name.equals("all") ? Stream.of(Fault.values()) : Stream.of(Fault.valueOf(name)))
           .toList();
 
   /** Selects a shard, such as {@code 2/3}, since all pairs take an hour. */
@@ -76,14 +75,12 @@ class ManagerFaultsIT {
         kinds.stream().flatMap(kind -> Stream.of(List.of(leader(kind)), List.of(follower(kind))));
     Stream<List<Blow>> pairs =
         kinds.stream()
-            .flatMap(
-                one ->
-                    kinds.stream()
-                        .flatMap(
-                            other ->
-                                Stream.of(
-                                    List.of(leader(one), follower(other)),
-                                    List.of(follower(one), follower(other)))));
+            .flatMap(one ->
+                kinds.stream()
+                    .flatMap(other ->
+                        Stream.of(
+                            List.of(leader(one), follower(other)),
+                            List.of(follower(one), follower(other)))));
     return Stream.concat(singles, pairs);
   }
 
@@ -142,15 +139,14 @@ class ManagerFaultsIT {
 
   private static void awaitTasksElsewhere(
       Map<Integer, Fault> struck, FaultSwarm swarm, Running running) {
-    struck.forEach(
-        (host, fault) -> {
-          if (fault.losesTasks()) {
-            int other = swarm.allBut(host).get(0);
-            eventually("machine " + host + " is Down")
-                .until(() -> swarm.stateOf(host, other).equals("down"));
-            running.awaitAll(other);
-          }
-        });
+    struck.forEach((host, fault) -> {
+      if (fault.losesTasks()) {
+        int other = swarm.allBut(host).get(0);
+        eventually("machine " + host + " is Down")
+            .until(() -> swarm.stateOf(host, other).equals("down"));
+        running.awaitAll(other);
+      }
+    });
   }
 
   @ParameterizedTest(allowZeroInvocations = true) // There may be more shards than orders.
@@ -207,11 +203,10 @@ class ManagerFaultsIT {
       clients.forEach(RetryingClient::close);
     }
     assertThat(clients)
-        .allSatisfy(
-            client -> {
-              assertThat(client.failures()).isEmpty();
-              assertThat(client.done()).isPositive();
-            });
+        .allSatisfy(client -> {
+          assertThat(client.failures()).isEmpty();
+          assertThat(client.done()).isPositive();
+        });
     writers.assertConsistent();
     running.assertUntouched(before, 1);
   }

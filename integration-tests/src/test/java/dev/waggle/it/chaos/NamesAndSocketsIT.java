@@ -74,10 +74,9 @@ class NamesAndSocketsIT {
     String task = container(service);
     soon(() -> assertThat(sh("docker logs " + task + " 2>&1")).isNotEmpty());
     assertThat(sh("docker logs " + task + " 2>&1")).contains("(" + vip + ")");
-    soon(
-        () ->
-            assertThat(sh("docker exec " + task + " grep -v '^#' /etc/hosts"))
-                .doesNotContain("\tdb\t"));
+    soon(() ->
+        assertThat(sh("docker exec " + task + " grep -v '^#' /etc/hosts"))
+            .doesNotContain("\tdb\t"));
     assertThat(sh("docker exec " + task + " nslookup -type=a db.")).endsWith(vip);
   }
 
@@ -170,13 +169,13 @@ class NamesAndSocketsIT {
     try {
       sh(
           """
-    tools/secret-plugin %1$s/old; cd %1$s
-    jq '.mounts += [{source: "%2$s", destination: "/var/run/docker.sock", type: "bind", options: ["rbind"]}]
-      | .env = [{name: "TOKEN", settable: ["value"]}]' old/config.json >new.json
-    mv new.json old/config.json
-    docker plugin create vault old; docker plugin set vault 'TOKEN=a=b c'; docker plugin enable vault
-    docker secret create -d vault -l mode=swarm state
-    """
+          tools/secret-plugin %1$s/old; cd %1$s
+          jq '.mounts += [{source: "%2$s", destination: "/var/run/docker.sock", type: "bind", options: ["rbind"]}]
+            | .env = [{name: "TOKEN", settable: ["value"]}]' old/config.json >new.json
+          mv new.json old/config.json
+          docker plugin create vault old; docker plugin set vault 'TOKEN=a=b c'; docker plugin enable vault
+          docker secret create -d vault -l mode=swarm state
+          """
               .formatted(directory, hosts.engineSocket(1)));
       assertThat(askPlugin("before")).contains("503");
       assertThat(sh("docker info 2>&1")).contains("cannot rotate secrets");

@@ -89,21 +89,19 @@ class OverlayLoadIT {
   }
 
   private static void scale(int replicas) {
-    soon(
-        () ->
-            swarm.docker("service scale -d web=" + replicas)); // the manager may just have started
+    soon(() ->
+        swarm.docker("service scale -d web=" + replicas)); // the manager may just have started
     swarm.awaitServing("web", replicas, PORT);
   }
 
   @Test
   void a_drain_loses_no_request_not_even_at_the_drained_machine() {
     try {
-      nothingIsLost(
-          () -> {
-            swarm.docker("node update --availability drain " + hosts.name(3));
-            soon(() -> assertThat(swarm.container(3, "web")).isEmpty());
-            swarm.awaitServing("web", 3, PORT);
-          });
+      nothingIsLost(() -> {
+        swarm.docker("node update --availability drain " + hosts.name(3));
+        soon(() -> assertThat(swarm.container(3, "web")).isEmpty());
+        swarm.awaitServing("web", 3, PORT);
+      });
     } finally {
       swarm.docker("node update --availability active " + hosts.name(3));
     }
@@ -114,14 +112,12 @@ class OverlayLoadIT {
   void the_restart_of_a_node_loses_no_request(int host, String signal) {
     swarm
         .faults()
-        .withLongGrace(
-            () ->
-                nothingIsLost(
-                    () -> {
-                      restart(host, signal);
-                      swarm.faults().awaitHealthy();
-                      scale(4); // shows that the new process has taken the rules over
-                    }));
+        .withLongGrace(() ->
+            nothingIsLost(() -> {
+              restart(host, signal);
+              swarm.faults().awaitHealthy();
+              scale(4); // shows that the new process has taken the rules over
+            }));
   }
 
   private static void restart(int host, String signal) {
@@ -141,17 +137,15 @@ class OverlayLoadIT {
                   SURVIVORS,
                   () -> {
                     nodes.powerOff(3);
-                    soon(
-                        () ->
-                            assertThat(
-                                    swarm
-                                        .docker(
-                                            "service ps -f desired-state=running --format '{{.Node}} {{.CurrentState}}' web")
-                                        .lines())
-                                .hasSize(3)
-                                .allMatch(
-                                    task ->
-                                        task.contains("Running") && !task.contains(hosts.name(3))));
+                    soon(() ->
+                        assertThat(
+                                swarm
+                                    .docker(
+                                        "service ps -f desired-state=running --format '{{.Node}} {{.CurrentState}}' web")
+                                    .lines())
+                            .hasSize(3)
+                            .allMatch(
+                                task -> task.contains("Running") && !task.contains(hosts.name(3))));
                     replaced.set(Instant.now());
                   })
               .lines()
@@ -176,9 +170,8 @@ class OverlayLoadIT {
     swarm.awaitServing("web", 3, PORT);
     scale(4);
     List<String> tasks = swarm.awaitTasks("web", 4);
-    soon(
-        () ->
-            assertThat(swarm.ask(host, "web", "web:80")).map(Reply::task).hasSameElementsAs(tasks));
+    soon(() ->
+        assertThat(swarm.ask(host, "web", "web:80")).map(Reply::task).hasSameElementsAs(tasks));
     swarm.ask(host, "web", "outside.test:80");
   }
 
@@ -199,24 +192,21 @@ class OverlayLoadIT {
     nodes.end(3, "KILL"); // one of two managers cannot lead
     try {
       soon(() -> assertThat(swarm.client(1).docker("node ls").ok()).isFalse());
-      nothingIsLost(
-          () -> {
-            restart(2, "KILL");
-            await().pollDelay(LEADERLESS).forever().until(() -> true);
-          });
+      nothingIsLost(() -> {
+        restart(2, "KILL");
+        await().pollDelay(LEADERLESS).forever().until(() -> true);
+      });
 
       nodes.powerOff(3);
-      soon(
-          () ->
-              assertThat(swarm.ask(PORT, SURVIVORS))
-                  .map(Reply::node)
-                  .containsOnly(hosts.name(1), hosts.name(2)));
+      soon(() ->
+          assertThat(swarm.ask(PORT, SURVIVORS))
+              .map(Reply::node)
+              .containsOnly(hosts.name(1), hosts.name(2)));
       swarm.ask(1, "web", "web:80 tasks.web:80");
 
       swarm.engine(2).docker("kill " + swarm.container(2, "web")).required();
-      soon(
-          () ->
-              assertThat(swarm.ask(PORT, List.of(2))).map(Reply::node).containsOnly(hosts.name(1)));
+      soon(() ->
+          assertThat(swarm.ask(PORT, List.of(2))).map(Reply::node).containsOnly(hosts.name(1)));
     } finally {
       nodes.powerOff(3);
       boot(3);

@@ -93,39 +93,36 @@ class OverlayPoolsIT {
 
   @Test
   void a_name_has_a_virtual_address_that_leads_to_all_tasks() {
-    soon(
-        () -> {
-          assertThat(swarm.in(2, "web", "nslookup web.")).contains("10.9.0.3", "fd00:9::3");
-          assertThat(swarm.in(2, "web", "nslookup fd00:9::3")).contains("web.dual");
-          assertThat(swarm.in(2, "web", sixTimes("[fd00:9::3]")).lines().distinct())
-              .hasSize(3)
-              .allMatch(line -> line.startsWith("[fd00:9::"));
-        });
+    soon(() -> {
+      assertThat(swarm.in(2, "web", "nslookup web.")).contains("10.9.0.3", "fd00:9::3");
+      assertThat(swarm.in(2, "web", "nslookup fd00:9::3")).contains("web.dual");
+      assertThat(swarm.in(2, "web", sixTimes("[fd00:9::3]")).lines().distinct())
+          .hasSize(3)
+          .allMatch(line -> line.startsWith("[fd00:9::"));
+    });
   }
 
   @Test
   void a_task_sees_its_client_in_both_families() {
     for (int host : ALL) {
       for (int port : List.of(8080, 8081)) {
-        soon(
-            () -> {
-              assertThat(swarm.on(OUTSIDE, sixTimes("[fd61::" + host + "]:" + port)).lines())
-                  .hasSize(6)
-                  .allMatch(line -> line.startsWith("[fd61::4]"));
-              assertThat(swarm.on(OUTSIDE, sixTimes("10.61.0." + host + ":" + port)).lines())
-                  .hasSize(6)
-                  .allMatch(line -> line.contains("10.61.0.4"));
-              swarm.in(1, "web", sixTimes("[fd61::" + host + "]:" + port));
-            });
+        soon(() -> {
+          assertThat(swarm.on(OUTSIDE, sixTimes("[fd61::" + host + "]:" + port)).lines())
+              .hasSize(6)
+              .allMatch(line -> line.startsWith("[fd61::4]"));
+          assertThat(swarm.on(OUTSIDE, sixTimes("10.61.0." + host + ":" + port)).lines())
+              .hasSize(6)
+              .allMatch(line -> line.contains("10.61.0.4"));
+          swarm.in(1, "web", sixTimes("[fd61::" + host + "]:" + port));
+        });
       }
     }
   }
 
   @Test
   void an_internal_network_has_ipv6_and_no_way_out() {
-    soon(
-        () ->
-            assertThat(swarm.in(1, "safe", sixTimes("[fd00:8::2]")).lines().distinct()).hasSize(3));
+    soon(() ->
+        assertThat(swarm.in(1, "safe", sixTimes("[fd00:8::2]")).lines().distinct()).hasSize(3));
     swarm.in(1, "web", "ping -c 1 fd61::4");
     assertThatThrownBy(() -> swarm.in(1, "safe", "ping -c 1 -W 2 fd61::4"));
     assertThatThrownBy(() -> swarm.in(1, "web", GET + "[fd00:8::3]"));
@@ -139,15 +136,10 @@ class OverlayPoolsIT {
         .required();
     swarm.client(2).docker("network connect auto fixed").required();
     swarm.client(2).docker("restart -t 0 fixed").required();
-    soon(
-        () ->
-            assertThat(swarm.in(1, "web", "nslookup fixed.")).contains("10.9.0.80", "fd00:9::50"));
-    soon(
-        () ->
-            swarm
-                .client(3)
-                .docker("run --rm --network auto traffic ping -6 -c 1 fixed")
-                .required());
+    soon(() ->
+        assertThat(swarm.in(1, "web", "nslookup fixed.")).contains("10.9.0.80", "fd00:9::50"));
+    soon(() ->
+        swarm.client(3).docker("run --rm --network auto traffic ping -6 -c 1 fixed").required());
     assertThat(
             swarm
                 .engine(3)

@@ -33,19 +33,18 @@ class OverlayProcessesIT {
     List<String> tasks = serveAndAsk(ALL);
     swarm
         .faults()
-        .withLongGrace(
-            () ->
-                Reply.answered(
-                    swarm.underLoad(
-                        8080,
-                        ALL,
-                        () -> {
-                          swarm.faults().nodes().end(2, "KILL");
-                          swarm.faults().nodes().launch(2);
-                          swarm.faults().nodes().awaitAnswer(2);
-                          swarm.faults().awaitHealthy(); // until then its tasks are suspect
-                          askByName("again", tasks);
-                        })));
+        .withLongGrace(() ->
+            Reply.answered(
+                swarm.underLoad(
+                    8080,
+                    ALL,
+                    () -> {
+                      swarm.faults().nodes().end(2, "KILL");
+                      swarm.faults().nodes().launch(2);
+                      swarm.faults().nodes().awaitAnswer(2);
+                      swarm.faults().awaitHealthy(); // until then its tasks are suspect
+                      askByName("again", tasks);
+                    })));
     removeAll(ALL);
   }
 
@@ -96,9 +95,8 @@ class OverlayProcessesIT {
     swarm.create("web", "--mode global --network app -p 8080:80");
     List<String> tasks = swarm.awaitTasks("web", 3);
     for (int host : machines) {
-      soon(
-          () ->
-              assertThat(swarm.ask(8080, List.of(host))).map(Reply::task).hasSameElementsAs(tasks));
+      soon(() ->
+          assertThat(swarm.ask(8080, List.of(host))).map(Reply::task).hasSameElementsAs(tasks));
     }
     assertThat(swarm.ask(8080, machines)).map(Reply::client).containsOnly(hosts.address(OUTSIDE));
     askByName("asker", tasks);

@@ -181,11 +181,8 @@ class OverlayStackIT {
         .client(3)
         .docker("run -d --name guest -e 'WHO=guest - -' --network common traffic traffic serve 80")
         .required();
-    soon(
-        () ->
-            assertThat(swarm.ask(1, "shop_db", "guest:80"))
-                .map(Reply::service)
-                .containsOnly("guest"));
+    soon(() ->
+        assertThat(swarm.ask(1, "shop_db", "guest:80")).map(Reply::service).containsOnly("guest"));
     swarm.client(3).docker("rm -f guest").required();
   }
 
@@ -221,11 +218,10 @@ class OverlayStackIT {
         Background secret = swarm.sniff(2, "the_vault")) {
       swarm.create("the_vault", "--network secret --mode global --constraint node.role==worker");
       List<String> tasks = swarm.awaitTasks("the_vault", 2);
-      soon(
-          () ->
-              assertThat(swarm.ask(2, "the_vault", "the_vault:80"))
-                  .map(Reply::task)
-                  .hasSameElementsAs(tasks));
+      soon(() ->
+          assertThat(swarm.ask(2, "the_vault", "the_vault:80"))
+              .map(Reply::task)
+              .hasSameElementsAs(tasks));
       swarm.ask(2, "shop_web", "db:80");
       plain.awaitPrinted("clear");
       assertThat(secret.end()).contains("handshake").doesNotContain("clear");

@@ -156,31 +156,26 @@ final class OverlaySwarm implements AutoCloseable {
   /** Waits until exactly {@code count} tasks run and are desired to; returns their ids. */
   List<String> awaitTasks(String service, int count) {
     List<String> ids = new ArrayList<>();
-    soon(
-        () -> {
-          String all =
-              docker(
-                  "service ps --no-trunc --format '{{.ID}} {{.DesiredState}} {{.CurrentState}} {{.Error}}' "
-                      + service);
-          List<String> running = all.lines().filter(task -> task.contains("Running")).toList();
-          assertThat(running)
-              .as(all)
-              .hasSize(count)
-              .allMatch(task -> task.contains("Running Running"));
-          running.forEach(task -> ids.add(task.substring(0, task.indexOf(' '))));
-        });
+    soon(() -> {
+      String all =
+          docker(
+              "service ps --no-trunc --format '{{.ID}} {{.DesiredState}} {{.CurrentState}} {{.Error}}' "
+                  + service);
+      List<String> running = all.lines().filter(task -> task.contains("Running")).toList();
+      assertThat(running).as(all).hasSize(count).allMatch(task -> task.contains("Running Running"));
+      running.forEach(task -> ids.add(task.substring(0, task.indexOf(' '))));
+    });
     return ids;
   }
 
   /** Waits until each machine routes the port to all tasks of the service, and to no other. */
   List<String> awaitServing(String service, int count, int port) {
-    soon(
-        () -> {
-          List<String> tasks = awaitTasks(service, count);
-          for (int host : ALL) {
-            assertThat(ask(port, List.of(host))).map(Reply::task).hasSameElementsAs(tasks);
-          }
-        });
+    soon(() -> {
+      List<String> tasks = awaitTasks(service, count);
+      for (int host : ALL) {
+        assertThat(ask(port, List.of(host))).map(Reply::task).hasSameElementsAs(tasks);
+      }
+    });
     return awaitTasks(service, count);
   }
 

@@ -74,10 +74,9 @@ class OverlayUpkeepIT {
       soon(() -> assertThat(swarm.docker("network ls")).doesNotContain("blog_default"));
     }
     for (int host : ALL) {
-      soon(
-          () ->
-              assertThat(swarm.on(host, "ip link; ip route show table all; nft list ruleset"))
-                  .doesNotContain("wx-", "10.99.", "tcp . 8082"));
+      soon(() ->
+          assertThat(swarm.on(host, "ip link; ip route show table all; nft list ruleset"))
+              .doesNotContain("wx-", "10.99.", "tcp . 8082"));
       assertThat(swarm.engine(host).docker("network ls -q -f label=dev.waggle.network").required())
           .isEmpty();
       swarm.on(host, "kill " + swarm.serve(host, 8082));
@@ -139,11 +138,10 @@ class OverlayUpkeepIT {
     try (Background wire = swarm.sniff(2, "Z".repeat(16))) {
       String down = "ip link delete $(ip -br link | grep -o '^wt-[^ ]*'); ";
       eventually("packets are sent before the tunnel is back")
-          .until(
-              () ->
-                  swarm
-                      .on(2, down + teller + "ping -c 5 -i 0.1 -W 1 -p 5a tasks.the_vault || true")
-                      .contains("100% packet loss"));
+          .until(() ->
+              swarm
+                  .on(2, down + teller + "ping -c 5 -i 0.1 -W 1 -p 5a tasks.the_vault || true")
+                  .contains("100% packet loss"));
       soon(() -> swarm.ask(2, "teller", "the_vault:80"));
       assertThat(wire.end()).doesNotContain("clear");
     } finally {

@@ -42,11 +42,10 @@ class PoliciesIT {
     soon(() -> assertThat(user.waggle("explain --rebalance")).contains("s_web", "volume"));
 
     List<Boolean> answered = new ArrayList<>();
-    soon(
-        () -> {
-          user.machines().forEach(host -> answered.add(user.get(host, 8120).ok()));
-          assertThat(user.hostsOf("s_web")).containsExactly(1, 1, 2, 2, 3, 3);
-        });
+    soon(() -> {
+      user.machines().forEach(host -> answered.add(user.get(host, 8120).ok()));
+      assertThat(user.hostsOf("s_web")).containsExactly(1, 1, 2, 2, 3, 3);
+    });
     assertThat(answered).containsOnly(true);
     assertThat(user.ids("s_web")).hasSize(8);
     assertThat(user.ids("s_plain s_store")).isEqualTo(others);
@@ -86,10 +85,9 @@ class PoliciesIT {
   @Test
   void options_that_are_root_need_the_nodes_consent() {
     user.tryDeploy("run-options", "", true).required();
-    soon(
-        () ->
-            assertThat(user.docker("service logs --raw s_browser"))
-                .contains("262144", "NoNewPrivs:\t1"));
+    soon(() ->
+        assertThat(user.docker("service logs --raw s_browser"))
+            .contains("262144", "NoNewPrivs:\t1"));
     assertThat(user.tasks("s_stick", "{{.Error}}").toString())
         .contains("dev.waggle.privileged=allow");
     assertThat(user.docker("service ls -f name=s_builder")).contains("0/0");
@@ -127,10 +125,8 @@ class PoliciesIT {
     user.whileOff(
         user.swarm().leader(),
         () -> {
-          soon(
-              () ->
-                  assertThat(user.docker("info 2>&1"))
-                      .contains("one more failure stops the swarm"));
+          soon(() ->
+              assertThat(user.docker("info 2>&1")).contains("one more failure stops the swarm"));
           soon(() -> assertThat(completedRuns("s_report")).hasSizeGreaterThan(2));
         });
 
@@ -188,11 +184,10 @@ class PoliciesIT {
     int leader = user.swarm().leader();
     int follower = user.swarm().allBut(leader).get(0);
     String used = " +<?\\d\\.\\d\\d +";
-    soon(
-        () ->
-            assertThat(user.waggle(follower, "top s_api").lines())
-                .filteredOn(row -> row.matches("s_api\\.\\d +\\S+" + used + "0.10 +0.25 +\\d.*"))
-                .hasSize(4));
+    soon(() ->
+        assertThat(user.waggle(follower, "top s_api").lines())
+            .filteredOn(row -> row.matches("s_api\\.\\d +\\S+" + used + "0.10 +0.25 +\\d.*"))
+            .hasSize(4));
     String top = user.waggle(follower, "top");
     assertThat(top).containsPattern("s_api +4" + used + "0.40 +1.00 +\\d.* 1-4");
     for (int host : user.machines()) {
@@ -234,9 +229,8 @@ class PoliciesIT {
         .pollInterval(Duration.ofSeconds(2))
         .during(during)
         .atMost(within)
-        .untilAsserted(
-            () ->
-                assertThat(user.docker("service ls -f name=s_api --format {{.Replicas}}"))
-                    .isEqualTo(replicas));
+        .untilAsserted(() ->
+            assertThat(user.docker("service ls -f name=s_api --format {{.Replicas}}"))
+                .isEqualTo(replicas));
   }
 }

@@ -129,11 +129,10 @@ abstract class ProjectScenes {
     serve(THERE, "client", "--network common");
 
     String targets = names.stream().map(name -> name + ":80").collect(Collectors.joining(" "));
-    soon(
-        () ->
-            assertThat(ask(THERE, "client", targets))
-                .map(Reply::service)
-                .containsExactlyInAnyOrderElementsOf(names));
+    soon(() ->
+        assertThat(ask(THERE, "client", targets))
+            .map(Reply::service)
+            .containsExactlyInAnyOrderElementsOf(names));
   }
 
   @Test

@@ -97,11 +97,11 @@ class RealHostIT {
     String said =
         guest.run(
             """
-        mkdir -p /tmp/empty/DEBIAN; cd /tmp
-        printf '%s\\n' 'Package: empty' 'Version: 1' 'Architecture: all' 'Maintainer: none' 'Description: none' >empty/DEBIAN/control
-        dpkg-deb -b empty
-        NEEDRESTART_MODE=a DEBIAN_FRONTEND=noninteractive apt-get install -y ./empty.deb 2>&1
-        """);
+            mkdir -p /tmp/empty/DEBIAN; cd /tmp
+            printf '%s\\n' 'Package: empty' 'Version: 1' 'Architecture: all' 'Maintainer: none' 'Description: none' >empty/DEBIAN/control
+            dpkg-deb -b empty
+            NEEDRESTART_MODE=a DEBIAN_FRONTEND=noninteractive apt-get install -y ./empty.deb 2>&1
+            """);
 
     assertThat(guest.run(PID)).as(said).isEqualTo(pid);
     assertThat(said).containsSubsequence("restarts being deferred", "waggle.service");
@@ -113,13 +113,12 @@ class RealHostIT {
   void a_new_dnsmasq_takes_over() {
     replace("/usr/sbin/dnsmasq");
 
-    soon(
-        () ->
-            assertThat(
-                    guest
-                        .run("for pid in $(pgrep -x dnsmasq); do readlink /proc/$pid/exe; done")
-                        .lines())
-                .containsOnly("/usr/sbin/dnsmasq"));
+    soon(() ->
+        assertThat(
+                guest
+                    .run("for pid in $(pgrep -x dnsmasq); do readlink /proc/$pid/exe; done")
+                    .lines())
+            .containsOnly("/usr/sbin/dnsmasq"));
     assertNamesResolve();
     assertNoneLost();
   }
@@ -211,10 +210,9 @@ class RealHostIT {
       forbidden.awaitMoreLines(40);
       swarm.awaitServing();
       // The engine leaves its jumps out of order, and the node's next pass sorts them.
-      soon(
-          () ->
-              assertThat(guest.attempt("waggle doctor").output())
-                  .contains("the rules in DOCKER-USER are in effect"));
+      soon(() ->
+          assertThat(guest.attempt("waggle doctor").output())
+              .contains("the rules in DOCKER-USER are in effect"));
       assertNamesResolve();
 
       System.out.println(count(forbidden) + " at the closed port");
@@ -230,10 +228,8 @@ class RealHostIT {
   }
 
   private void assertNamesResolve() {
-    soon(
-        () ->
-            Reply.answered(
-                guest.run("docker exec $(docker ps -q -f name=web) traffic ask 5 web:80")));
+    soon(() ->
+        Reply.answered(guest.run("docker exec $(docker ps -q -f name=web) traffic ask 5 web:80")));
   }
 
   private void assertNoneLost() {

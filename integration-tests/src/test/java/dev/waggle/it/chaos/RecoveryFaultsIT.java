@@ -20,7 +20,8 @@ class RecoveryFaultsIT {
   private static final String NO_LEADER = "The swarm does not have a leader.";
   private static final String SPEC =
       """
-      {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"web"}},"Mode":{"Replicated":{"Replicas":0}}}""";
+      {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"web"}},"Mode":{"Replicated":{"Replicas":0}}}\
+      """;
 
   @Test
   void a_leader_that_never_returns_is_replaced(FaultSwarm swarm) throws Exception {
@@ -100,15 +101,14 @@ class RecoveryFaultsIT {
     swarm.post(survivor, "/services/create", SPEC.formatted("new-life-" + System.nanoTime()));
     for (int host : lost) {
       eventually("machine " + host + " says that the swarm goes on without it")
-          .until(
-              () ->
-                  swarm
-                      .api(host)
-                      .get("/info")
-                      .json()
-                      .at("/Swarm/Error")
-                      .asText()
-                      .contains("recreated with --force-new-cluster without this manager"));
+          .until(() ->
+              swarm
+                  .api(host)
+                  .get("/info")
+                  .json()
+                  .at("/Swarm/Error")
+                  .asText()
+                  .contains("recreated with --force-new-cluster without this manager"));
       assertThat(swarm.api(host).post("/services/create", SPEC.formatted("old-" + host)).status())
           .isGreaterThanOrEqualTo(400);
     }
@@ -141,18 +141,16 @@ class RecoveryFaultsIT {
   private static void theJudgeSleeps(FaultSwarm swarm, int judge) throws Exception {
     swarm
         .workers()
-        .forEach(
-            worker ->
-                eventually("a session of machine " + worker)
-                    .until(() -> swarm.stateOf(worker, judge).equals("ready")));
+        .forEach(worker ->
+            eventually("a session of machine " + worker)
+                .until(() -> swarm.stateOf(worker, judge).equals("ready")));
     swarm.nodes().signal(judge, "STOP");
     Thread.sleep(10_000);
     swarm.nodes().signal(judge, "CONT");
     swarm
         .workers()
-        .forEach(
-            worker ->
-                eventually("a session of machine " + worker)
-                    .until(() -> swarm.stateOf(worker, judge).equals("ready")));
+        .forEach(worker ->
+            eventually("a session of machine " + worker)
+                .until(() -> swarm.stateOf(worker, judge).equals("ready")));
   }
 }

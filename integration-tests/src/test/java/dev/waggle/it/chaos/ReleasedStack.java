@@ -27,7 +27,8 @@ final class ReleasedStack implements AutoCloseable {
       n=0; while :; do for to in %s; do
         timeout 0.2 cat; [ $? = 124 ] || exit; n=$((n + 1))
         [ "$(timeout 5 busybox wget -qO - "http://$to:8090/cgi-bin/write?$n")" = stored ] && echo $n
-      done; done 2>/dev/null""";
+      done; done 2>/dev/null\
+      """;
 
   private final FaultSwarm swarm;
   private final StackCommand released;
@@ -98,12 +99,11 @@ final class ReleasedStack implements AutoCloseable {
   }
 
   private void awaitRun(Instant since) {
-    soon(
-        () -> {
-          Map<String, Instant> runs = scheduledMinutes();
-          runs.keySet().retainAll(read(1, "/data/runs"));
-          assertThat(runs.values()).as("runs since %s", since).anyMatch(since::isBefore);
-        });
+    soon(() -> {
+      Map<String, Instant> runs = scheduledMinutes();
+      runs.keySet().retainAll(read(1, "/data/runs"));
+      assertThat(runs.values()).as("runs since %s", since).anyMatch(since::isBefore);
+    });
   }
 
   private void checkOneRunPerMinute() {

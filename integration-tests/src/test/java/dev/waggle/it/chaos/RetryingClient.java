@@ -11,7 +11,8 @@ import java.util.concurrent.locks.LockSupport;
 final class RetryingClient implements Runnable, AutoCloseable {
   private static final String SPEC =
       """
-      {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"web"}},"Mode":{"Replicated":{"Replicas":0}}}""";
+      {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"web"}},"Mode":{"Replicated":{"Replicas":0}}}\
+      """;
   private static final long PACE_NANOS = 50_000_000;
   private static final int CONFLICT = 409;
 

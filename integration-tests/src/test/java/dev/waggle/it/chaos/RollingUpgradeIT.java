@@ -31,14 +31,16 @@ class RollingUpgradeIT {
       """
       {"Name":"ported","TaskTemplate":{"ContainerSpec":{"Image":"alpine",
        "Command":["busybox","httpd","-f","-p","8080","-h","/etc"]}},
-       "Mode":{"Replicated":{"Replicas":2}},"EndpointSpec":{"Ports":[{"TargetPort":8080}]}}""";
+       "Mode":{"Replicated":{"Replicas":2}},"EndpointSpec":{"Ports":[{"TargetPort":8080}]}}\
+      """;
 
   /** Sends requests until stdin is closed. */
   private static final String LOAD =
       """
       while timeout 0.2 cat; [ $? = 124 ]; do for to in %s; do
         timeout 20 busybox wget -qO /dev/null http://$to:30000/passwd && echo ok || echo "$to $(date)"
-      done; done""";
+      done; done\
+      """;
 
   private final boolean fromFirst = Swarms.releasedCommit().startsWith("1c6774b");
   private final boolean hadConsole = !fromFirst && !Swarms.releasedCommit().startsWith("3bd6566");
@@ -71,14 +73,13 @@ class RollingUpgradeIT {
       }
       Writers writers = Writers.start(swarm, "upgrade");
       try (writers) {
-        swarm.withLongGrace(
-            () -> {
-              losingNoConnection(swarm, () -> replaceAll(swarm, writers));
-              JsonNode given = swarm.get(1, "/services/ported").path("Endpoint");
-              swarm.killAndRestart(swarm.machines());
-              assertThat(swarm.get(1, "/services/ported").path("Endpoint")).isEqualTo(given);
-              checkNetworks(swarm);
-            });
+        swarm.withLongGrace(() -> {
+          losingNoConnection(swarm, () -> replaceAll(swarm, writers));
+          JsonNode given = swarm.get(1, "/services/ported").path("Endpoint");
+          swarm.killAndRestart(swarm.machines());
+          assertThat(swarm.get(1, "/services/ported").path("Endpoint")).isEqualTo(given);
+          checkNetworks(swarm);
+        });
         swarm.managers().forEach(host -> writers.awaitMore(host, 5));
       }
       writers.assertConsistent();
@@ -152,10 +153,9 @@ class RollingUpgradeIT {
     for (int host : swarm.managers()) {
       if (hadConsole || replaced.contains(host)) {
         eventually("a link of machine " + host)
-            .until(
-                () ->
-                    swarm.post(host, Paths.CONSOLE_LINKS, "{}").json().path("Local").asBoolean()
-                        != stored);
+            .until(() ->
+                swarm.post(host, Paths.CONSOLE_LINKS, "{}").json().path("Local").asBoolean()
+                    != stored);
       }
     }
   }

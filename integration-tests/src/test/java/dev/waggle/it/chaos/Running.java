@@ -24,7 +24,8 @@ final class Running {
   private static final String SPEC =
       """
       {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"alpine","Command":["sleep","86400"]}},
-      "Mode":{"Replicated":{"Replicas":%d}}}""";
+      "Mode":{"Replicated":{"Replicas":%d}}}\
+      """;
 
   private final FaultSwarm swarm;
   private final String name;
@@ -54,29 +55,26 @@ final class Running {
   /** Waits until exactly {@code replicas} tasks are desired to run, and all of them do. */
   void awaitAll(int asked) {
     eventually(replicas + " tasks of " + name + " run, asked at " + asked)
-        .untilAsserted(
-            () ->
-                assertThat(wanted(asked))
-                    .hasSize(replicas)
-                    .allSatisfy(
-                        task ->
-                            assertThat(task.at("/Status/State").asText()).isEqualTo("running")));
+        .untilAsserted(() ->
+            assertThat(wanted(asked))
+                .hasSize(replicas)
+                .allSatisfy(
+                    task -> assertThat(task.at("/Status/State").asText()).isEqualTo("running")));
   }
 
   /** Waits until these machines run exactly the desired tasks. */
   void awaitOnly(Collection<Integer> machines, int asked) {
     eventually("what runs of " + name + " is what is wanted")
-        .untilAsserted(
-            () -> {
-              Set<String> running = new TreeSet<>();
-              processes(machines, tasks(asked))
-                  .values()
-                  .forEach(found -> running.addAll(found.keySet()));
-              assertThat(wanted(asked))
-                  .extracting(task -> task.path("ID").asText())
-                  .hasSize(replicas)
-                  .containsExactlyInAnyOrderElementsOf(running);
-            });
+        .untilAsserted(() -> {
+          Set<String> running = new TreeSet<>();
+          processes(machines, tasks(asked))
+              .values()
+              .forEach(found -> running.addAll(found.keySet()));
+          assertThat(wanted(asked))
+              .extracting(task -> task.path("ID").asText())
+              .hasSize(replicas)
+              .containsExactlyInAnyOrderElementsOf(running);
+        });
   }
 
   void scale(int to) {
@@ -157,27 +155,25 @@ final class Running {
   void assertUntouched(Map<Integer, Map<String, String>> before, int asked) {
     Map<Integer, Map<String, String>> now = processes(before.keySet(), tasks(asked));
     List<String> wanted = wanted(asked).stream().map(task -> task.path("ID").asText()).toList();
-    before.forEach(
-        (machine, processes) -> {
-          assertThat(now.get(machine))
-              .as(() -> "machine " + machine + " of " + describeTasks(asked))
-              .containsAllEntriesOf(processes);
-          assertThat(wanted).as("of machine %s", machine).containsAll(processes.keySet());
-        });
+    before.forEach((machine, processes) -> {
+      assertThat(now.get(machine))
+          .as(() -> "machine " + machine + " of " + describeTasks(asked))
+          .containsAllEntriesOf(processes);
+      assertThat(wanted).as("of machine %s", machine).containsAll(processes.keySet());
+    });
   }
 
   /** Describes the state of each task, one per line. */
   private String describeTasks(int asked) {
     return tasks(asked).stream()
-        .map(
-            task ->
-                "%n%s %s slot %s wanted %s, %s"
-                    .formatted(
-                        task.path("ID").asText(),
-                        task.path("NodeID").asText(),
-                        task.path("Slot").asText(),
-                        task.path("DesiredState").asText(),
-                        task.path("Status")))
+        .map(task ->
+            "%n%s %s slot %s wanted %s, %s"
+                .formatted(
+                    task.path("ID").asText(),
+                    task.path("NodeID").asText(),
+                    task.path("Slot").asText(),
+                    task.path("DesiredState").asText(),
+                    task.path("Status")))
         .collect(Collectors.joining());
   }
 }

@@ -63,18 +63,18 @@ class SecretDriversIT {
     docker
         .shell(
             """
-      set -e; cd DIR
-      touch plugin/rootfs/other; docker plugin create off plugin
-      docker swarm init --advertise-addr eth0
-      for mode in own echo error nonsense empty hang; do docker secret create -d vault -l mode=$mode $mode; done
-      docker secret create -d waggle-test -l mode=template --template-driver golang template
-      echo '{{block "b" secret "own"}}{{slice . 7 16 | js}}{{end}} {{.Context.Task.Slot}}' |
-        docker config create --template-driver golang page -
-      docker CREATE --name web -l tier=front -l 'a=<' --hostname 'h{{printf "%02s" .Task.Slot}}' \\
-        -e 'LABELS={{printf "%#v" .Service.Labels | html}}' --endpoint-mode dnsrr \\
-        -p mode=host,target=80,published=8080,protocol=udp -p mode=host,target=81 \\
-        --secret own --secret echo --secret template --config page traffic sleep 999
-      """
+            set -e; cd DIR
+            touch plugin/rootfs/other; docker plugin create off plugin
+            docker swarm init --advertise-addr eth0
+            for mode in own echo error nonsense empty hang; do docker secret create -d vault -l mode=$mode $mode; done
+            docker secret create -d waggle-test -l mode=template --template-driver golang template
+            echo '{{block "b" secret "own"}}{{slice . 7 16 | js}}{{end}} {{.Context.Task.Slot}}' |
+              docker config create --template-driver golang page -
+            docker CREATE --name web -l tier=front -l 'a=<' --hostname 'h{{printf "%02s" .Task.Slot}}' \\
+              -e 'LABELS={{printf "%#v" .Service.Labels | html}}' --endpoint-mode dnsrr \\
+              -p mode=host,target=80,published=8080,protocol=udp -p mode=host,target=81 \\
+              --secret own --secret echo --secret template --config page traffic sleep 999
+            """
                 .replace("DIR", directory.toString())
                 .replace("CREATE", CREATE))
         .required();
@@ -125,9 +125,8 @@ class SecretDriversIT {
   }
 
   private static void awaitSaid(String service, String pattern) {
-    soon(
-        () ->
-            assertThat(swarm.docker("service ps --no-trunc " + service)).containsPattern(pattern));
+    soon(() ->
+        assertThat(swarm.docker("service ps --no-trunc " + service)).containsPattern(pattern));
   }
 
   private static List<String> awaitOwnValues() {
@@ -179,9 +178,9 @@ class SecretDriversIT {
         Files.writeString(
             directory.resolve("stack.yml"),
             """
-      services: {app: {image: traffic, command: sleep 999, secrets: [pw]}}
-      secrets: {pw: {driver: vault, driver_opts: {a: b}}}
-      """);
+            services: {app: {image: traffic, command: sleep 999, secrets: [pw]}}
+            secrets: {pw: {driver: vault, driver_opts: {a: b}}}
+            """);
     String deploy = "stack deploy --resolve-image never -c " + file;
     for (int round = 0; round < 2; round++) {
       swarm.docker(deploy + " one");

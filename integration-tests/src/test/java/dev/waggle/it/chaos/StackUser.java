@@ -90,10 +90,9 @@ final class StackUser implements AutoCloseable {
   /** The machine of each running task. */
   List<Integer> hostsOf(String services) {
     return tasks(services, "{{.Node}} {{.CurrentState}}").stream()
-        .flatMap(
-            task ->
-                machines().stream()
-                    .filter(host -> task.startsWith(swarm.hosts().name(host) + " Running")))
+        .flatMap(task ->
+            machines().stream()
+                .filter(host -> task.startsWith(swarm.hosts().name(host) + " Running")))
         .toList();
   }
 

@@ -176,31 +176,28 @@ class ClientsIT {
   }
 
   private static void awaitStates(String... states) {
-    soon(
-        () -> {
-          List<String> tasks =
-              docker.run("stack ps wiki --no-trunc --format '{{.CurrentState}} {{.Error}}'");
-          assertThat(tasks)
-              .as("%s", tasks)
-              .map(line -> line.split(" ")[0])
-              .containsExactlyInAnyOrder(states);
-        });
+    soon(() -> {
+      List<String> tasks =
+          docker.run("stack ps wiki --no-trunc --format '{{.CurrentState}} {{.Error}}'");
+      assertThat(tasks)
+          .as("%s", tasks)
+          .map(line -> line.split(" ")[0])
+          .containsExactlyInAnyOrder(states);
+    });
   }
 
   /** Completing an update changes the version, so a concurrent deploy would be out of sequence. */
   private static void awaitUpdated() {
-    soon(
-        () ->
-            assertThat(docker.run("service inspect wiki_web -f {{.UpdateStatus.State}}"))
-                .containsExactly("completed"));
+    soon(() ->
+        assertThat(docker.run("service inspect wiki_web -f {{.UpdateStatus.State}}"))
+            .containsExactly("completed"));
   }
 
   private static void awaitEdition(String edition) {
     String url = "http://" + swarm.hosts().address(1) + ":8080";
-    soon(
-        () ->
-            assertThat(onHost("timeout", "3", "busybox", "wget", "-Y", "off", "-qO-", url))
-                .isEqualTo(edition + " honey honey\n"));
+    soon(() ->
+        assertThat(onHost("timeout", "3", "busybox", "wget", "-Y", "off", "-qO-", url))
+            .isEqualTo(edition + " honey honey\n"));
   }
 
   private static String onHost(String... line) {

@@ -72,11 +72,10 @@ final class DockerJavaUse implements AutoCloseable {
         .updateServiceCmd(service.getId(), service.getSpec())
         .withVersion(service.getVersion().getIndex())
         .exec();
-    soon(
-        () ->
-            assertThat(docker.listTasksCmd().withServiceFilter(NAME).exec())
-                .map(task -> task.getStatus().getState())
-                .containsExactlyInAnyOrder(TaskState.SHUTDOWN, TaskState.RUNNING));
+    soon(() ->
+        assertThat(docker.listTasksCmd().withServiceFilter(NAME).exec())
+            .map(task -> task.getStatus().getState())
+            .containsExactlyInAnyOrder(TaskState.SHUTDOWN, TaskState.RUNNING));
     soon(() -> assertThat(logs()).contains("second\n"));
     assertThat(docker.inspectServiceCmd(NAME).exec().getUpdateStatus().getStartedAt()).isNotNull();
   }

@@ -70,10 +70,9 @@ public final class AllowedDifferences {
       if (step != null && because != null) {
         Stream.of(own, either)
             .filter(Objects::nonNull)
-            .forEach(
-                line ->
-                    entries.add(
-                        new Entry(Pattern.compile(step), side, Pattern.compile(line), because)));
+            .forEach(line ->
+                entries.add(
+                    new Entry(Pattern.compile(step), side, Pattern.compile(line), because)));
       }
     }
     if (entries.isEmpty() || !fields.isEmpty()) {

@@ -99,11 +99,10 @@ final class CommandRecorder {
           .atMost(TIMEOUT)
           .pollDelay(Duration.ZERO)
           .pollInterval(PAUSE)
-          .until(
-              () -> {
-                last.set(docker(host, words));
-                return wanted.test(last.get());
-              });
+          .until(() -> {
+            last.set(docker(host, words));
+            return wanted.test(last.get());
+          });
       return last.get();
     } catch (ConditionTimeoutException e) {
       String where = swarm.hosts().name(host);

@@ -46,10 +46,9 @@ final class OutputNormalizer {
     Map<String, String> seen = new HashMap<>();
     return pattern
         .matcher(text)
-        .replaceAll(
-            match ->
-                Matcher.quoteReplacement(
-                    seen.computeIfAbsent(
-                        match.group(), id -> "<" + kind + " " + (seen.size() + 1) + ">")));
+        .replaceAll(match ->
+            Matcher.quoteReplacement(
+                seen.computeIfAbsent(
+                    match.group(), id -> "<" + kind + " " + (seen.size() + 1) + ">")));
   }
 }

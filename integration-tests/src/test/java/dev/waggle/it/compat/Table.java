@@ -44,12 +44,11 @@ public record Table(List<Map<String, String>> rows) {
   Table map(UnaryOperator<String> change) {
     return new Table(
         rows.stream()
-            .<Map<String, String>>map(
-                row -> {
-                  Map<String, String> changed = new TreeMap<>(row);
-                  changed.replaceAll((title, cell) -> change.apply(cell));
-                  return changed;
-                })
+            .<Map<String, String>>map(row -> {
+              Map<String, String> changed = new TreeMap<>(row);
+              changed.replaceAll((title, cell) -> change.apply(cell));
+              return changed;
+            })
             .toList());
   }
 

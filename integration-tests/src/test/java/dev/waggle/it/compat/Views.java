@@ -94,16 +94,15 @@ final class Views {
   private static List<String> nodes(Command.Answer answer, UnaryOperator<String> plain) {
     List<String> lines = new ArrayList<>(titles(answer));
     Table.of(answer.output()).map(plain).rows().stream()
-        .map(
-            row ->
-                "%s%s | %s | %s | %s | version %s"
-                    .formatted(
-                        cell(row, "HOSTNAME"),
-                        cell(row, "ID").endsWith("*") ? " *" : "",
-                        cell(row, "STATUS"),
-                        cell(row, "AVAILABILITY"),
-                        cell(row, "MANAGER STATUS"),
-                        cell(row, "ENGINE VERSION").isEmpty() ? "missing" : "shown"))
+        .map(row ->
+            "%s%s | %s | %s | %s | version %s"
+                .formatted(
+                    cell(row, "HOSTNAME"),
+                    cell(row, "ID").endsWith("*") ? " *" : "",
+                    cell(row, "STATUS"),
+                    cell(row, "AVAILABILITY"),
+                    cell(row, "MANAGER STATUS"),
+                    cell(row, "ENGINE VERSION").isEmpty() ? "missing" : "shown"))
         .sorted()
         .forEach(lines::add);
     return lines;

@@ -128,13 +128,12 @@ abstract class AccessScenes {
 
     shop.swarm
         .get("/waggle/v1/console/sessions")
-        .forEach(
-            session -> {
-              if (session.path("Name").asText().equals("olga")) {
-                shop.swarm.send(
-                    "DELETE", "/waggle/v1/console/sessions/" + session.path("ID").asText(), "");
-              }
-            });
+        .forEach(session -> {
+          if (session.path("Name").asText().equals("olga")) {
+            shop.swarm.send(
+                "DELETE", "/waggle/v1/console/sessions/" + session.path("ID").asText(), "");
+          }
+        });
 
     browser.shows("dialog#sign-in[open]", "waggle console");
     assertThat(browser.text("table[aria-label=Services]")).contains("web");
@@ -160,10 +159,9 @@ abstract class AccessScenes {
     assertThat(bob.send("POST", "/configs/create", config).statusCode()).isEqualTo(201);
     shop.swarm.send("DELETE", "/configs/of-bob", "");
     Browser.soon("bob's row")
-        .untilAsserted(
-            () ->
-                assertThat(shop.swarm.get("/waggle/v1/history?name=of-bob").toString())
-                    .contains("bob (by mona) @ "));
+        .untilAsserted(() ->
+            assertThat(shop.swarm.get("/waggle/v1/history?name=of-bob").toString())
+                .contains("bob (by mona) @ "));
     assertThat(bob.send("DELETE", OWN, "").statusCode()).isEqualTo(204);
 
     assertThat(shop.swarm.console(follower, "ls")).containsPattern(mona.id + " .* dora, carl\n");

@@ -43,7 +43,8 @@ final class Browser implements AutoCloseable {
           .querySelectorAll('a, button, summary')]
         .filter((e) => e.checkVisibility() && e.getAttribute('aria-disabled') !== 'true');
       return all.find((e) => name(e) === arguments[0])
-        ?? all.find((e) => name(e).replace(/ [\\d,]+$/, '') === arguments[0]) ?? null;""";
+        ?? all.find((e) => name(e).replace(/ [\\d,]+$/, '') === arguments[0]) ?? null;\
+      """;
 
   /** A preload would inline a stylesheet that failed to load, against the page's policy. */
   private static final String AXE =
@@ -54,7 +55,8 @@ final class Browser implements AutoCloseable {
           .map((n) => `${v.id} at ${n.target}: ${n.failureSummary}`)))
         .then((found) => document.documentElement.scrollWidth > innerWidth
           ? [...found, 'the page scrolls sideways'] : found)
-        .then(done, (error) => done([String(error)]));""";
+        .then(done, (error) => done([String(error)]));\
+      """;
 
   private static final String CLIPPED = resource("/console/clipped.js");
 
@@ -110,12 +112,11 @@ final class Browser implements AutoCloseable {
 
   void click(String name) {
     soon("a control named " + name)
-        .untilAsserted(
-            () -> {
-              WebElement control = (WebElement) run(CONTROL, name);
-              assertThat(control).as("a control named %s in: %s", name, text("body")).isNotNull();
-              control.click();
-            });
+        .untilAsserted(() -> {
+          WebElement control = (WebElement) run(CONTROL, name);
+          assertThat(control).as("a control named %s in: %s", name, text("body")).isNotNull();
+          control.click();
+        });
     clicks++;
   }
 
@@ -179,13 +180,12 @@ final class Browser implements AutoCloseable {
 
   void shows(String selector, String... texts) {
     soon(selector)
-        .untilAsserted(
-            () -> {
-              assertThat(count(selector)).as("%s in: %s", selector, text("body")).isPositive();
-              if (texts.length > 0) {
-                assertThat(text(selector)).contains(texts);
-              }
-            });
+        .untilAsserted(() -> {
+          assertThat(count(selector)).as("%s in: %s", selector, text("body")).isPositive();
+          if (texts.length > 0) {
+            assertThat(text(selector)).contains(texts);
+          }
+        });
   }
 
   void lacks(String selector) {

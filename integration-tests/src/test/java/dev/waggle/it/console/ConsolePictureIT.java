@@ -21,14 +21,16 @@ class ConsolePictureIT {
   private static final String SERVER =
       """
       dd if=/dev/zero bs=44M count=1 | sleep 3600 &
-      while read -r _; do i=0; while [ $((i += 1)) -lt 2500 ]; do :; done; done <>""";
+      while read -r _; do i=0; while [ $((i += 1)) -lt 2500 ]; do :; done; done <>\
+      """;
 
   /** Each number is the requests a second, for half a minute. */
   private static final String VISITORS =
       """
       for rate in 2 2 3 2 2 3 6 9 10 9 11 10 8 6 5 4 5 4 5 4 4 4; do
         for _ in $(seq 30); do yes '' | head -n $rate; sleep 1; done
-      done 1<>""";
+      done 1<>\
+      """;
 
   @Test
   void a_service_grows_with_its_visitors(@TempDir Path dir)
@@ -47,7 +49,8 @@ class ConsolePictureIT {
            "Labels":{"dev.waggle.autoscale":"2-10","dev.waggle.autoscale.cpu":"70%%",
             "dev.waggle.autoscale.down-after":"1m"},
            "TaskTemplate":{"ContainerSpec":{"Image":"checkout:2.1","Command":["sh","-c",%s]},
-            "Resources":{"Reservations":{"NanoCPUs":30000000,"MemoryBytes":67108864}}}}"""
+            "Resources":{"Reservations":{"NanoCPUs":30000000,"MemoryBytes":67108864}}}}\
+          """
               .formatted(Shop.json(SERVER + queue)));
       shop.create("visitors", "visitors:1", 1, VISITORS + queue, "", "");
       shop.deploy();

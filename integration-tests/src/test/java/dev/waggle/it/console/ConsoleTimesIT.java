@@ -94,12 +94,11 @@ class ConsoleTimesIT {
   private void time(String what, int goalSeconds, int rounds, IntConsumer round) {
     long[] nanos =
         IntStream.range(0, rounds)
-            .mapToLong(
-                number -> {
-                  long start = System.nanoTime();
-                  round.accept(number);
-                  return System.nanoTime() - start;
-                })
+            .mapToLong(number -> {
+              long start = System.nanoTime();
+              round.accept(number);
+              return System.nanoTime() - start;
+            })
             .sorted()
             .toArray();
     table.add(

@@ -32,7 +32,8 @@ abstract class DefinitionScenes {
            "Ulimits":[{"Name":"core","Soft":0,"Hard":9223372036854775807}]},
           "Placement":{"Constraints":["node.role == manager"]},
           "Resources":{"Limits":{"NanoCPUs":500000000,"MemoryBytes":100000001},"Reservations":
-           {"GenericResources":[{"DiscreteResourceSpec":{"Kind":"gpu","Value":1}}]}}}}""");
+           {"GenericResources":[{"DiscreteResourceSpec":{"Kind":"gpu","Value":1}}]}}}}\
+        """);
     browser.visit("services/dns/definition");
   }
 

@@ -47,17 +47,15 @@ abstract class JobScenes {
 
   private void awaitImage(String image) {
     soon("all tasks of web on " + image)
-        .untilAsserted(
-            () ->
-                assertThat(shop.running("web"))
-                    .extracting(task -> task.at("/Spec/ContainerSpec/Image").asText())
-                    .containsExactly(image, image, image));
+        .untilAsserted(() ->
+            assertThat(shop.running("web"))
+                .extracting(task -> task.at("/Spec/ContainerSpec/Image").asText())
+                .containsExactly(image, image, image));
     // The end of the update gives the service a new version, which would outdate the next plan.
     soon("the end of the update")
-        .untilAsserted(
-            () ->
-                assertThat(shop.swarm.get("/services/web").at("/UpdateStatus/State").asText())
-                    .endsWith("completed"));
+        .untilAsserted(() ->
+            assertThat(shop.swarm.get("/services/web").at("/UpdateStatus/State").asText())
+                .endsWith("completed"));
   }
 
   @Test
@@ -118,11 +116,8 @@ abstract class JobScenes {
 
     assertThat(browser.clicks()).isEqualTo(3);
     soon("new tasks")
-        .untilAsserted(
-            () ->
-                assertThat(ids(shop.running("web")))
-                    .hasSize(3)
-                    .doesNotContainAnyElementsOf(before));
+        .untilAsserted(() ->
+            assertThat(ids(shop.running("web"))).hasSize(3).doesNotContainAnyElementsOf(before));
   }
 
   private static List<String> ids(List<JsonNode> tasks) {
@@ -177,11 +172,10 @@ abstract class JobScenes {
 
     assertThat(browser.clicks()).isEqualTo(3);
     soon("all tasks elsewhere")
-        .untilAsserted(
-            () ->
-                assertThat(shop.running("api"))
-                    .hasSize(6)
-                    .noneMatch(task -> task.path("NodeID").asText().equals(node)));
+        .untilAsserted(() ->
+            assertThat(shop.running("api"))
+                .hasSize(6)
+                .noneMatch(task -> task.path("NodeID").asText().equals(node)));
     browser.click("Activate waggle-3");
     confirm();
     assertThat(shop.swarm.get("/nodes/waggle-3").at("/Spec/Availability").asText())

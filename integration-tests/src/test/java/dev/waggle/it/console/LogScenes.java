@@ -55,7 +55,8 @@ abstract class LogScenes {
         """
         {"Name":"export","Mode":{"ReplicatedJob":{}},"Labels":{"dev.waggle.cron":"manual"},
          "TaskTemplate":{"RestartPolicy":{"Condition":"none"},
-          "ContainerSpec":{"Image":"shop:1","Command":["sh","-c","echo bucket is full; exit 3"]}}}""");
+          "ContainerSpec":{"Image":"shop:1","Command":["sh","-c","echo bucket is full; exit 3"]}}}\
+        """);
     try {
       browser.visit("services/export");
       browser.click("Run now");

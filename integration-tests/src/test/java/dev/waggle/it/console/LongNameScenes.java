@@ -14,13 +14,15 @@ abstract class LongNameScenes {
   private static final String NAME = STACK + "_notification-dispatcher";
   private static final String NAMED =
       """
-      "Name":"%s","Labels":{"com.docker.stack.namespace":"%s","com.example.owning-department":"x"}"""
+      "Name":"%s","Labels":{"com.docker.stack.namespace":"%s","com.example.owning-department":"x"}\
+      """
           .formatted(NAME, STACK);
 
   private static final String GO =
       """
       location.hash = arguments[0];
-      return new Promise((drawn) => setTimeout(() => requestAnimationFrame(drawn), 100));""";
+      return new Promise((drawn) => setTimeout(() => requestAnimationFrame(drawn), 100));\
+      """;
 
   private final Shop shop;
   private final Browser browser;
@@ -67,7 +69,8 @@ abstract class LongNameScenes {
         "TaskTemplate":{"Networks":[{"Target":"%s"}],
           "Placement":{"Constraints":["node.labels.availability_zone_of_the_database==none"]},
           "ContainerSpec":{"Image":"registry.example.com/loyalty/dispatcher:2026.12.29-rc1",
-            "Env":["NOTIFICATION_DISPATCHER_DATABASE_CONNECTION_TIMEOUT=5"]}}"""
+            "Env":["NOTIFICATION_DISPATCHER_DATABASE_CONNECTION_TIMEOUT=5"]}}\
+        """
             .formatted(NAME));
     // A paused node has the most buttons.
     setAvailability("pause");

@@ -22,7 +22,8 @@ abstract class PageScenes {
         for (const entry of list.getEntries())
           if (entry.sources.some(({node}) => node?.matches?.('tr, tbody, :has(table), table')))
             window.shift += entry.value;
-      }).observe({type: 'layout-shift'});""";
+      }).observe({type: 'layout-shift'});\
+      """;
 
   private final Shop shop;
   private final Browser browser;
@@ -123,11 +124,10 @@ abstract class PageScenes {
       for (String page : new String[] {"nodes", "services/odd/logs", "services/odd/definition"}) {
         browser.visit(page);
         soon(page)
-            .untilAsserted(
-                () ->
-                    assertThat(browser.run("return document.querySelector('main').textContent"))
-                        .asString()
-                        .containsAnyOf(MARKUP, MARKUP.replace("\"", "\\\"")));
+            .untilAsserted(() ->
+                assertThat(browser.run("return document.querySelector('main').textContent"))
+                    .asString()
+                    .containsAnyOf(MARKUP, MARKUP.replace("\"", "\\\"")));
         assertThat(browser.count("main img, main b")).isZero();
       }
       browser.visit("services/odd/logs");

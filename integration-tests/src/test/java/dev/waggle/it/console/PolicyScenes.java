@@ -19,7 +19,8 @@ abstract class PolicyScenes {
         "/services/create",
         """
         {"Name":"%s","Mode":{"%s":{}},"Labels":{%s},
-         "TaskTemplate":{"ContainerSpec":{"Image":"shop:1","Command":["sh","-c","exec sleep %d"]}}}"""
+         "TaskTemplate":{"ContainerSpec":{"Image":"shop:1","Command":["sh","-c","exec sleep %d"]}}}\
+        """
             .formatted(name, mode, labels, seconds));
   }
 

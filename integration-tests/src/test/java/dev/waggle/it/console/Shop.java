@@ -69,7 +69,8 @@ final class Shop implements AutoCloseable {
         "exec sleep 3600",
         """
         ,"Secrets":[{"SecretID":"%s","SecretName":"db-password",
-          "File":{"Name":"db-password","UID":"0","GID":"0","Mode":292}}]"""
+          "File":{"Name":"db-password","UID":"0","GID":"0","Mode":292}}]\
+        """
             .formatted(secret),
         "");
     awaitRunning("web", 3);
@@ -120,7 +121,8 @@ final class Shop implements AutoCloseable {
         """
         {"Name":"%s",%s,"Mode":{"Replicated":{"Replicas":%d}},
          "TaskTemplate":{"ContainerSpec":{"Image":"%s","Command":["sh","-c",%s],
-          "Env":["PASSWORD=hunter2"]%s}%s}}"""
+          "Env":["PASSWORD=hunter2"]%s}%s}}\
+        """
             .formatted(name, STACK, replicas, image, json(script), container, task));
   }
 

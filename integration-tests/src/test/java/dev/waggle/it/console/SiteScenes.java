@@ -79,7 +79,8 @@ abstract class SiteScenes {
         {"Name":"%s","Labels":{"com.docker.stack.namespace":"%s"%s},
          "Mode":{"Replicated":{"Replicas":%d}},"EndpointSpec":{"Ports":[%s]},
          "TaskTemplate":{"Networks":[{"Target":"web"}],
-           "ContainerSpec":{"Image":"shop:1","Command":["sleep","3600"]}}}"""
+           "ContainerSpec":{"Image":"shop:1","Command":["sleep","3600"]}}}\
+        """
             .formatted(name, name.split("_", 2)[0], labels, replicas, ports));
   }
 }

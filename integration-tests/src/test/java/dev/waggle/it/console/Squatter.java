@@ -14,11 +14,13 @@ final class Squatter implements AutoCloseable {
       """
       <body><script>navigator.serviceWorker.register('/worker.js')
         .then(() => navigator.serviceWorker.ready)
-        .then(() => document.body.id = 'installed')</script>""";
+        .then(() => document.body.id = 'installed')</script>\
+      """;
   private static final String WORKER =
       """
       onfetch = (event) => event.respondWith(
-        new Response('<p id=squatter>still here', {headers: {'Content-Type': 'text/html'}}));""";
+        new Response('<p id=squatter>still here', {headers: {'Content-Type': 'text/html'}}));\
+      """;
 
   private final HttpServer server;
 

@@ -195,7 +195,8 @@ abstract class StackScenes {
         browser.run(
             """
             return fetch(arguments[0], {headers: {'X-Waggle-Key': localStorage['waggle.key']}})
-              .then(async (answer) => answer.status + await answer.text())""",
+              .then(async (answer) => answer.status + await answer.text())\
+            """,
             "/waggle/v1/" + path));
   }
 }

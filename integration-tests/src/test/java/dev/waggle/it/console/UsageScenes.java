@@ -17,7 +17,8 @@ abstract class UsageScenes {
         const answer = await response.json();
         answer.Services[0]?.Hints.push({Text: 'it uses more', Option: '--reserve-memory', Value: '48M'});
         return Response.json(answer);
-      };""";
+      };\
+      """;
 
   private final Shop shop;
   private final Browser browser;
@@ -37,7 +38,8 @@ abstract class UsageScenes {
          "TaskTemplate":{"Placement":{"Constraints":["node.hostname==waggle-1"]},
           "Resources":{"Reservations":{"NanoCPUs":50000000,"MemoryBytes":8388608}},
           "ContainerSpec":{"Image":"cache:1",
-           "Command":["sh","-c","dd if=/dev/zero bs=32M count=1 | sleep 3600"]}}}""");
+           "Command":["sh","-c","dd if=/dev/zero bs=32M count=1 | sleep 3600"]}}}\
+        """);
     try {
       shop.signIn("anna", "administrator");
       browser.click("waggle-1");

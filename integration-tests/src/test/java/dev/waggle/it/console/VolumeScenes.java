@@ -35,7 +35,8 @@ abstract class VolumeScenes {
         "/services/create",
         """
         {"Name":"ledger","Mode":{"Replicated":{"Replicas":0}},
-         "TaskTemplate":{"ContainerSpec":{"Image":"shop:1","Mounts":[%s]}}}"""
+         "TaskTemplate":{"ContainerSpec":{"Image":"shop:1","Mounts":[%s]}}}\
+        """
             .formatted(mount));
     try {
       shop.label("waggle-3", Map.of("dev.waggle.volume." + key, "here"));

@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BadInputIT {
   private static final String SPEC =
       """
-      {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"web"}},"Mode":{"Replicated":{"Replicas":0}}}""";
+      {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"web"}},"Mode":{"Replicated":{"Replicas":0}}}\
+      """;
 
   /** The gate's connection limit on the API socket. */
   private static final int ROOM = 2_000;

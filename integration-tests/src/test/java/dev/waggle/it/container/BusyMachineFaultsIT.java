@@ -113,7 +113,8 @@ class BusyMachineFaultsIT {
       String spec =
           """
           {"Name":"w%d","Mode":{"Replicated":{"Replicas":0}},
-          "TaskTemplate":{"ContainerSpec":{"Image":"alpine"}}}"""
+          "TaskTemplate":{"ContainerSpec":{"Image":"alpine"}}}\
+          """
               .formatted(i);
       await("write " + i)
           .atMost(TIMEOUT)

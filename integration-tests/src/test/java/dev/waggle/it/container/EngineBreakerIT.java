@@ -33,7 +33,8 @@ class EngineBreakerIT {
   private static final int REPLICAS = 8;
   private static final String SPEC =
       """
-      {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"web"}},"Mode":{"Replicated":{"Replicas":%d}}}""";
+      {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"web"}},"Mode":{"Replicated":{"Replicas":%d}}}\
+      """;
 
   private static Path dir;
   private static FakeEngine engine;
@@ -85,19 +86,17 @@ class EngineBreakerIT {
   private static Map<String, String> awaitRunning(String service) {
     Map<String, String> containers = new TreeMap<>();
     eventually("all of " + service + " run")
-        .untilAsserted(
-            () -> {
-              containers.clear();
-              for (JsonNode task : wanted(service)) {
-                assertThat(task.at("/Status/State").asText())
-                    .as(task.at("/Status").toString())
-                    .isEqualTo("running");
-                containers.put(
-                    task.path("ID").asText(),
-                    task.at("/Status/ContainerStatus/ContainerID").asText());
-              }
-              assertThat(containers).hasSize(REPLICAS);
-            });
+        .untilAsserted(() -> {
+          containers.clear();
+          for (JsonNode task : wanted(service)) {
+            assertThat(task.at("/Status/State").asText())
+                .as(task.at("/Status").toString())
+                .isEqualTo("running");
+            containers.put(
+                task.path("ID").asText(), task.at("/Status/ContainerStatus/ContainerID").asText());
+          }
+          assertThat(containers).hasSize(REPLICAS);
+        });
     return containers;
   }
 
@@ -109,20 +108,18 @@ class EngineBreakerIT {
 
   private static void awaitTrouble(String reason) {
     eventually("the node says: " + reason)
-        .untilAsserted(
-            () -> {
-              assertThat(status().path("State").asText()).isEqualTo("unknown");
-              assertThat(status().path("Message").asText()).contains(reason);
-            });
+        .untilAsserted(() -> {
+          assertThat(status().path("State").asText()).isEqualTo("unknown");
+          assertThat(status().path("Message").asText()).contains(reason);
+        });
   }
 
   private static void awaitReady() {
     eventually("the node is ready again")
-        .untilAsserted(
-            () -> {
-              assertThat(status().path("State").asText()).isEqualTo("ready");
-              assertThat(status().path("Message").asText()).isEmpty();
-            });
+        .untilAsserted(() -> {
+          assertThat(status().path("State").asText()).isEqualTo("ready");
+          assertThat(status().path("Message").asText()).isEmpty();
+        });
   }
 
   @Test
@@ -141,9 +138,8 @@ class EngineBreakerIT {
     }
     assertThat(wanted("late"))
         .hasSize(REPLICAS)
-        .allSatisfy(
-            task ->
-                assertThat(task.at("/Status/Err").asText()).contains("the engine does not answer"));
+        .allSatisfy(task ->
+            assertThat(task.at("/Status/Err").asText()).contains("the engine does not answer"));
 
     engine.become(FailureMode.WELL);
     awaitRunning("late");
@@ -238,13 +234,10 @@ class EngineBreakerIT {
     lost.forEach(engine::lose);
     engine.open();
     eventually("nothing that is lost is wanted")
-        .until(
-            () ->
-                wanted("steady").stream()
-                    .noneMatch(
-                        task ->
-                            lost.contains(
-                                task.at("/Status/ContainerStatus/ContainerID").asText())));
+        .until(() ->
+            wanted("steady").stream()
+                .noneMatch(task ->
+                    lost.contains(task.at("/Status/ContainerStatus/ContainerID").asText())));
     Map<String, String> after = awaitRunning("steady");
     assertThat(engine.containers().keySet()).containsExactlyInAnyOrderElementsOf(after.values());
     before.values().removeAll(lost);

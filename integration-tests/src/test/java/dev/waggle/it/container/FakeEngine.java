@@ -205,25 +205,23 @@ final class FakeEngine implements AutoCloseable {
     JsonNode labels = JSON.readTree(query.getOrDefault("filters", List.of("{}")).get(0));
     return containers.values().stream()
         .filter(made -> hasAll(made, labels.path("label")))
-        .map(
-            made ->
-                Map.<String, Object>of(
-                    "Id", made.id(),
-                    "Names", List.of("/" + made.name()),
-                    "Labels", made.labels(),
-                    "State", made.runs() ? "running" : "created",
-                    "Status", made.runs() ? "Up 2 seconds" : "Created"))
+        .map(made ->
+            Map.<String, Object>of(
+                "Id", made.id(),
+                "Names", List.of("/" + made.name()),
+                "Labels", made.labels(),
+                "State", made.runs() ? "running" : "created",
+                "Status", made.runs() ? "Up 2 seconds" : "Created"))
         .toList();
   }
 
   private static boolean hasAll(FakeContainer made, JsonNode labels) {
     return StreamSupport.stream(labels.spliterator(), false)
         .map(label -> label.asText().split("=", 2))
-        .allMatch(
-            label -> {
-              String value = made.labels().get(label[0]);
-              return value != null && (label.length == 1 || value.equals(label[1]));
-            });
+        .allMatch(label -> {
+          String value = made.labels().get(label[0]);
+          return value != null && (label.length == 1 || value.equals(label[1]));
+        });
   }
 
   private Reply create(String name, JsonNode spec) {

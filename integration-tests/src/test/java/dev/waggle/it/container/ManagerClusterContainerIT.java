@@ -163,13 +163,12 @@ class ManagerClusterContainerIT {
   @Order(1)
   void monitoring_finds_the_leader_and_its_nodes() {
     Awaitility.await()
-        .untilAsserted(
-            () ->
-                assertThat(trio.leader().api().get("/metrics").body())
-                    .containsPattern("waggle_manager_leader\\{.*} 1")
-                    .containsPattern("waggle_manager_term\\{.*} [1-9]")
-                    .containsPattern("waggle_nodes\\{.*state=\"ready\".*} 3")
-                    .containsPattern("waggle_tasks\\{.*state=\"running\".*} \\d"));
+        .untilAsserted(() ->
+            assertThat(trio.leader().api().get("/metrics").body())
+                .containsPattern("waggle_manager_leader\\{.*} 1")
+                .containsPattern("waggle_manager_term\\{.*} [1-9]")
+                .containsPattern("waggle_nodes\\{.*state=\"ready\".*} 3")
+                .containsPattern("waggle_tasks\\{.*state=\"running\".*} \\d"));
   }
 
   @Test
@@ -195,7 +194,8 @@ class ManagerClusterContainerIT {
     String spec =
         """
         {"Name":"told","TaskTemplate":{"ContainerSpec":{"Image":"web","Command":["sleep","900"],
-        "Env":["KEY=hidden"]}},"Mode":{"Replicated":{"Replicas":%d}}}""";
+        "Env":["KEY=hidden"]}},"Mode":{"Replicated":{"Replicas":%d}}}\
+        """;
     Answer created = asked.api().post("/services/create", spec.formatted(1));
     assertThat(created.status()).as(created.body()).isEqualTo(201);
     String id = created.json().path("ID").asText();
@@ -230,17 +230,17 @@ class ManagerClusterContainerIT {
     String spec =
         """
         {"Name":"talk","Mode":{"Global":{}},"TaskTemplate":{"ContainerSpec":{"Image":"web",
-         "Command":["sh","-c","echo early; echo late; exec sleep 900"]}}}""";
+         "Command":["sh","-c","echo early; echo late; exec sleep 900"]}}}\
+        """;
     UnixHttp api = trio.leader().api();
     assertThat(api.post("/services/create", spec).status()).isEqualTo(201);
     for (MicroNode node : trio.nodes()) {
       Awaitility.await()
           .atMost(Duration.ofMinutes(2))
-          .untilAsserted(
-              () -> {
-                Answer logs = node.api().get("/services/talk/logs?stdout=1&stderr=1&tail=1");
-                assertThat(logs.body()).isEqualTo("\1\0\0\0\0\0\0\5late\n".repeat(3));
-              });
+          .untilAsserted(() -> {
+            Answer logs = node.api().get("/services/talk/logs?stdout=1&stderr=1&tail=1");
+            assertThat(logs.body()).isEqualTo("\1\0\0\0\0\0\0\5late\n".repeat(3));
+          });
     }
     assertThat(api.send("DELETE", "/services/talk", "").status()).isEqualTo(200);
   }
@@ -252,7 +252,8 @@ class ManagerClusterContainerIT {
     String spec =
         """
         {"Name":"stays","Mode":{"Global":{}},"TaskTemplate":{"ContainerSpec":{"Image":"web",
-         "Command":["sleep","900"]}}}""";
+         "Command":["sleep","900"]}}}\
+        """;
     String id = api.post("/services/create", spec).json().path("ID").asText();
     ConditionFactory patiently = Awaitility.await().atMost(Duration.ofMinutes(3));
     Set<String> tasks = patiently.until(() -> running(api, id), found -> found.size() == 3);

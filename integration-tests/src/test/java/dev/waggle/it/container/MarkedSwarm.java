@@ -33,7 +33,8 @@ final class MarkedSwarm {
       {'Name':'%s','Labels':{'l':'~servicelabel','com.docker.stack.namespace':'failing'},
        'UpdateConfig':{'FailureAction':'%s','Monitor':60000000000},
        'TaskTemplate':{'RestartPolicy':{'Condition':'none'},%s
-        'ContainerSpec':{'StopGracePeriod':1000000,'Labels':{'l':'~label'},%s}}}""";
+        'ContainerSpec':{'StopGracePeriod':1000000,'Labels':{'l':'~label'},%s}}}\
+      """;
 
   private static final String USUAL = "'Image':'" + IMAGE + "','Env':['A=~env']";
   private static final String SLEEPS = USUAL + ",'Command':['sh','-c','sleep 900','~argument']";
@@ -120,10 +121,9 @@ final class MarkedSwarm {
     for (Map.Entry<String, String> service : errors.entrySet()) {
       await("the error of " + service.getKey())
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(ended(service.getKey()))
-                      .anySatisfy(err -> assertThat(err).contains(service.getValue())));
+          .untilAsserted(() ->
+              assertThat(ended(service.getKey()))
+                  .anySatisfy(err -> assertThat(err).contains(service.getValue())));
     }
     // The engine repeats the command with its line break.
     assertThat(ended("start").get(0)).contains("command " + SPEC).doesNotContainPattern("\\p{Cc}");

@@ -183,30 +183,27 @@ class MarkedValuesIT {
     await()
         .ignoreExceptionsMatching(
             e -> e instanceof IOException || e instanceof UncheckedIOException)
-        .untilAsserted(
-            () -> {
-              try (Stream<Path> files = Files.walk(node.data())) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                  String name = node.data().relativize(file).toString();
-                  if (name.matches("(log|history|raft|node)/.*")) {
-                    open.put("file " + name + " " + round, Files.readString(file, ISO_8859_1));
-                  }
-                }
+        .untilAsserted(() -> {
+          try (Stream<Path> files = Files.walk(node.data())) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+              String name = node.data().relativize(file).toString();
+              if (name.matches("(log|history|raft|node)/.*")) {
+                open.put("file " + name + " " + round, Files.readString(file, ISO_8859_1));
               }
-            });
+            }
+          }
+        });
   }
 
   private static List<String> found(Map<String, String> texts, List<String> marks) {
     List<String> found = new ArrayList<>();
-    texts.forEach(
-        (where, text) ->
-            marks.stream()
-                .mapToInt(text::indexOf)
-                .filter(at -> at >= 0)
-                .mapToObj(
-                    at ->
-                        text.substring(Math.max(0, at - CONTEXT), Math.min(text.length(), at + 40)))
-                .forEach(around -> found.add("\n" + where + " => " + around)));
+    texts.forEach((where, text) ->
+        marks.stream()
+            .mapToInt(text::indexOf)
+            .filter(at -> at >= 0)
+            .mapToObj(
+                at -> text.substring(Math.max(0, at - CONTEXT), Math.min(text.length(), at + 40)))
+            .forEach(around -> found.add("\n" + where + " => " + around)));
     return found;
   }
 }

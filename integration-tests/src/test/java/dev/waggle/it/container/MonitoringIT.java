@@ -35,11 +35,13 @@ class MonitoringIT {
   private static final String JOB =
       """
       {"Name":"job","Labels":{"dev.waggle.cron":"manual"},"Mode":{"ReplicatedJob":{}},
-       "TaskTemplate":{"ContainerSpec":{"Image":"none","Args":["true"]}}}""";
+       "TaskTemplate":{"ContainerSpec":{"Image":"none","Args":["true"]}}}\
+      """;
   private static final String UNPLACEABLE =
       """
       {"Name":"web","TaskTemplate":{"ContainerSpec":{"Image":"none","Args":["true"]},
-       "Placement":{"Constraints":["node.hostname==nowhere"]}}}""";
+       "Placement":{"Constraints":["node.hostname==nowhere"]}}}\
+      """;
 
   private final HttpClient http = HttpClient.newHttpClient();
   private final int metricsPort = FreePorts.inARow(2);

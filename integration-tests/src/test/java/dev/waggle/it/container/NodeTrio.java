@@ -63,8 +63,9 @@ final class NodeTrio {
 
   private static String joinRequest(MicroNode first, String token) {
     return """
-        {"ListenAddr":"0.0.0.0:2377","AdvertiseAddr":"127.0.0.1",
-        "RemoteAddrs":["%s"],"JoinToken":"%s"}"""
+    {"ListenAddr":"0.0.0.0:2377","AdvertiseAddr":"127.0.0.1",
+    "RemoteAddrs":["%s"],"JoinToken":"%s"}\
+    """
         .formatted(first.clusterAddress(), token);
   }
 

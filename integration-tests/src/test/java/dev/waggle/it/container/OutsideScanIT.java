@@ -294,7 +294,8 @@ class OutsideScanIT {
     String spec =
         """
         {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"scan","Command":%s}},
-        "Mode":{"Replicated":{"Replicas":%d}}}"""
+        "Mode":{"Replicated":{"Replicas":%d}}}\
+        """
             .formatted(name, command, replicas);
     return "POST /services/create HTTP/1.1\r\nHost: d\r\nConnection: close\r\n"
         + "Content-Type: application/json\r\nContent-Length: "

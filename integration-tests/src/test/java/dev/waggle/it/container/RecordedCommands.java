@@ -27,16 +27,15 @@ final class RecordedCommands {
     return Files.readAllLines(RECORDINGS.resolve(file)).stream()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .map(line -> line.split(" ", 2))
-        .map(
-            row ->
-                dynamicTest(
-                    row[1],
-                    () -> {
-                      Command.Answer answer = host.apply(inShell(dir, row[1])).run();
-                      assertThat(answer.exitCode())
-                          .as("%s%n%s%s", row[1], answer.output(), answer.errors())
-                          .isEqualTo(Integer.parseInt(row[0]));
-                    }));
+        .map(row ->
+            dynamicTest(
+                row[1],
+                () -> {
+                  Command.Answer answer = host.apply(inShell(dir, row[1])).run();
+                  assertThat(answer.exitCode())
+                      .as("%s%n%s%s", row[1], answer.output(), answer.errors())
+                      .isEqualTo(Integer.parseInt(row[0]));
+                }));
   }
 
   private static List<String> inShell(Path dir, String line) {

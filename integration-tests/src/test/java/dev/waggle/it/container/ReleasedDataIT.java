@@ -298,17 +298,15 @@ class ReleasedDataIT {
     await("running tasks, see " + console())
         .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .untilAsserted(
-            () -> {
-              Map<String, Integer> running = new TreeMap<>();
-              api.get("/services?status=true")
-                  .json()
-                  .forEach(
-                      service ->
-                          running.put(
-                              service.at("/Spec/Name").asText(),
-                              service.at("/ServiceStatus/RunningTasks").asInt()));
-              assertThat(running).isEqualTo(expected);
-            });
+        .untilAsserted(() -> {
+          Map<String, Integer> running = new TreeMap<>();
+          api.get("/services?status=true")
+              .json()
+              .forEach(service ->
+                  running.put(
+                      service.at("/Spec/Name").asText(),
+                      service.at("/ServiceStatus/RunningTasks").asInt()));
+          assertThat(running).isEqualTo(expected);
+        });
   }
 }

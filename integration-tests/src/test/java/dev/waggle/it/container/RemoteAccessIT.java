@@ -85,10 +85,9 @@ class RemoteAccessIT {
     assertThat(type("docker node ls").errors()).contains("client anna was revoked");
     await()
         .atMost(Duration.ofMinutes(2))
-        .untilAsserted(
-            () ->
-                assertThat(node.api().get("/waggle/v1/history").body())
-                    .contains("\"client anna\"", "client anna added", "client anna revoked"));
+        .untilAsserted(() ->
+            assertThat(node.api().get("/waggle/v1/history").body())
+                .contains("\"client anna\"", "client anna added", "client anna revoked"));
   }
 
   @Test
@@ -115,17 +114,17 @@ class RemoteAccessIT {
     Hosts.assumeInstalled("ssh", "sshd");
     assumeTrue(Files.isDirectory(Path.of("/run/sshd")), "sshd needs /run/sshd");
     type("""
-        docker --config there context create waggle --docker "host=unix://$WAGGLE_DATA_DIR/waggle.sock"
-        docker --config there context use waggle
-        for key in host user; do ssh-keygen -q -t ed25519 -N '' -f $key; done
-        echo "manager $(cat host.pub)" >known
-        printf '%s\\n' "HostKey $PWD/host" "AuthorizedKeysFile $PWD/user.pub" 'StrictModes no' \\
-          "SetEnv DOCKER_CONFIG=$PWD/there" >server
-        printf '%s\\n' "IdentityFile $PWD/user" "UserKnownHostsFile $PWD/known" 'BatchMode yes' \\
-          "ProxyCommand $(command -v sshd) -i -f $PWD/server" >client
-        printf '#!/bin/sh\\nexec %s -F %s "$@"\\n' "$(command -v ssh)" "$PWD/client" >ssh
-        chmod +x ssh
-        """)
+    docker --config there context create waggle --docker "host=unix://$WAGGLE_DATA_DIR/waggle.sock"
+    docker --config there context use waggle
+    for key in host user; do ssh-keygen -q -t ed25519 -N '' -f $key; done
+    echo "manager $(cat host.pub)" >known
+    printf '%s\\n' "HostKey $PWD/host" "AuthorizedKeysFile $PWD/user.pub" 'StrictModes no' \\
+      "SetEnv DOCKER_CONFIG=$PWD/there" >server
+    printf '%s\\n' "IdentityFile $PWD/user" "UserKnownHostsFile $PWD/known" 'BatchMode yes' \\
+      "ProxyCommand $(command -v sshd) -i -f $PWD/server" >client
+    printf '#!/bin/sh\\nexec %s -F %s "$@"\\n' "$(command -v ssh)" "$PWD/client" >ssh
+    chmod +x ssh
+    """)
         .required();
     assertThat(type("docker -H ssh://manager node ls").required()).contains("shared", "Leader");
     theConsoleIsForwardedUntilItsCommandEnds();

@@ -20,7 +20,8 @@ class SealedNodeIT {
     node.leave();
     String init =
         """
-    {"ListenAddr":"0.0.0.0:2377","AdvertiseAddr":"127.0.0.1","AutoLockManagers":true}""";
+        {"ListenAddr":"0.0.0.0:2377","AdvertiseAddr":"127.0.0.1","AutoLockManagers":true}\
+        """;
     assertThat(api.post("/swarm/init", init).status()).isEqualTo(200);
     try {
       await()

@@ -17,7 +17,8 @@ import java.util.concurrent.locks.LockSupport;
 public final class ServiceWriter implements Runnable, AutoCloseable {
   private static final String SPEC =
       """
-      {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"web"}},"Mode":{"Replicated":{"Replicas":0}}}""";
+      {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"web"}},"Mode":{"Replicated":{"Replicas":0}}}\
+      """;
   private static final int CREATED = 201;
   private static final long PACE_NANOS = 100_000_000;
 

@@ -141,13 +141,12 @@ class SwarmCyclesIT {
   /** Returns the classes whose instance counts grew. Tolerates three extra threads. */
   private static Map<String, Long> more(Map<String, Long> now, Map<String, Long> before) {
     Map<String, Long> more = new TreeMap<>();
-    now.forEach(
-        (name, count) -> {
-          long spare = name.equals("java.lang.Thread") ? 3 : 0;
-          if (count > before.getOrDefault(name, 0L) + spare) {
-            more.put(name, count);
-          }
-        });
+    now.forEach((name, count) -> {
+      long spare = name.equals("java.lang.Thread") ? 3 : 0;
+      if (count > before.getOrDefault(name, 0L) + spare) {
+        more.put(name, count);
+      }
+    });
     return more;
   }
 

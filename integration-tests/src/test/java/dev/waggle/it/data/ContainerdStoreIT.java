@@ -72,7 +72,8 @@ class ContainerdStoreIT {
         cd /srv; printf 'FROM %s\\nCOPY page /page\\n' >site/Dockerfile
         mkdir -p docker/cli-plugins; ln -s "$(command -v docker-buildx)" docker/cli-plugins
         echo '{version: 0.1, storage: {filesystem: {rootdirectory: %s}}, http: {addr: "127.0.0.1:5000"}}' >registry.yml
-        OTEL_TRACES_EXPORTER=none setsid docker-registry serve registry.yml >registry.log 2>&1 </dev/null &"""
+        OTEL_TRACES_EXPORTER=none setsid docker-registry serve registry.yml >registry.log 2>&1 </dev/null &\
+        """
             .formatted(BASE, hosts.directory(1).resolve("registry")));
     engine.await("cat /srv/registry.log", "listening on");
   }
@@ -84,7 +85,8 @@ class ContainerdStoreIT {
             """
             docker run --name base --network none busybox touch /base
             docker export base | docker import - %1$s
-            docker push -q %1$s; docker rm base; docker rmi %1$s"""
+            docker push -q %1$s; docker rm base; docker rmi %1$s\
+            """
                 .formatted(BASE));
   }
 

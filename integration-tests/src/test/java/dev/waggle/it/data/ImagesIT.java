@@ -160,7 +160,8 @@ class ImagesIT {
     return builder.run(
         """
         cd %s/node; curl -sS -o /dev/null -w '%%{http_code}' --noproxy '*' --connect-to ::%s \
-          --cacert ca.pem --cert cert.pem --key key.pem -X %s 'https://swarm-manager%s'"""
+          --cacert ca.pem --cert cert.pem --key key.pem -X %s 'https://swarm-manager%s'\
+        """
             .formatted(swarm.nodes().dataDirectory(BUILDER), hosts.address(2, 2377), method, path));
   }
 

@@ -70,7 +70,8 @@ class RestoredPinsIT {
         docker service create -q --no-resolve-image --name db --stop-grace-period 1s -l dev.waggle.volumes=pinned \\
           --mount src=rows,dst=/data busybox sh -c 'echo started >>/data/rows; sleep 100000'
         docker node update --availability active %2$s
-        echo passphrase >/srv/pass; waggle backup /srv/swarm.bak --passphrase-file /srv/pass"""
+        echo passphrase >/srv/pass; waggle backup /srv/swarm.bak --passphrase-file /srv/pass\
+        """
             .formatted(hosts.name(1), hosts.name(SUCCESSOR)));
   }
 

@@ -58,12 +58,9 @@ final class Rows {
             .mapToObj(i -> "row-" + (acknowledged.size() + i) + "-end")
             .toList();
     sql("insert into rows (name) values ('" + String.join("'), ('", more) + "')");
-    WITH_FILES.forEach(
-        service ->
-            engine.run(
-                in(
-                    service,
-                    "sh -c 'printf \"%s\\n\" " + String.join(" ", more) + " >>/data/rows'")));
+    WITH_FILES.forEach(service ->
+        engine.run(
+            in(service, "sh -c 'printf \"%s\\n\" " + String.join(" ", more) + " >>/data/rows'")));
     acknowledged.addAll(more);
   }
 
@@ -84,10 +81,11 @@ final class Rows {
       Terminal.ofEngine(hosts, host)
           .run(
               """
-          docker import -c 'USER postgres' -c 'ENV PGHOST=/tmp' -c 'CMD ["database"]' %s postgres:local
-          docker create --name base busybox
-          docker commit -c 'VOLUME /data' base notes:local
-          docker rm base"""
+              docker import -c 'USER postgres' -c 'ENV PGHOST=/tmp' -c 'CMD ["database"]' %s postgres:local
+              docker create --name base busybox
+              docker commit -c 'VOLUME /data' base notes:local
+              docker rm base\
+              """
                   .formatted(tree));
     }
   }

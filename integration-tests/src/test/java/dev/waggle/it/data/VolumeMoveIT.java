@@ -46,7 +46,8 @@ class VolumeMoveIT {
         """
         for node in %1$s %2$s; do docker node update --availability pause $node; done
         cd /srv/shop; waggle stack deploy --resolve-image never
-        docker node update --availability active %2$s"""
+        docker node update --availability active %2$s\
+        """
             .formatted(hosts.name(1), hosts.name(AWAY)));
     Terminal home = Terminal.ofEngine(hosts, HOME);
     home.run("head -c 40m /dev/urandom >" + UPLOADS + "/film");

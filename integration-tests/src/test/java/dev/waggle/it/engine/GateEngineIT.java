@@ -209,14 +209,13 @@ class GateEngineIT {
         new BufferedReader(
             new InputStreamReader(events.getInputStream(), StandardCharsets.UTF_8))) {
       CompletableFuture<String> first =
-          CompletableFuture.supplyAsync(
-              () -> {
-                try {
-                  return lines.readLine();
-                } catch (IOException e) {
-                  throw new AssertionError(e);
-                }
-              });
+          CompletableFuture.supplyAsync(() -> {
+            try {
+              return lines.readLine();
+            } catch (IOException e) {
+              throw new AssertionError(e);
+            }
+          });
       while (!first.isDone()) {
         docker.run(container("true"));
       }

@@ -42,11 +42,10 @@ class HttpsExampleIT {
   static void setUp(@TempDir Path directory) throws IOException {
     Hosts.require("micromamba", "curl", "openssl", "dnsmasq", "wg");
     WaggleSwarm nodes = Swarms.ofWaggle(Swarms.hosts("tls", "10.55.71"));
-    nodes.beforeLaunch(
-        host -> {
-          Pebble.useNameServer(nodes.hosts(), host);
-          return Map.of();
-        });
+    nodes.beforeLaunch(host -> {
+      Pebble.useNameServer(nodes.hosts(), host);
+      return Map.of();
+    });
     example = new ExampleSwarm(FaultSwarm.of(nodes, ALL.size(), 0));
     example.loadHttps();
     example.load(ALL, "prom/prometheus:v3.13.5", "prom/alertmanager:v0.33.1");
@@ -212,15 +211,14 @@ class HttpsExampleIT {
   void each_failing_name_and_a_certificate_near_its_end_reach_a_person() {
     eventually("the alerts")
         .atMost(Duration.ofMinutes(10))
-        .untilAsserted(
-            () ->
-                assertThat(ca.directory().resolve("alerts"))
-                    .content()
-                    .contains(
-                        "HTTPS for blocked.test",
-                        "HTTPS for *.shop.test",
-                        "HTTPS for www.shop.test",
-                        "The certificate of www.shop.test expires"));
+        .untilAsserted(() ->
+            assertThat(ca.directory().resolve("alerts"))
+                .content()
+                .contains(
+                    "HTTPS for blocked.test",
+                    "HTTPS for *.shop.test",
+                    "HTTPS for www.shop.test",
+                    "The certificate of www.shop.test expires"));
   }
 
   private static String curl(String pathAndOptions) {
@@ -233,7 +231,8 @@ class HttpsExampleIT {
     String line =
         """
         { printf 'GET / HTTP/1.1\\r\\nHost: talk.test\\r\\nConnection: Upgrade\\r\\nUpgrade: websocket\\r\\n\\r\\n'; %s; } |
-          openssl s_client -quiet -servername talk.test -connect %s || true"""
+          openssl s_client -quiet -servername talk.test -connect %s || true\
+        """
             .formatted(commands, example.hosts().address(1, 443));
     return CompletableFuture.supplyAsync(() -> outside(line));
   }

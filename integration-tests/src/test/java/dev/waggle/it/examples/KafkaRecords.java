@@ -35,14 +35,13 @@ final class KafkaRecords {
     int before = events(ACKNOWLEDGED).size();
     eventually("new records in all partitions")
         .pollInterval(Duration.ofSeconds(2))
-        .until(
-            () ->
-                events(ACKNOWLEDGED).stream()
-                        .skip(before)
-                        .map(event -> event.path("partition"))
-                        .distinct()
-                        .count()
-                    == PARTITIONS);
+        .until(() ->
+            events(ACKNOWLEDGED).stream()
+                    .skip(before)
+                    .map(event -> event.path("partition"))
+                    .distinct()
+                    .count()
+                == PARTITIONS);
   }
 
   /** Reads the topic from its beginning, until each record acknowledged so far has come. */
@@ -58,12 +57,11 @@ final class KafkaRecords {
                 + " --topic orders --from-beginning >>/tmp/read 2>/dev/null & echo $!");
     eventually("the records")
         .pollInterval(Duration.ofSeconds(2))
-        .untilAsserted(
-            () -> {
-              Set<String> missing = new TreeSet<>(acknowledged);
-              docker("exec", producer, "cat", "/tmp/read").lines().forEach(missing::remove);
-              assertThat(missing).as("acknowledged, but not read back").isEmpty();
-            });
+        .untilAsserted(() -> {
+          Set<String> missing = new TreeSet<>(acknowledged);
+          docker("exec", producer, "cat", "/tmp/read").lines().forEach(missing::remove);
+          assertThat(missing).as("acknowledged, but not read back").isEmpty();
+        });
     project.exec(project.desk(), "producer", "kill " + reader);
     System.out.printf("| read back | %d records |%n", acknowledged.size());
   }

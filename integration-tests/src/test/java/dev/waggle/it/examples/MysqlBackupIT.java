@@ -45,7 +45,8 @@ class MysqlBackupIT {
         alter database character set latin1;
         create table orders (id int primary key, note text character set utf8mb4);
         insert into orders values (1, x'F09F909D');
-        create view seen as select * from orders""");
+        create view seen as select * from orders\
+        """);
     job(0, "backup now");
 
     String snapshots = job(0, "backup list | grep mysql.sql");

@@ -43,11 +43,10 @@ class ProxyGuideIT {
   static void setUp(@TempDir Path directory) throws IOException {
     Hosts.require("micromamba", "curl", "openssl", "dnsmasq", "wg", "knotd");
     WaggleSwarm nodes = Swarms.ofWaggle(Swarms.hosts("prox", "10.55.123"));
-    nodes.beforeLaunch(
-        host -> {
-          Pebble.useNameServer(nodes.hosts(), host);
-          return Map.of();
-        });
+    nodes.beforeLaunch(host -> {
+      Pebble.useNameServer(nodes.hosts(), host);
+      return Map.of();
+    });
     example = new ExampleSwarm(FaultSwarm.of(nodes, 1, 0));
     example.loadHttps();
     ca = Pebble.start(example.hosts(), directory, Duration.ofDays(45));

@@ -54,7 +54,8 @@ class StackKeyIT {
         """
         echo TOKEN=%s | tee notes.env >backup.env
         printf '%%s\\n' SITE=shop.test DB_PASSWORD=%1$s COMPOSE_FILE=compose.yaml:notes.yaml COMPOSE_PROFILES=notes >.env
-        waggle stack deploy --resolve-image never"""
+        waggle stack deploy --resolve-image never\
+        """
             .formatted(PASSWORD));
     follower = example.swarm().leader() == 1 ? 2 : 1;
   }

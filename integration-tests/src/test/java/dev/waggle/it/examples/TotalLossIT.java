@@ -99,6 +99,7 @@ class TotalLossIT {
             <?php $_SERVER['HTTP_HOST'] = 'blog.test'; $_SERVER['HTTPS'] = 'on'; require 'wp-load.php';
             wp_insert_post(['post_title' => 'Bees fly', 'post_status' => 'publish']);
             echo wp_upload_bits('jar.txt', null, 'honey')['url'];
-            END""");
+            END\
+            """);
   }
 }

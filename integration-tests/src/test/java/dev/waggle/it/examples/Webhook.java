@@ -15,7 +15,8 @@ record Webhook(Process process) implements AutoCloseable {
       mkdir cgi-bin
       printf '%s\\n' '#!/bin/sh' 'cat >>../$QUERY_STRING' 'printf "Content-Type: text/plain\\r\\n\\r\\nok"' >cgi-bin/hook
       chmod +x cgi-bin/hook
-      exec busybox httpd -f""";
+      exec busybox httpd -f\
+      """;
 
   static Webhook start(Hosts hosts, Path directory) throws IOException {
     ProcessBuilder server =

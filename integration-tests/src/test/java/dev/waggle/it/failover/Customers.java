@@ -24,14 +24,16 @@ final class Customers implements AutoCloseable {
         start=$(date +%s%3N) item=item-$RANDOM-$RANDOM
         answer=$(curl -fs -m 4 --noproxy '*' --cacert "$1" --connect-to "::$0:" -d "item=$item" https://shop.test/orders) &&
           echo "ack $start $0 ${answer//[^0-9]/}|$item"
-      done""";
+      done\
+      """;
 
   /** The timeout ends the loop in the member, which outlives its client. */
   private static final String PROBE =
       """
       while sleep 2; do
         member=$(docker ps -qf 'name=shop_pg\\.') && [ "$member" ] && docker exec "$member" timeout 120 bash -c "$0"
-      done""";
+      done\
+      """;
 
   /** {@code \watch} repeats the statement until it fails, as it does on a standby. */
   private static final String PROBE_LOOP =
@@ -41,7 +43,8 @@ final class Customers implements AutoCloseable {
           (extract(epoch from statement_timestamp()) * 1000)::bigint,
           left(pg_walfile_name(pg_current_wal_lsn()), 8) || '/$HOSTNAME', id \\watch 0.3
       END
-      done""";
+      done\
+      """;
 
   /** Stands for the floating address in a list of machines. */
   static final int FLOATING = 0;

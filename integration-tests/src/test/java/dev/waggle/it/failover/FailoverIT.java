@@ -279,7 +279,8 @@ class FailoverIT {
         shop.client(
             """
             bash -ec 'psql -qc "create database bench"; pgbench -qis 8 bench
-              for clients in 1 8; do pgbench -c $clients -T 15 bench; done; psql -qc "drop database bench"'""");
+              for clients in 1 8; do pgbench -c $clients -T 15 bench; done; psql -qc "drop database bench"'\
+            """);
     Matcher result =
         Pattern.compile("(?s)clients: (\\d+).*?average = (\\S+ ms).*?tps = (\\d+)").matcher(output);
     while (result.find()) {

@@ -54,15 +54,14 @@ final class ReplicatedShop implements AutoCloseable {
     Hosts.require("micromamba", "mmdebstrap", "curl", "openssl", "wg", "mkfs.ext4", "losetup");
     Hosts hosts = Swarms.hosts("fail", "10.55.96");
     WaggleSwarm nodes = Swarms.ofWaggle(hosts);
-    nodes.beforeLaunch(
-        host -> {
-          if (!Files.exists(hosts.directory(host).resolve("disk"))) {
-            hosts.powerOff(host);
-            hosts.addDisk(host, hosts.directory(host).resolve("data"), 12);
-            hosts.powerOn(host);
-          }
-          return Map.of();
-        });
+    nodes.beforeLaunch(host -> {
+      if (!Files.exists(hosts.directory(host).resolve("disk"))) {
+        hosts.powerOff(host);
+        hosts.addDisk(host, hosts.directory(host).resolve("data"), 12);
+        hosts.powerOn(host);
+      }
+      return Map.of();
+    });
     if (KEEP && Files.exists(nodes.socket(1))) {
       return new ReplicatedShop(FaultSwarm.kept(nodes, ALL.size()));
     }

@@ -34,20 +34,19 @@ final class Facts {
   /** Returns the lines that this side has and the other lacks. */
   List<String> beyond(Facts other) {
     List<String> result = new ArrayList<>();
-    bySubject.forEach(
-        (subject, lines) -> {
-          List<String> others = other.bySubject.get(subject);
-          if (others == null) {
-            result.add(subject + " is there");
-            return;
-          }
-          List<String> rest = new ArrayList<>(lines);
-          others.forEach(rest::remove);
-          rest.forEach(line -> result.add(subject + ": " + line));
-          if (ordered.contains(subject) && !shared(lines, others).equals(shared(others, lines))) {
-            result.add(subject + " has another order");
-          }
-        });
+    bySubject.forEach((subject, lines) -> {
+      List<String> others = other.bySubject.get(subject);
+      if (others == null) {
+        result.add(subject + " is there");
+        return;
+      }
+      List<String> rest = new ArrayList<>(lines);
+      others.forEach(rest::remove);
+      rest.forEach(line -> result.add(subject + ": " + line));
+      if (ordered.contains(subject) && !shared(lines, others).equals(shared(others, lines))) {
+        result.add(subject + " has another order");
+      }
+    });
     return result;
   }
 

@@ -86,21 +86,19 @@ final class Golden {
             dynamicTest(
                 "every step of the walk works", () -> assertThat(transcript.failures()).isEmpty())),
         verdicts.keySet().stream()
-            .map(
-                name ->
-                    dynamicTest(
-                        name,
-                        () ->
-                            assertThat(verdicts.get(name).unlisted())
-                                .as(
-                                    () ->
-                                        name
-                                            + " in "
-                                            + transcript.directory()
-                                            + transcript
-                                                .call(name)
-                                                .map(pair -> ", SEED=" + pair.seed())
-                                                .orElse(""))
-                                .isEmpty())));
+            .map(name ->
+                dynamicTest(
+                    name,
+                    () ->
+                        assertThat(verdicts.get(name).unlisted())
+                            .as(() ->
+                                name
+                                    + " in "
+                                    + transcript.directory()
+                                    + transcript
+                                        .call(name)
+                                        .map(pair -> ", SEED=" + pair.seed())
+                                        .orElse(""))
+                            .isEmpty())));
   }
 }

@@ -116,13 +116,8 @@ final class HttpFacts {
       facts.add(subject, path + " " + json);
     } else if (json.isObject()) {
       json.properties()
-          .forEach(
-              field ->
-                  shape(
-                      subject,
-                      path + "." + Masks.on(field.getKey()),
-                      field.getValue(),
-                      withValues));
+          .forEach(field ->
+              shape(subject, path + "." + Masks.on(field.getKey()), field.getValue(), withValues));
     } else if (json.isArray()) {
       json.forEach(element -> shape(subject, path + "[]", element, withValues));
     } else if (withValues && VALUE_COUNTS.matcher(path).matches()) {

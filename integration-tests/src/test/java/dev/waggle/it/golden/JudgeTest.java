@@ -18,30 +18,30 @@ class JudgeTest {
       delimiter = '|',
       textBlock =
           """
-      03/01 | "status":201                 | "status":200
-      03/01 | "exit_code":0                | "exit_code":1
-      03/01 | "stderr":""                  | "stderr":"a warning"
-      03/01 | "Ostype":"linux",            | ''
-      03/01 | application/json             | application/json;charset=UTF-8
-      03/01 | "ID":                        | "Id":
-      03/01 | ww2xzxhmz6gb0enpxhw91l8jl    | ww2xzxhmz6gb0enpxhw91l8j
-      03/02 | 5/5                          | 4/5
-      03/02 | "Replicas":5                 | "Replicas":4
-      03/03 | "Slot":2                     | "Slot":"2"
-      03/03 | "Slot":2                     | "Slot":2.0
-      03/03 | "Labels":{}                  | "Labels":null
-      03/03 | "Slot":2                     | "Slot":2,"More":1
-      03/03 | Running less                 | Failed less
-      03/06 | 3 out of 3                   | 2 out of 3
-      03/22 | "Name":"web4"                | "Name":"other"
-      03/32 | rec1                         | rec2
-      02/01 | Reachable                    | Unreachable
-      02/19 | Managers: 3                  | Managers: 2
-      07/01 | out 1                        | out 2
-      14/07 | out of sequence              | out of order
-      15/14 | "raised":null                | "raised":"KeyError"
-      10/13 | "Scope":"swarm"              | "Scope":1
-      """)
+          03/01 | "status":201                 | "status":200
+          03/01 | "exit_code":0                | "exit_code":1
+          03/01 | "stderr":""                  | "stderr":"a warning"
+          03/01 | "Ostype":"linux",            | ''
+          03/01 | application/json             | application/json;charset=UTF-8
+          03/01 | "ID":                        | "Id":
+          03/01 | ww2xzxhmz6gb0enpxhw91l8jl    | ww2xzxhmz6gb0enpxhw91l8j
+          03/02 | 5/5                          | 4/5
+          03/02 | "Replicas":5                 | "Replicas":4
+          03/03 | "Slot":2                     | "Slot":"2"
+          03/03 | "Slot":2                     | "Slot":2.0
+          03/03 | "Labels":{}                  | "Labels":null
+          03/03 | "Slot":2                     | "Slot":2,"More":1
+          03/03 | Running less                 | Failed less
+          03/06 | 3 out of 3                   | 2 out of 3
+          03/22 | "Name":"web4"                | "Name":"other"
+          03/32 | rec1                         | rec2
+          02/01 | Reachable                    | Unreachable
+          02/19 | Managers: 3                  | Managers: 2
+          07/01 | out 1                        | out 2
+          14/07 | out of sequence              | out of order
+          15/14 | "raised":null                | "raised":"KeyError"
+          10/13 | "Scope":"swarm"              | "Scope":1
+          """)
   void a_spoiled_answer_is_an_unlisted_difference(String call, String right, String wrong)
       throws IOException {
     JsonNode docker = recorded(call);

@@ -38,12 +38,11 @@ final class Machines {
   String real(String text) {
     return RECORDED
         .matcher(text)
-        .replaceAll(
-            found -> {
-              int number = Integer.parseInt(found.group(2));
-              int host = number > COUNT ? number : order.get(number - 1);
-              return found.group(1).equals("rec") ? hosts.name(host) : hosts.address(host);
-            });
+        .replaceAll(found -> {
+          int number = Integer.parseInt(found.group(2));
+          int host = number > COUNT ? number : order.get(number - 1);
+          return found.group(1).equals("rec") ? hosts.name(host) : hosts.address(host);
+        });
   }
 
   /** Replaces the test machines' names and addresses with the recorded ones. */

@@ -40,11 +40,10 @@ public record Evidence(List<Call> calls, List<Disturbance> faults, int managers,
   }
 
   private long served(int manager, boolean writes) {
-    return count(
-        call ->
-            call.manager() == manager
-                && call.request().kind().writes() == writes
-                && call.outcome() == Outcome.OK);
+    return count(call ->
+        call.manager() == manager
+            && call.request().kind().writes() == writes
+            && call.outcome() == Outcome.OK);
   }
 
   private long writesUnderFaults() {

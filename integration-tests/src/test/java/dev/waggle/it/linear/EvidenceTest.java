@@ -37,11 +37,8 @@ class EvidenceTest {
   void a_history_without_results_is_linearizable_and_proves_nothing() {
     List<Call> lost =
         CALLS.stream()
-            .map(
-                c ->
-                    c.with(
-                        Response.of(
-                            c.request().kind().writes() ? Outcome.UNKNOWN : Outcome.FAILED)))
+            .map(c ->
+                c.with(Response.of(c.request().kind().writes() ? Outcome.UNKNOWN : Outcome.FAILED)))
             .toList();
     assertThat(Linearizability.anomalies(lost)).isEmpty();
     assertThat(new Evidence(lost, FAULTS, 3, 1).gaps())

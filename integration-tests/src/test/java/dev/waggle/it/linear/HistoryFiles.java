@@ -95,10 +95,8 @@ public final class HistoryFiles {
     }
     events.sort(Comparator.comparingLong(Event::time));
     return IntStream.range(0, events.size())
-        .mapToObj(
-            i ->
-                "{:index %d, :time %d, %s}"
-                    .formatted(i, events.get(i).time(), events.get(i).fields()))
+        .mapToObj(i ->
+            "{:index %d, :time %d, %s}".formatted(i, events.get(i).time(), events.get(i).fields()))
         .toList();
   }
 

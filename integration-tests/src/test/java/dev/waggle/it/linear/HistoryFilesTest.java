@@ -25,7 +25,8 @@ class HistoryFilesTest {
             """
             {"ClientId":2,"Call":1,"Return":9223372036854775807,\
             "Input":{"name":"a","value":5,"kind":"create","group":7},\
-            "Output":{"outcome":"unknown","error":"\\"?\\""},"Metadata":{"manager":1}}""");
+            "Output":{"outcome":"unknown","error":"\\"?\\""},"Metadata":{"manager":1}}\
+            """);
   }
 
   @Test
@@ -44,6 +45,7 @@ class HistoryFilesTest {
             {:index 6, :time 7, :type :ok, :process 1002, :manager 1, :f :update, :value [7 {:name "a", :version 8, :value 6, :outcome "conflict"}]}
             {:index 7, :time 8, :type :invoke, :process 1002, :manager 1, :f :remove, :value [7 {:name "a", :id "A"}]}
             {:index 8, :time 9, :type :fail, :process 1002, :manager 1, :f :remove, :value [7 {:name "a", :id "A"}], :error "no"}
-            {:index 9, :time 10, :type :info, :process :nemesis, :f :stop, :value "kill 1"}""");
+            {:index 9, :time 10, :type :info, :process :nemesis, :f :stop, :value "kill 1"}\
+            """);
   }
 }

@@ -51,9 +51,8 @@ public final class Linearizability {
     history.stream()
         .filter(call -> call.outcome() != Outcome.FAILED)
         .collect(Collectors.groupingBy(Call::group, TreeMap::new, Collectors.toList()))
-        .forEach(
-            (group, calls) ->
-                new Linearizability(calls).search(group, maxPoints).ifPresent(found::add));
+        .forEach((group, calls) ->
+            new Linearizability(calls).search(group, maxPoints).ifPresent(found::add));
     return found;
   }
 

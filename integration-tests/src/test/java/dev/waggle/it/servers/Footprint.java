@@ -27,12 +27,11 @@ record Footprint(AppServer server, List<Integer> ports) {
   /** Asserts that no port, open file or thread of the node is left in the server's process. */
   void assertClosed() {
     eventually("the node's ports and files are closed")
-        .untilAsserted(
-            () -> {
-              assertThat(listeners(server)).isEqualTo(ports);
-              assertThat(server.machine.run("ls -l /proc/" + server.pid() + "/fd/ || true"))
-                  .doesNotContain(server.machine.data() + "/");
-            });
+        .untilAsserted(() -> {
+          assertThat(listeners(server)).isEqualTo(ports);
+          assertThat(server.machine.run("ls -l /proc/" + server.pid() + "/fd/ || true"))
+              .doesNotContain(server.machine.data() + "/");
+        });
     eventually("the node's threads have ended")
         .untilAsserted(
             () -> assertThat(server.jcmd("Thread.print")).doesNotContain("\"waggle-", "\"gate-"));

@@ -65,10 +65,8 @@ final class Liberty extends AppServer {
         """
             .formatted(
                 settings.entrySet().stream()
-                    .map(
-                        one ->
-                            "<property name='%s' value='%s'/>"
-                                .formatted(one.getKey(), one.getValue()))
+                    .map(one ->
+                        "<property name='%s' value='%s'/>".formatted(one.getKey(), one.getValue()))
                     .collect(Collectors.joining())));
     // Await success or failure: Liberty deletes the classes of an application removed earlier.
     untilLogged("CWWKZ00(01I|02E|12I)", () -> machine.operate("mv waggle.xml " + DROPIN));

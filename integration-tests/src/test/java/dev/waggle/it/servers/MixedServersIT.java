@@ -97,11 +97,10 @@ class MixedServersIT {
   private static void awaitWhole(Machine at) {
     eventually("four managers are ready and reachable")
         .ignoreExceptions()
-        .untilAsserted(
-            () ->
-                assertThat(at.docker("node ls --format {{.Status}}{{.ManagerStatus}}").lines())
-                    .hasSize(PLAIN)
-                    .allMatch(line -> line.matches("Ready(Leader|Reachable)")));
+        .untilAsserted(() ->
+            assertThat(at.docker("node ls --format {{.Status}}{{.ManagerStatus}}").lines())
+                .hasSize(PLAIN)
+                .allMatch(line -> line.matches("Ready(Leader|Reachable)")));
   }
 
   private List<String> containers() {

@@ -79,7 +79,8 @@ class UnprivilegedServersIT {
                 "/services/create",
                 """
                 {"Name":"big","TaskTemplate":{"ContainerSpec":{"Image":"any"}},
-                 "Mode":{"Replicated":{"Replicas":20000}}}""");
+                 "Mode":{"Replicated":{"Replicas":20000}}}\
+                """);
     assertThat(tooMany.body()).as("the limit of 128m, not of the server's heap").contains("13107");
     String tasks = machine.docker("service ps -q nap");
 

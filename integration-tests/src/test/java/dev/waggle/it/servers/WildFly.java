@@ -45,15 +45,14 @@ final class WildFly extends AppServer {
     machine.write(
         "settings.cli",
         settings.entrySet().stream()
-            .map(
-                one ->
-                    """
-                    if (outcome == success) of /system-property=%1$s:read-resource
-                      /system-property=%1$s:remove
-                    end-if
-                    /system-property=%1$s:add(value="%2$s")
-                    """
-                        .formatted(one.getKey(), one.getValue()))
+            .map(one ->
+                """
+                if (outcome == success) of /system-property=%1$s:read-resource
+                  /system-property=%1$s:remove
+                end-if
+                /system-property=%1$s:add(value="%2$s")
+                """
+                    .formatted(one.getKey(), one.getValue()))
             .collect(Collectors.joining()));
     machine.operate(CLI + "--file=settings.cli");
   }

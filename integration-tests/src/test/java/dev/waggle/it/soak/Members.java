@@ -25,7 +25,8 @@ record Members(Site site) {
     String ask =
         """
         exec "$(docker ps -qf 'name=shop_pg\\.')" sh -c \
-          'curl -fsm 5 127.0.0.1:8008/read-only-quorum | jq -r ".replication_state // .role"'""";
+          'curl -fsm 5 127.0.0.1:8008/read-only-quorum | jq -r ".replication_state // .role"'\
+        """;
     return new Client(site.hosts().engineSocket(host)).docker(ask).output().strip();
   }
 }

@@ -24,10 +24,8 @@ final class Schedule {
 
   private static final List<Kind> REPEATED =
       Stream.of(Kind.values())
-          .filter(
-              kind ->
-                  Stream.concat(OPENING.stream(), CLOSING.stream())
-                      .noneMatch(is -> is.kind() == kind))
+          .filter(kind ->
+              Stream.concat(OPENING.stream(), CLOSING.stream()).noneMatch(is -> is.kind() == kind))
           .toList();
 
   private final Random random;

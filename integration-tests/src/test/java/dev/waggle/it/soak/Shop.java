@@ -37,12 +37,12 @@ final class Shop {
   void runByCompose() {
     site.onEngine(
         """
-   export %s %s DOCKER_CONFIG=%s COMPOSE_PROJECT_NAME=shop &&
-     docker-compose up -d --wait reports &&
-     docker-compose run --rm -T tick -h reports -c 'create table ticks (at timestamptz default now())' \
-       -c 'insert into ticks values (to_timestamp(%d))' </dev/null &&
-     docker-compose down
-   """
+        export %s %s DOCKER_CONFIG=%s COMPOSE_PROJECT_NAME=shop &&
+          docker-compose up -d --wait reports &&
+          docker-compose run --rm -T tick -h reports -c 'create table ticks (at timestamptz default now())' \
+            -c 'insert into ticks values (to_timestamp(%d))' </dev/null &&
+          docker-compose down
+        """
             .formatted(variables, release.variables(), registry.configuration(), COMPOSE_MINUTE));
   }
 

@@ -36,14 +36,13 @@ final class Site implements AutoCloseable {
   Site(int set) {
     Hosts hosts = Swarms.hosts(set == 0 ? "soak" : "soak" + (char) ('a' + set), "10.31." + set);
     WaggleSwarm nodes = Swarms.ofWaggle(hosts);
-    nodes.beforeLaunch(
-        host -> {
-          if (!Files.exists(nodes.dataDirectory(host))) {
-            addDisk(hosts, host);
-          }
-          Pebble.useNameServer(hosts, host);
-          return Map.of("WAGGLE_HISTORY_ROWS", "500");
-        });
+    nodes.beforeLaunch(host -> {
+      if (!Files.exists(nodes.dataDirectory(host))) {
+        addDisk(hosts, host);
+      }
+      Pebble.useNameServer(hosts, host);
+      return Map.of("WAGGLE_HISTORY_ROWS", "500");
+    });
     swarm = FaultSwarm.of(nodes, 3, 2);
   }
 

@@ -172,11 +172,10 @@ public final class SimAgent {
           host.containers().running().stream().collect(Collectors.toMap(id -> id, id -> true));
       absence.onResponse();
       host.volumes().renewNote(host.wallClock());
-      afterAnswer(
-          () -> {
-            tasks.toInspect(running).forEach(this::inspect);
-            absence.onListed(host.millis());
-          });
+      afterAnswer(() -> {
+        tasks.toInspect(running).forEach(this::inspect);
+        absence.onListed(host.millis());
+      });
     }
   }
 
@@ -233,10 +232,9 @@ public final class SimAgent {
    */
   boolean removed(ManagerMessage.NodeRemoved told) {
     if (told.fence()
-        .filter(
-            from ->
-                !AssignmentReducer.isAdmitted(tasks.work(), from)
-                    || refusals().of(from.epoch()).isPresent())
+        .filter(from ->
+            !AssignmentReducer.isAdmitted(tasks.work(), from)
+                || refusals().of(from.epoch()).isPresent())
         .isPresent()) {
       return false;
     }

@@ -282,18 +282,15 @@ public final class SimEngine {
   private boolean isServed(StoredImageName name) {
     return world.hosts().stream()
         .flatMap(other -> other.manager().stream())
-        .filter(
-            manager ->
-                manager
-                    .state()
-                    .images()
-                    .get(name.toString())
-                    .filter(image -> image.holders().contains(manager.host().id()))
-                    .isPresent())
-        .anyMatch(
-            manager ->
-                ImageAccess.readable(manager.state(), host.id(), name.hash(), "manifest")
-                    .isPresent());
+        .filter(manager ->
+            manager
+                .state()
+                .images()
+                .get(name.toString())
+                .filter(image -> image.holders().contains(manager.host().id()))
+                .isPresent())
+        .anyMatch(manager ->
+            ImageAccess.readable(manager.state(), host.id(), name.hash(), "manifest").isPresent());
   }
 
   /** Returns how long the action takes. Removing a running container includes its stop. */
@@ -445,10 +442,9 @@ public final class SimEngine {
     ClusterState state = world.invariants().newest();
     return state.serviceNamed("db").stream()
         .flatMap(db -> state.streamTasksOf(db.id()))
-        .anyMatch(
-            task ->
-                world.hosts().stream()
-                    .anyMatch(on -> on.isPowered() && on.containers().runs(task.id())));
+        .anyMatch(task ->
+            world.hosts().stream()
+                .anyMatch(on -> on.isPowered() && on.containers().runs(task.id())));
   }
 
   /** Removes a container that has no task. Does nothing while the engine does not answer. */

@@ -98,13 +98,12 @@ public final class SimLocalVolumes {
     List<UsedMount> mounts =
         task.spec().containerOrEmpty().mountsOrEmpty().stream()
             .filter(SimLocalVolumes::isOnDisk)
-            .map(
-                mount ->
-                    new UsedMount(
-                        LocalData.sourceOf(task.serviceName(), mount, task.task().slot()),
-                        mount.target().orElse(""),
-                        mount.isWritable(),
-                        false))
+            .map(mount ->
+                new UsedMount(
+                    LocalData.sourceOf(task.serviceName(), mount, task.task().slot()),
+                    mount.target().orElse(""),
+                    mount.isWritable(),
+                    false))
             .toList();
     if (!mounts.isEmpty()) {
       mounts.forEach(mount -> rows.putIfAbsent(mount.source(), 0L));
@@ -129,11 +128,9 @@ public final class SimLocalVolumes {
 
   public Optional<Writer> writer(TaskId task) {
     return Optional.ofNullable(containers.get(task))
-        .map(
-            one ->
-                new Writer(
-                    one.task().serviceName(),
-                    written(task).stream().map(UsedMount::source).toList()));
+        .map(one ->
+            new Writer(
+                one.task().serviceName(), written(task).stream().map(UsedMount::source).toList()));
   }
 
   /** The writable mounts of the task's container. */
@@ -178,11 +175,10 @@ public final class SimLocalVolumes {
       WriterIdentity own = identity(task.id(), mount.target());
       if (pinned.contains(LocalData.named(mount.source()).key())
           && foreign.stream()
-              .flatMap(
-                  other ->
-                      written(other).stream()
-                          .filter(its -> its.source().equals(mount.source()))
-                          .map(its -> identity(other, its.target())))
+              .flatMap(other ->
+                  written(other).stream()
+                      .filter(its -> its.source().equals(mount.source()))
+                      .map(its -> identity(other, its.target())))
               .anyMatch(other -> own.isDuplicateOf(other) || own.mayBeRenamed(other))) {
         return true;
       }
@@ -277,21 +273,16 @@ public final class SimLocalVolumes {
   /** No node lies here, so none needs a proof. */
   private List<FormerNode> formerNodes(DataQuery query) {
     List<FormerNode> former = new ArrayList<>();
-    nodes.forEach(
-        (id, note) -> {
-          List<String> data =
-              note.data().stream().filter(one -> isQueried(one, query)).sorted().toList();
-          if (!id.equals(self)) {
-            former.add(
-                0,
-                new FormerNode(
-                    id,
-                    List.of(),
-                    note.until(),
-                    data,
-                    data.stream().filter(this::isOldCopy).toList()));
-          }
-        });
+    nodes.forEach((id, note) -> {
+      List<String> data =
+          note.data().stream().filter(one -> isQueried(one, query)).sorted().toList();
+      if (!id.equals(self)) {
+        former.add(
+            0,
+            new FormerNode(
+                id, List.of(), note.until(), data, data.stream().filter(this::isOldCopy).toList()));
+      }
+    });
     return former.stream().limit(FormerNode.MAX).toList();
   }
 

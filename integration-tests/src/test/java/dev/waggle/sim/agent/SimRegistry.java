@@ -54,10 +54,8 @@ public final class SimRegistry implements HostEngine {
   public Answer manifest(String image, Optional<String> registryAuth) {
     return refusal(image, registryAuth.stream().toList())
         .<Answer>map(words -> new Failed(RegistryError.of(image, words), words))
-        .orElseGet(
-            () ->
-                new Manifest(
-                    digest(image.endsWith(":latest") ? latest : image.hashCode()), List.of()));
+        .orElseGet(() ->
+            new Manifest(digest(image.endsWith(":latest") ? latest : image.hashCode()), List.of()));
   }
 
   @Override

@@ -224,10 +224,9 @@ final class SimSession {
             () -> {
               if (world.network().connects(host, open.manager())) {
                 open.manager()
-                    .process(
-                        () ->
-                            withManager(
-                                open.manager(), m -> m.stream(host, open.id(), open.attempt())));
+                    .process(() ->
+                        withManager(
+                            open.manager(), m -> m.stream(host, open.id(), open.attempt())));
               }
             });
   }
@@ -337,13 +336,12 @@ final class SimSession {
                             open.id(),
                             (Heartbeat) Wire.agentMessage(bytes),
                             goesOn ->
-                                reply.accept(
-                                    () -> {
-                                      if (!goesOn) {
-                                        ended(open.attempt(), Ending.ENDED);
-                                      }
-                                      beaten.accept(true);
-                                    }))),
+                                reply.accept(() -> {
+                                  if (!goesOn) {
+                                    ended(open.attempt(), Ending.ENDED);
+                                  }
+                                  beaten.accept(true);
+                                }))),
             () -> beaten.accept(false));
   }
 
@@ -377,11 +375,10 @@ final class SimSession {
   void report() {
     reporter
         .next(tasks, host.millis())
-        .ifPresent(
-            said -> {
-              Session open = session.orElseThrow();
-              send(open, said, taken -> reported(open, said, taken));
-            });
+        .ifPresent(said -> {
+          Session open = session.orElseThrow();
+          send(open, said, taken -> reported(open, said, taken));
+        });
     reporter.dueMillis(tasks.outbox()).ifPresent(at -> nextReport.within(at - host.millis()));
   }
 

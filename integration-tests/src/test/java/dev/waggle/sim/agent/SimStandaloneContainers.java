@@ -60,14 +60,13 @@ public final class SimStandaloneContainers {
   Optional<LeaseClaims> claims() {
     return desired
         .get()
-        .flatMap(
-            told -> {
-              Map<NetworkId, AddressUse> found = new HashMap<>();
-              LeaseTracker.networksOf(told).forEach(row -> found.put(row.id(), tenancy(row)));
-              tracker.onListed(found, tracker.finishedTickets(world.now()));
-              return tracker.claims(
-                  IdleNetworks.marked(told, tracker.awaitedNetworks()), Optional.of(told));
-            });
+        .flatMap(told -> {
+          Map<NetworkId, AddressUse> found = new HashMap<>();
+          LeaseTracker.networksOf(told).forEach(row -> found.put(row.id(), tenancy(row)));
+          tracker.onListed(found, tracker.finishedTickets(world.now()));
+          return tracker.claims(
+              IdleNetworks.marked(told, tracker.awaitedNetworks()), Optional.of(told));
+        });
   }
 
   private AddressUse tenancy(NetworkRow row) {

@@ -93,11 +93,10 @@ public final class SimStorage {
   boolean isUsed(SimHost host, VolumeOrder order) {
     return users.getOrDefault(order.volume().name(), List.of()).stream()
         .filter(user -> user.host() == host && user.runs())
-        .anyMatch(
-            user ->
-                order.action() == Action.UNMOUNT
-                    || order.action() == Action.CONFIRM
-                        && order.holder().equals(Optional.of(user.task())));
+        .anyMatch(user ->
+            order.action() == Action.UNMOUNT
+                || order.action() == Action.CONFIRM
+                    && order.holder().equals(Optional.of(user.task())));
   }
 
   /** Checks a container start. The sources of the task's mounts are volume names. */

@@ -28,11 +28,10 @@ public final class StatedTables {
         Budgets.STUCK + Budgets.ATTEMPTS,
         () ->
             world.hosts().stream()
-                .allMatch(
-                    host ->
-                        host.agent()
-                            .filter(agent -> fits(agent.table().rows(), world.state(), host.id()))
-                            .isPresent()));
+                .allMatch(host ->
+                    host.agent()
+                        .filter(agent -> fits(agent.table().rows(), world.state(), host.id()))
+                        .isPresent()));
   }
 
   /** Compares a table with the state. All tasks are on ingress, so each node has them all. */
@@ -45,11 +44,10 @@ public final class StatedTables {
     List<String> members =
         state.tasks().stream()
             .filter(task -> !addresses(task).isEmpty())
-            .map(
-                task ->
-                    task.key()
-                        + addresses(task).stream().map(Ipv4::withoutLength).toList()
-                        + MemberRow.TrafficState.SERVING)
+            .map(task ->
+                task.key()
+                    + addresses(task).stream().map(Ipv4::withoutLength).toList()
+                    + MemberRow.TrafficState.SERVING)
             .toList();
     return table.networks().stream().map(NetworkRow::id).toList().equals(List.copyOf(networks))
         && table.nodes().stream()
@@ -66,11 +64,10 @@ public final class StatedTables {
                     .filter(name -> name.startsWith("app"))
                     .toList())
         && table.members().stream()
-            .map(
-                row ->
-                    row.id()
-                        + row.addresses().stream().map(MemberRow.Address::ip).toList()
-                        + row.trafficState())
+            .map(row ->
+                row.id()
+                    + row.addresses().stream().map(MemberRow.Address::ip).toList()
+                    + row.trafficState())
             .toList()
             .equals(members);
   }

@@ -74,14 +74,13 @@ public final class AutoscaleChecks implements PolicyCheck {
         step.before()
             .services()
             .get(service.id())
-            .ifPresent(
-                old -> {
-                  if (old.spec().withReplicas(count).equals(service.spec())) {
-                    scaled(step, old, service);
-                  } else {
-                    deployed(old, service);
-                  }
-                });
+            .ifPresent(old -> {
+              if (old.spec().withReplicas(count).equals(service.spec())) {
+                scaled(step, old, service);
+              } else {
+                deployed(old, service);
+              }
+            });
       }
     }
   }

@@ -77,10 +77,8 @@ final class CronChecks implements PolicyCheck {
     boolean forced =
         runs > 0
             && before
-                .filter(
-                    old ->
-                        force(old) < force(job)
-                            && !old.previousSpec().equals(Optional.of(job.spec())))
+                .filter(old ->
+                    force(old) < force(job) && !old.previousSpec().equals(Optional.of(job.spec())))
                 .isPresent();
     if (forced) {
       reached.add(Situation.RUN_FORCED);
@@ -141,12 +139,11 @@ final class CronChecks implements PolicyCheck {
     if (leader.host().clockSetAgo() > NOTICED_WITHIN + REACTS_WITHIN) {
       for (Service job : leader.state().services()) {
         newest(job, leader.host().wallClock().minusMillis(REACTS_WITHIN))
-            .ifPresent(
-                due ->
-                    require(
-                        !due.isAfter(settled.getOrDefault(job.id(), due)),
-                        job,
-                        "neither runs nor skips " + due));
+            .ifPresent(due ->
+                require(
+                    !due.isAfter(settled.getOrDefault(job.id(), due)),
+                    job,
+                    "neither runs nor skips " + due));
       }
     }
   }
@@ -157,11 +154,10 @@ final class CronChecks implements PolicyCheck {
     begun.values().forEach(instants -> instants.removeIf(now::isBefore));
     for (Service job : state.services()) {
       job.cron()
-          .ifPresent(
-              cron -> {
-                settled.put(job.id(), cron.countedTo());
-                restored.put(job.id(), Operator.iteration(job));
-              });
+          .ifPresent(cron -> {
+            settled.put(job.id(), cron.countedTo());
+            restored.put(job.id(), Operator.iteration(job));
+          });
     }
   }
 

@@ -72,11 +72,10 @@ public final class DataChecks implements PolicyCheck {
     world
         .state()
         .serviceNamed(writer.service())
-        .ifPresent(
-            service ->
-                count(
-                    service.spec().isJob() ? Seen.JOB_FOLLOWED : Seen.REPLICA_FOLLOWED,
-                    Step.label(service, "volumes").isEmpty()));
+        .ifPresent(service ->
+            count(
+                service.spec().isJob() ? Seen.JOB_FOLLOWED : Seen.REPLICA_FOLLOWED,
+                Step.label(service, "volumes").isEmpty()));
   }
 
   @Override

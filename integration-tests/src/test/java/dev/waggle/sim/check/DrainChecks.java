@@ -53,11 +53,10 @@ final class DrainChecks implements PolicyCheck {
           () -> "a drain starts first unasked: " + next);
       if (Step.beside(step.before(), next).stream()
           .filter(DrainChecks::isMove)
-          .anyMatch(
-              was ->
-                  step.isLost(was)
-                      || step.isDrained(was)
-                      || was.bookkeeping().specVersion() != next.bookkeeping().specVersion())) {
+          .anyMatch(was ->
+              step.isLost(was)
+                  || step.isDrained(was)
+                  || was.bookkeeping().specVersion() != next.bookkeeping().specVersion())) {
         renewed.put(next.runningMove().orElseThrow().from(), step.now());
       }
     }
@@ -72,11 +71,10 @@ final class DrainChecks implements PolicyCheck {
 
   private static boolean startsFirst(Step step, Task task) {
     return step.serviceOf(task)
-        .filter(
-            service ->
-                service.spec().isReplicated()
-                    && Invariants.startsFirst(service)
-                    && Step.label(service, "volumes").isEmpty())
+        .filter(service ->
+            service.spec().isReplicated()
+                && Invariants.startsFirst(service)
+                && Step.label(service, "volumes").isEmpty())
         .isPresent();
   }
 
@@ -105,14 +103,12 @@ final class DrainChecks implements PolicyCheck {
   @Override
   public void poll(SimManager leader) {
     long overdue = leader.context().clusterMillis() - LIMIT - REACTS_WITHIN;
-    drainedSince.forEach(
-        (node, since) ->
-            invariants.require(
-                leader.state().tasksOn(node).stream()
-                    .filter(old -> Step.serves(old) && !isLimited(leader.state(), old))
-                    .allMatch(
-                        old -> Math.max(since, renewed.getOrDefault(old.id(), since)) >= overdue),
-                () -> "a drained node keeps a task beyond the limit: " + node));
+    drainedSince.forEach((node, since) ->
+        invariants.require(
+            leader.state().tasksOn(node).stream()
+                .filter(old -> Step.serves(old) && !isLimited(leader.state(), old))
+                .allMatch(old -> Math.max(since, renewed.getOrDefault(old.id(), since)) >= overdue),
+            () -> "a drained node keeps a task beyond the limit: " + node));
   }
 
   private static boolean isLimited(ClusterState state, Task task) {

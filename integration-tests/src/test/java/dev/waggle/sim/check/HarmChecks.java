@@ -58,13 +58,12 @@ public final class HarmChecks implements PolicyCheck {
       Flaw flaw = Flaw.of(image(step.after(), failed));
       step.serviceOf(failed)
           .filter(service -> inPlaceOf(step.after(), service, failed).anyMatch(facts::serves))
-          .ifPresent(
-              service -> {
-                facts.count(
-                    Seen.SERVED_BESIDE_MISSING_IMAGE,
-                    flaw == Flaw.MISSING && !Invariants.startsFirst(service));
-                facts.count(Seen.SERVED_BESIDE_LATE_CRASH, flaw == Flaw.LATE_CRASH);
-              });
+          .ifPresent(service -> {
+            facts.count(
+                Seen.SERVED_BESIDE_MISSING_IMAGE,
+                flaw == Flaw.MISSING && !Invariants.startsFirst(service));
+            facts.count(Seen.SERVED_BESIDE_LATE_CRASH, flaw == Flaw.LATE_CRASH);
+          });
     }
   }
 
@@ -84,22 +83,20 @@ public final class HarmChecks implements PolicyCheck {
     next.nodeId()
         .or(() -> old.nodeId().filter(node -> flaw != Flaw.NOWHERE))
         .flatMap(world::hostOf)
-        .ifPresent(
-            host ->
-                require(
-                    host.engine().images().present().contains(image),
-                    old,
-                    "for an image that " + host + " lacks: " + image));
+        .ifPresent(host ->
+            require(
+                host.engine().images().present().contains(image),
+                old,
+                "for an image that " + host + " lacks: " + image));
     facts.count(Seen.STOPPED_FOR_PULLED_IMAGE, next.state().isBefore(TaskState.RUNNING));
     if (!flaw.works() && service.spec().isReplicated()) {
       long lost =
           step.after().tasksOf(service.id()).stream()
               .filter(Invariants::wanted)
               .filter(task -> !added.contains(slotOf(service, task)))
-              .filter(
-                  task ->
-                      inPlaceOf(step.after(), service, task)
-                          .noneMatch(one -> Flaw.of(image(step.after(), one)).works()))
+              .filter(task ->
+                  inPlaceOf(step.after(), service, task)
+                      .noneMatch(one -> Flaw.of(image(step.after(), one)).works()))
               .count();
       require(
           lost <= slotsAtRisk(service),

@@ -113,12 +113,11 @@ public final class Invariants {
       applied.events().forEach(this::checkEvent);
       applied.events().stream()
           .flatMap(event -> event.after().stream())
-          .forEach(
-              object -> {
-                if (object instanceof Task task) {
-                  checkSlot(task);
-                }
-              });
+          .forEach(object -> {
+            if (object instanceof Task task) {
+              checkSlot(task);
+            }
+          });
       touched(applied, state.services(), Task::serviceId).forEach(this::checkReplicas);
       state.updatingServices().stream()
           .flatMap(id -> state.services().get(id).stream())
@@ -240,12 +239,11 @@ public final class Invariants {
     Stream.concat(
             step.put(Service.class).stream().filter(step::changesSpecOf),
             step.failed().stream()
-                .flatMap(
-                    task ->
-                        step
-                            .serviceOf(task)
-                            .filter(service -> TaskStaleness.isDirty(newest, service, task))
-                            .stream()))
+                .flatMap(task ->
+                    step
+                        .serviceOf(task)
+                        .filter(service -> TaskStaleness.isDirty(newest, service, task))
+                        .stream()))
         .forEach(service -> attempts.keySet().removeIf(slot -> slot.startsWith(service.key())));
   }
 
@@ -272,11 +270,9 @@ public final class Invariants {
         newest.tasksOf(task.serviceId().orElseThrow()).stream()
             .filter(other -> taskSlotOf(other).equals(taskSlot) && wanted(other))
             // The next run of a migration waits without a node while the last one finishes.
-            .filter(
-                other ->
-                    other.jobIteration().equals(task.jobIteration())
-                        || !(other.state() == TaskState.PENDING
-                            || task.state() == TaskState.PENDING))
+            .filter(other ->
+                other.jobIteration().equals(task.jobIteration())
+                    || !(other.state() == TaskState.PENDING || task.state() == TaskState.PENDING))
             .toList();
     boolean oneFollowsTheOther =
         live.size() == 2

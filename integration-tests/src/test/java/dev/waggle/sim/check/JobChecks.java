@@ -49,11 +49,10 @@ public final class JobChecks implements PolicyCheck {
   public void applied(Step step) {
     step.after()
         .serviceNamed(MIGRATION)
-        .ifPresent(
-            migration -> {
-              noteDeploy(step, migration);
-              checkMigration(step, migration);
-            });
+        .ifPresent(migration -> {
+          noteDeploy(step, migration);
+          checkMigration(step, migration);
+        });
     for (Task task : step.assigned()) {
       String image = image(step.after(), task);
       require(
@@ -92,10 +91,9 @@ public final class JobChecks implements PolicyCheck {
         "a migration goes on after its deploy has failed");
     failures +=
         step.became(
-                isDeployed.and(
-                    task ->
-                        task.state() == TaskState.FAILED
-                            && Flaw.of(image(step.after(), task)).crashes()))
+                isDeployed.and(task ->
+                    task.state() == TaskState.FAILED
+                        && Flaw.of(image(step.after(), task)).crashes()))
             .size();
     facts.count(Seen.MIGRATION_GAVE_UP, failures == Rollout.ATTEMPTS);
     for (Task task :

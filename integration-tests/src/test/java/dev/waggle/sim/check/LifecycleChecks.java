@@ -52,12 +52,8 @@ public final class LifecycleChecks {
     try {
       return row.matcher(Files.readString(PAGE))
           .results()
-          .flatMap(
-              from ->
-                  state
-                      .matcher(from.group(2))
-                      .results()
-                      .map(to -> from.group(1) + " " + to.group(1)))
+          .flatMap(from ->
+              state.matcher(from.group(2)).results().map(to -> from.group(1) + " " + to.group(1)))
           .collect(Collectors.toSet());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -142,9 +138,8 @@ public final class LifecycleChecks {
     Optional<SimLog> log = host.dataDirectory().identity().map(self -> world.logOf(self.epoch()));
     Optional<Node> listed =
         log.filter(own -> knowsAVoter(host, own))
-            .filter(
-                own ->
-                    host.disk().fence().filter(held -> held.epoch() > own.epochCount()).isEmpty())
+            .filter(own ->
+                host.disk().fence().filter(held -> held.epoch() > own.epochCount()).isEmpty())
             .flatMap(SimLog::leader)
             .flatMap(SimHost::manager)
             .flatMap(leader -> leader.state().nodes().get(host.id()));

@@ -133,12 +133,11 @@ final class OrderChecks implements PolicyCheck {
       unwritten.put(
           release,
           needs(service).stream()
-              .filter(
-                  name ->
-                      step.after()
-                          .serviceNamed(name)
-                          .filter(other -> !tag(other).equals(tag(service)))
-                          .isPresent())
+              .filter(name ->
+                  step.after()
+                      .serviceNamed(name)
+                      .filter(other -> !tag(other).equals(tag(service)))
+                      .isPresent())
               .collect(Collectors.toCollection(HashSet::new)));
     } else if (!service.spec().isJob() && !before.map(Release::of).equals(Optional.of(release))) {
       cleared.add(release); // a rollback is not held
@@ -157,12 +156,8 @@ final class OrderChecks implements PolicyCheck {
 
   private static boolean areReady(ClusterState state, Service service, Predicate<Task> counts) {
     return needs(service).stream()
-        .allMatch(
-            name ->
-                state
-                    .serviceNamed(name)
-                    .filter(other -> isReady(state, other, counts))
-                    .isPresent());
+        .allMatch(name ->
+            state.serviceNamed(name).filter(other -> isReady(state, other, counts)).isPresent());
   }
 
   /** A held spec was written for the release that its dependency has given up. */
@@ -177,11 +172,10 @@ final class OrderChecks implements PolicyCheck {
   /** Returns whether a dependency is ready. Assumes that such a job has one task. */
   private static boolean isReady(ClusterState state, Service service, Predicate<Task> counts) {
     return state.tasksOf(service.id()).stream()
-        .filter(
-            task ->
-                service.spec().isJob()
-                    ? task.state() == TaskState.COMPLETE
-                    : task.state() == TaskState.RUNNING && counts.test(task))
+        .filter(task ->
+            service.spec().isJob()
+                ? task.state() == TaskState.COMPLETE
+                : task.state() == TaskState.RUNNING && counts.test(task))
         .anyMatch(task -> Release.of(state, task).equals(Release.of(service)));
   }
 
@@ -201,14 +195,13 @@ final class OrderChecks implements PolicyCheck {
       }
       List<Task> waiting =
           state.tasksOf(service.id()).stream()
-              .filter(
-                  task ->
-                      Invariants.wanted(task)
-                          && !task.status().err().orElse("").contains("its previous run")
-                          && task.status()
-                              .err()
-                              .orElse("")
-                              .startsWith("waits for " + stack(service) + "_"))
+              .filter(task ->
+                  Invariants.wanted(task)
+                      && !task.status().err().orElse("").contains("its previous run")
+                      && task.status()
+                          .err()
+                          .orElse("")
+                          .startsWith("waits for " + stack(service) + "_"))
               .toList();
       if (service.hold().isPresent() || !waiting.isEmpty()) {
         reached.add(Situation.SPEC_HELD);

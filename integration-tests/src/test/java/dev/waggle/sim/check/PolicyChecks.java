@@ -69,10 +69,8 @@ public final class PolicyChecks {
     Optional<SimManager> leader =
         world
             .leader()
-            .filter(
-                one ->
-                    world.log().group().hasMajority(one.host())
-                        && !RestoreHold.isActive(one.state()));
+            .filter(one ->
+                world.log().group().hasMajority(one.host()) && !RestoreHold.isActive(one.state()));
     if (leader.isEmpty() || leader.get().term() != term) {
       term = world.log().term();
       worksSince = world.now();

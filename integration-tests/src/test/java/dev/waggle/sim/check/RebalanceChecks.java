@@ -90,10 +90,9 @@ public final class RebalanceChecks implements PolicyCheck {
     require(moves.size() <= 4, "is the fifth", next);
     require(
         moves.stream()
-                .filter(
-                    other ->
-                        other.serviceId().equals(next.serviceId())
-                            || other.nodeId().equals(next.nodeId()))
+                .filter(other ->
+                    other.serviceId().equals(next.serviceId())
+                        || other.nodeId().equals(next.nodeId()))
                 .count()
             == 1,
         "shares its service or its target",

@@ -130,10 +130,9 @@ public final class ReleaseFacts implements PolicyCheck {
       if (wasIdle
           || (ends
               && before.stream()
-                  .anyMatch(
-                      other ->
-                          other.nodeId().isPresent()
-                              && other.bookkeeping().monitorPeriod().isPresent()))) {
+                  .anyMatch(other ->
+                      other.nodeId().isPresent()
+                          && other.bookkeeping().monitorPeriod().isPresent()))) {
         if (Stream.concat(Stream.of(task), Step.beside(step.after(), task).stream())
             .anyMatch(one -> !Flaw.of(image(step.after(), one)).works())) {
           exposed.add(HarmChecks.slotOf(service, task));
@@ -174,14 +173,13 @@ public final class ReleaseFacts implements PolicyCheck {
                   + service
                       .spec()
                       .updateConfig()
-                      .map(
-                          config ->
-                              config.orderOrDefault()
-                                  + " "
-                                  + config.parallelismOrZero()
-                                  + " "
-                                  + config.failureActionOrDefault()
-                                  + " ")
+                      .map(config ->
+                          config.orderOrDefault()
+                              + " "
+                              + config.parallelismOrZero()
+                              + " "
+                              + config.failureActionOrDefault()
+                              + " ")
                       .orElse("")
                   + service
                       .updateStatus()
@@ -206,15 +204,14 @@ public final class ReleaseFacts implements PolicyCheck {
   public List<Container> running(String service) {
     return started(service).stream()
         .filter(Container::runs)
-        .filter(
-            one ->
-                world
-                    .invariants()
-                    .newest()
-                    .tasks()
-                    .get(one.task().id())
-                    .filter(Invariants::wanted)
-                    .isPresent())
+        .filter(one ->
+            world
+                .invariants()
+                .newest()
+                .tasks()
+                .get(one.task().id())
+                .filter(Invariants::wanted)
+                .isPresent())
         .toList();
   }
 

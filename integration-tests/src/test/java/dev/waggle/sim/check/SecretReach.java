@@ -43,13 +43,10 @@ public final class SecretReach {
   public void checkAssigned(SimHost host, AssignedWork work) {
     work.tasks()
         .values()
-        .forEach(
-            task ->
-                task.logins()
-                    .forEach(
-                        login ->
-                            checkLogin(
-                                host, login, task.spec().containerOrEmpty().imageOrEmpty())));
+        .forEach(task ->
+            task.logins()
+                .forEach(login ->
+                    checkLogin(host, login, task.spec().containerOrEmpty().imageOrEmpty())));
     Set<String> secrets =
         named(
             work, container -> container.secretsOrEmpty().stream().map(SecretReference::secretId));

@@ -129,10 +129,9 @@ final class StartChecks {
   private List<SimHost> hostsOfSlot(TaskId id) {
     ClusterState state = invariants.newest();
     return state.tasks().get(id).stream()
-        .flatMap(
-            task ->
-                state.tasksOf(task.serviceId().orElseThrow()).stream()
-                    .filter(other -> other.slot() == task.slot() && !other.id().equals(id)))
+        .flatMap(task ->
+            state.tasksOf(task.serviceId().orElseThrow()).stream()
+                .filter(other -> other.slot() == task.slot() && !other.id().equals(id)))
         .flatMap(other -> other.nodeId().flatMap(world::hostOf).stream())
         .toList();
   }

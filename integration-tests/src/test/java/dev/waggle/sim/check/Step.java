@@ -49,9 +49,8 @@ public record Step(ClusterState before, ClusterState after, List<ClusterEvent> e
   /** Returns the running tasks on live nodes whose desired state became SHUTDOWN. */
   List<Task> stopped() {
     return became(task -> task.desiredState() == TaskState.SHUTDOWN).stream()
-        .filter(
-            task ->
-                task.state() == TaskState.RUNNING && !isLost(task) && serviceOf(task).isPresent())
+        .filter(task ->
+            task.state() == TaskState.RUNNING && !isLost(task) && serviceOf(task).isPresent())
         .toList();
   }
 

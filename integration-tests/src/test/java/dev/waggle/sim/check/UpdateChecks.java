@@ -39,12 +39,8 @@ final class UpdateChecks {
         invariants.newest().tasksOf(service.id()).stream()
             .filter(Invariants::wanted)
             .filter(task -> task.state().isBefore(TaskState.RUNNING))
-            .filter(
-                task ->
-                    task.bookkeeping()
-                        .monitorPeriod()
-                        .filter(t -> t.run() == run.number())
-                        .isPresent())
+            .filter(task ->
+                task.bookkeeping().monitorPeriod().filter(t -> t.run() == run.number()).isPresent())
             .toList();
     starting.stream()
         .filter(task -> task.status().err().isPresent() && !replacesStoppedTask(task))
@@ -81,12 +77,11 @@ final class UpdateChecks {
     return stopped.isPresent()
         && stopped
             .flatMap(state.tasks()::get)
-            .filter(
-                old ->
-                    RestartRule.wasEvicted(old)
-                        || old.nodeId()
-                            .filter(node -> NodeConditions.losesTasks(state, node))
-                            .isPresent())
+            .filter(old ->
+                RestartRule.wasEvicted(old)
+                    || old.nodeId()
+                        .filter(node -> NodeConditions.losesTasks(state, node))
+                        .isPresent())
             .isEmpty();
   }
 

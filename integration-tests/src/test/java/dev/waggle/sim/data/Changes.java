@@ -83,13 +83,12 @@ final class Changes {
   void rename() {
     Project project = dice.chance(0.8) ? shop : staging;
     String next = project.db().equals("db") ? "database" : "db";
-    perhapsWatched(
-        () -> {
-          if (clients.deploy(project, release(next, dice.chance(0.6)))) {
-            project.rename(next);
-            reached.add(Situation.RENAMED);
-          }
-        });
+    perhapsWatched(() -> {
+      if (clients.deploy(project, release(next, dice.chance(0.6)))) {
+        project.rename(next);
+        reached.add(Situation.RENAMED);
+      }
+    });
   }
 
   void removeAny() {

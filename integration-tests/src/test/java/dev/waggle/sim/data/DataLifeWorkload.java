@@ -218,12 +218,11 @@ final class DataLifeWorkload {
     SimContainers containers = machine.host().containers();
     containers
         .beside()
-        .forEach(
-            (node, tasks) -> {
-              if (!world.state().wasRemoved(node)) {
-                tasks.forEach(containers::remove);
-              }
-            });
+        .forEach((node, tasks) -> {
+          if (!world.state().wasRemoved(node)) {
+            tasks.forEach(containers::remove);
+          }
+        });
   }
 
   /** {@link RowChecks} have judged the data of each task that runs. */
@@ -231,11 +230,10 @@ final class DataLifeWorkload {
     ClusterState state = world.state();
     return new Stack(state, "shop")
         .services().stream()
-            .allMatch(
-                service ->
-                    !service.hasUnfinishedUpdate()
-                        && state.tasksOf(service.id()).stream()
-                            .anyMatch(task -> runs(state, task.id())));
+            .allMatch(service ->
+                !service.hasUnfinishedUpdate()
+                    && state.tasksOf(service.id()).stream()
+                        .anyMatch(task -> runs(state, task.id())));
   }
 
   private boolean runs(ClusterState state, TaskId task) {

@@ -276,10 +276,9 @@ final class Fleet implements NodeDisks {
         () ->
             world
                 .leader()
-                .filter(
-                    leader ->
-                        all(Membership.IN).stream()
-                            .allMatch(one -> leader.connected().contains(one.host().id())))
+                .filter(leader ->
+                    all(Membership.IN).stream()
+                        .allMatch(one -> leader.connected().contains(one.host().id())))
                 .isPresent());
   }
 }

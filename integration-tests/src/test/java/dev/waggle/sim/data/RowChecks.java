@@ -98,10 +98,9 @@ final class RowChecks implements PolicyCheck {
 
   /** No search finds data on a machine that is no node. */
   private void excuseUnfindable(ClusterState state) {
-    newest.forEach(
-        (source, data) ->
-            data.isGivenUp |=
-                data.isForgotten && holders(source).noneMatch(one -> one.isNodeOf(state)));
+    newest.forEach((source, data) ->
+        data.isGivenUp |=
+            data.isForgotten && holders(source).noneMatch(one -> one.isNodeOf(state)));
   }
 
   /** A row counts only if it follows the newest. A copy that was given up may still be written. */
@@ -284,25 +283,21 @@ final class RowChecks implements PolicyCheck {
   private boolean isSeenInUse(ClusterState state, String source) {
     return !RestoreHold.isActive(state)
         && holders(source)
-            .anyMatch(
-                holder ->
-                    holder.writersOf(source).stream()
-                        .filter(task -> holder.isToRun(state, task))
-                        .anyMatch(
-                            task ->
-                                state.tasks().get(task).orElseThrow().state()
-                                    == TaskState.RUNNING));
+            .anyMatch(holder ->
+                holder.writersOf(source).stream()
+                    .filter(task -> holder.isToRun(state, task))
+                    .anyMatch(task ->
+                        state.tasks().get(task).orElseThrow().state() == TaskState.RUNNING));
   }
 
   Whereabouts whereabouts() {
     Whereabouts now = new Whereabouts(new HashMap<>(), new HashMap<>(), Map.copyOf(sources));
-    newest.forEach(
-        (source, data) -> {
-          if (!data.isForgotten && !data.isGivenUp) {
-            now.moves().put(source, data.moves);
-          }
-          now.lives().put(source, data.life);
-        });
+    newest.forEach((source, data) -> {
+      if (!data.isForgotten && !data.isGivenUp) {
+        now.moves().put(source, data.moves);
+      }
+      now.lives().put(source, data.life);
+    });
     return now;
   }
 
@@ -310,17 +305,16 @@ final class RowChecks implements PolicyCheck {
   void wentBack(ClusterState state, Whereabouts then) {
     sources.clear();
     sources.putAll(then.sources());
-    newest.forEach(
-        (source, data) -> {
-          data.isForgotten = then.moves().getOrDefault(source, -1) != data.moves;
+    newest.forEach((source, data) -> {
+      data.isForgotten = then.moves().getOrDefault(source, -1) != data.moves;
 
-          data.resetOn = Optional.empty();
-          // The backup brings back the pin of a copy that was given up, and that has no mark.
-          if (then.lives().getOrDefault(source, 0) != data.life) {
-            data.isForgotten = true;
-            data.isGivenUp = true;
-          }
-        });
+      data.resetOn = Optional.empty();
+      // The backup brings back the pin of a copy that was given up, and that has no mark.
+      if (then.lives().getOrDefault(source, 0) != data.life) {
+        data.isForgotten = true;
+        data.isGivenUp = true;
+      }
+    });
     excuseUnfindable(state);
   }
 }

@@ -44,16 +44,15 @@ final class SuccessorChecks implements PolicyCheck {
   boolean spares(String target, Runnable change) {
     watched.addAll(servers());
     // After a restore, the tasks of a removed service stop late.
-    watched.removeIf(
-        server ->
-            world
-                .state()
-                .tasks()
-                .get(server.task())
-                .flatMap(Task::serviceId)
-                .flatMap(world.state().services()::get)
-                .filter(service -> service.spec().replicas() > 0)
-                .isEmpty());
+    watched.removeIf(server ->
+        world
+            .state()
+            .tasks()
+            .get(server.task())
+            .flatMap(Task::serviceId)
+            .flatMap(world.state().services()::get)
+            .filter(service -> service.spec().replicas() > 0)
+            .isEmpty());
     List<Server> before =
         watched.stream().filter(it -> it.mount().target().equals(target)).toList();
     change.run();

@@ -10,15 +10,12 @@ final class Waiting {
 
   static List<String> in(ClusterState state) {
     return state.services().stream()
-        .flatMap(
-            service ->
-                state.tasksOf(service.id()).stream()
-                    .filter(Invariants::wanted)
-                    .map(
-                        task ->
-                            "%s is %s %s"
-                                .formatted(
-                                    service.name(), task.state(), task.status().err().orElse(""))))
+        .flatMap(service ->
+            state.tasksOf(service.id()).stream()
+                .filter(Invariants::wanted)
+                .map(task ->
+                    "%s is %s %s"
+                        .formatted(service.name(), task.state(), task.status().err().orElse(""))))
         .toList();
   }
 }

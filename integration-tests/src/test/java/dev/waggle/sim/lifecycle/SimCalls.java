@@ -115,18 +115,17 @@ record SimCalls(Simulation world, SimHost host) {
         .dataDirectory()
         .identity()
         .filter(its -> other.listens() && its.role() == Role.MANAGER)
-        .map(
-            its ->
-                new EpochStatus(
-                    its.epoch().count(),
-                    its.epoch().nonce(),
-                    Optional.of(node.facts().hasLeader()),
-                    state.map(ClusterState::appliedTerm).orElse(0L),
-                    state.map(ClusterState::appliedIndex).orElse(0L),
-                    its.foreignEpochs(),
-                    state.filter(known -> known.wasRemoved(host.id())).isPresent(),
-                    Optional.of(new EpochStatus.LogFault(true, Optional.empty()))
-                        .filter(any -> node.state() instanceof Recovering)));
+        .map(its ->
+            new EpochStatus(
+                its.epoch().count(),
+                its.epoch().nonce(),
+                Optional.of(node.facts().hasLeader()),
+                state.map(ClusterState::appliedTerm).orElse(0L),
+                state.map(ClusterState::appliedIndex).orElse(0L),
+                its.foreignEpochs(),
+                state.filter(known -> known.wasRemoved(host.id())).isPresent(),
+                Optional.of(new EpochStatus.LogFault(true, Optional.empty()))
+                    .filter(any -> node.state() instanceof Recovering)));
   }
 
   private <A> void toAll(

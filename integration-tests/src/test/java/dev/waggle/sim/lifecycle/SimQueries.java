@@ -160,12 +160,11 @@ final class SimQueries {
   private static List<NoLeaderAdvice.Voter> dataScan(
       NodeIdentity self, Map<ManagerAddress, EpochStatus> told) {
     return self.managers().stream()
-        .map(
-            one ->
-                told.containsKey(one)
-                    ? NoLeaderAdvice.Voter.of(
-                        one.nodeId(), one.addr(), told.get(one), self.epoch(), self.foreignEpochs())
-                    : NoLeaderAdvice.Voter.of(one.nodeId(), one.addr(), Condition.OFF))
+        .map(one ->
+            told.containsKey(one)
+                ? NoLeaderAdvice.Voter.of(
+                    one.nodeId(), one.addr(), told.get(one), self.epoch(), self.foreignEpochs())
+                : NoLeaderAdvice.Voter.of(one.nodeId(), one.addr(), Condition.OFF))
         .toList();
   }
 }

@@ -98,10 +98,9 @@ public final class SimRejoin {
     LeaderAfterRestore outlived =
         lastLeader
             .filter(last -> last.epoch() == rule().agentEpoch())
-            .map(
-                last ->
-                    LeaderAfterRestore.of(
-                        call, last.at(), !last.bootId().equals(host.bootId()), host.wallClock()))
+            .map(last ->
+                LeaderAfterRestore.of(
+                    call, last.at(), !last.bootId().equals(host.bootId()), host.wallClock()))
             .orElse(LeaderAfterRestore.NO);
     rule()
         .precheck(restored, outlived, host.wallClock())

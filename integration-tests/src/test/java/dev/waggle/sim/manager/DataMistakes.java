@@ -20,20 +20,18 @@ record DataMistakes(Simulation world) implements Decider {
     ClusterState state = draft.state();
     if (world.has(Bug.ONLY_LABELLED_TASKS_FOLLOW)) {
       state.tasks().stream()
-          .filter(
-              task ->
-                  task.nodeId().isPresent()
-                      && draft.base().tasks().get(task.id()).flatMap(Task::nodeId).isEmpty())
+          .filter(task ->
+              task.nodeId().isPresent()
+                  && draft.base().tasks().get(task.id()).flatMap(Task::nodeId).isEmpty())
           .filter(task -> !new TaskData(state, task).policies().pinned())
           .forEach(task -> draft.put(task.withNodeId(state.nodes().keys().findFirst())));
     }
     if (world.has(Bug.WRITER_AWAITED_ONLY_A_WHILE)) {
       state.delayedTasks().stream()
           .filter(task -> task.desiredState() == TaskState.READY)
-          .filter(
-              task ->
-                  task.bookkeeping().awaitUntilMillis().orElse(Long.MAX_VALUE)
-                      <= context.clusterMillis())
+          .filter(task ->
+              task.bookkeeping().awaitUntilMillis().orElse(Long.MAX_VALUE)
+                  <= context.clusterMillis())
           .forEach(
               task -> draft.put(TaskTransitions.desired(task, DesiredState.of(task), context)));
     }

@@ -29,11 +29,10 @@ record PolicyMistakes(Simulation world) implements Decider {
     if (world.has(Bug.DRAIN_WAITS_ANEW) && draft.isFullCheck()) {
       state
           .movingTasks()
-          .forEach(
-              next ->
-                  draft.put(
-                      next.withBookkeeping(
-                          next.bookkeeping().withCreatedAtMillis(context.clusterMillis()))));
+          .forEach(next ->
+              draft.put(
+                  next.withBookkeeping(
+                      next.bookkeeping().withCreatedAtMillis(context.clusterMillis()))));
     }
     if (world.has(Bug.HOLDS_FORGOTTEN)) {
       inNewTerm(draft, kept -> kept.withHold(Optional.empty()));
@@ -44,12 +43,10 @@ record PolicyMistakes(Simulation world) implements Decider {
           kept ->
               kept.withCron(
                   kept.cron()
-                      .map(
-                          cron ->
-                              cron.countedTo().isAfter(context.wallClock())
-                                  ? cron.withCountedTo(context.wallClock())
-                                      .withNext(Optional.empty())
-                                  : cron)));
+                      .map(cron ->
+                          cron.countedTo().isAfter(context.wallClock())
+                              ? cron.withCountedTo(context.wallClock()).withNext(Optional.empty())
+                              : cron)));
     }
     if (world.has(Bug.PINS_DROPPED_WHEN_DOWN)) {
       state.nodes().stream()

@@ -373,10 +373,9 @@ public final class SimManager {
     if (world.has(Bug.SESSION_WITHOUT_COMMIT)) {
       dispatcher.open(hello, from.name()).decide(new Draft(state), context());
       Optional.ofNullable(dispatcher.sessions().get(from.id()))
-          .map(
-              id ->
-                  new ManagerMessage.SessionStarted(
-                      1, id, Duration.ofSeconds(1), List.of(), Optional.empty(), false))
+          .map(id ->
+              new ManagerMessage.SessionStarted(
+                  1, id, Duration.ofSeconds(1), List.of(), Optional.empty(), false))
           .ifPresent(started -> answer.accept(Wire.of(started)));
       return;
     }

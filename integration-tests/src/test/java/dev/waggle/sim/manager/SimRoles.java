@@ -108,9 +108,8 @@ public final class SimRoles {
     return world.leader().isPresent()
         && claims.equals(voters)
         && state.nodes().stream()
-            .allMatch(
-                node ->
-                    node.role() == node.spec().wantedRole()
-                        && (node.role() == Role.MANAGER) == managers.contains(node.id()));
+            .allMatch(node ->
+                node.role() == node.spec().wantedRole()
+                    && (node.role() == Role.MANAGER) == managers.contains(node.id()));
   }
 }

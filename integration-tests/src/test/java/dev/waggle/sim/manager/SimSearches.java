@@ -97,10 +97,8 @@ final class SimSearches {
             if (answer.isPresent() || world.has(Bug.SILENCE_TAKEN_FOR_NO_DATA)) {
               reports.put(
                   node.id(),
-                  answer.orElseGet(
-                      () ->
-                          new SimLocalVolumes(node.id())
-                              .report(search.query(), List.of(), Set.of())));
+                  answer.orElseGet(() ->
+                      new SimLocalVolumes(node.id()).report(search.query(), List.of(), Set.of())));
             } else {
               silent.put(node.id(), "does not answer");
             }

@@ -99,10 +99,8 @@ final class Pipeline implements PolicyCheck {
     }
     step.after().revisionsOf(Shop.NAME).stream()
         .limit(1)
-        .filter(
-            newest ->
-                newest.hasConverged()
-                    && !step.before().revisionsOf(Shop.NAME).get(0).hasConverged())
+        .filter(newest ->
+            newest.hasConverged() && !step.before().revisionsOf(Shop.NAME).get(0).hasConverged())
         .forEach(this::isGreen);
   }
 

@@ -98,15 +98,14 @@ public final class Operator {
     List<Verdict<R>> answers = new ArrayList<>();
     leader
         .host()
-        .process(
-            () ->
-                leader.submit(
-                    command,
-                    Optional.of(new ForwardedRequest(world.idDice().id(), false)),
-                    verdict -> {
-                      answers.add(verdict);
-                      answered(what, leader, done, verdict);
-                    }));
+        .process(() ->
+            leader.submit(
+                command,
+                Optional.of(new ForwardedRequest(world.idDice().id(), false)),
+                verdict -> {
+                  answers.add(verdict);
+                  answered(what, leader, done, verdict);
+                }));
     long end = world.now() + ANSWER;
     while (answers.isEmpty() && world.queue().runNext(end)) {
       // until the answer or the timeout
@@ -336,9 +335,8 @@ public final class Operator {
         Budgets.SESSION,
         () ->
             List.of(hosts).stream()
-                .allMatch(
-                    host ->
-                        world.leader().filter(l -> l.connected().contains(host.id())).isPresent()));
+                .allMatch(host ->
+                    world.leader().filter(l -> l.connected().contains(host.id())).isPresent()));
   }
 
   // --- running tasks
@@ -349,11 +347,10 @@ public final class Operator {
     ClusterState state = world.state();
     state
         .serviceNamed(name)
-        .ifPresent(
-            service ->
-                state.tasksOf(service.id()).stream()
-                    .filter(this::reallyRuns)
-                    .forEach(task -> spread.merge(hostOf(task).name(), 1, Integer::sum)));
+        .ifPresent(service ->
+            state.tasksOf(service.id()).stream()
+                .filter(this::reallyRuns)
+                .forEach(task -> spread.merge(hostOf(task).name(), 1, Integer::sum)));
     return spread;
   }
 

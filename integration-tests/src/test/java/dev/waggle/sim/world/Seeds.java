@@ -56,11 +56,10 @@ public final class Seeds {
   public static void tryAll(LongStream seeds, LongConsumer run) {
     Seeds tried = new Seeds();
     long[] count = {0};
-    seeds.forEach(
-        seed -> {
-          count[0]++;
-          tried.attempt(seed, run);
-        });
+    seeds.forEach(seed -> {
+      count[0]++;
+      tried.attempt(seed, run);
+    });
     tried.report(count[0]);
   }
 
@@ -103,12 +102,11 @@ public final class Seeds {
   /** Returns the simple name of the calling test class. */
   static String callingTest() {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .map(StackWalker.StackFrame::getClassName)
-                    .filter(name -> name.endsWith("Test"))
-                    .findFirst())
+        .walk(frames ->
+            frames
+                .map(StackWalker.StackFrame::getClassName)
+                .filter(name -> name.endsWith("Test"))
+                .findFirst())
         .map(name -> name.substring(name.lastIndexOf('.') + 1))
         .orElse("world");
   }

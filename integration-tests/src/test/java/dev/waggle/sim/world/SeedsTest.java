@@ -14,16 +14,15 @@ class SeedsTest {
   void after_a_seed_that_fails_the_others_are_tried_and_all_that_failed_are_listed() {
     List<Long> tried = new ArrayList<>();
 
-    assertThatThrownBy(
-            () ->
-                Seeds.tryAll(
-                    LongStream.range(0, 6),
-                    seed -> {
-                      tried.add(seed);
-                      if (seed % 3 == 1) {
-                        throw new Invariants.Broken("rule " + seed, new Simulation(seed));
-                      }
-                    }))
+    assertThatThrownBy(() ->
+            Seeds.tryAll(
+                LongStream.range(0, 6),
+                seed -> {
+                  tried.add(seed);
+                  if (seed % 3 == 1) {
+                    throw new Invariants.Broken("rule " + seed, new Simulation(seed));
+                  }
+                }))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("2 of 6 seeds failed")
         .hasMessageContaining("make sim SEED=1 TEST=SeedsTest   # seed 1, at 0 ms: rule 1")

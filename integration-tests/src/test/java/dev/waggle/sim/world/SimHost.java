@@ -263,12 +263,11 @@ public final class SimHost {
   }
 
   private void inIncarnation(long then, Runnable what) {
-    process(
-        () -> {
-          if (incarnation == then) {
-            what.run();
-          }
-        });
+    process(() -> {
+      if (incarnation == then) {
+        what.run();
+      }
+    });
   }
 
   public void powerOn() {
@@ -426,11 +425,10 @@ public final class SimHost {
   private void readDisk() {
     if (world.faults().threatens(Fault.FILE_DAMAGED)) {
       disk.damageOne(world.engineDice())
-          .ifPresent(
-              task -> {
-                world.faults().happened(Fault.FILE_DAMAGED);
-                world.trace().line(name, "cannot read task " + task.value().substring(0, 8));
-              });
+          .ifPresent(task -> {
+            world.faults().happened(Fault.FILE_DAMAGED);
+            world.trace().line(name, "cannot read task " + task.value().substring(0, 8));
+          });
     }
   }
 

@@ -129,13 +129,12 @@ public final class SimNetwork {
     }
 
     public void end(Runnable how) {
-      from.process(
-          () -> {
-            if (!over && from.incarnation() == incarnation) {
-              over = true;
-              how.run();
-            }
-          });
+      from.process(() -> {
+        if (!over && from.incarnation() == incarnation) {
+          over = true;
+          how.run();
+        }
+      });
     }
   }
 }

@@ -144,10 +144,8 @@ public final class SimSwarm {
       world.invariants().require(world.now() < end, host + " does not do as it is asked");
       if (!host.isPaused()
           && host.node()
-              .filter(
-                  node ->
-                      node.unanswered().isEmpty()
-                          && (works(host) || node.state() instanceof Inactive))
+              .filter(node ->
+                  node.unanswered().isEmpty() && (works(host) || node.state() instanceof Inactive))
               .isPresent()) {
         host.request(request.get());
       }

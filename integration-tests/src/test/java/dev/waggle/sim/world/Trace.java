@@ -61,11 +61,10 @@ public final class Trace {
     if (last.size() > KEPT) {
       last.removeFirst();
     }
-    file.ifPresent(
-        writer -> {
-          writer.println(line);
-          writer.flush();
-        });
+    file.ifPresent(writer -> {
+      writer.println(line);
+      writer.flush();
+    });
   }
 
   /** Returns the count and a hash of all lines so far. */

@@ -62,11 +62,10 @@ final class Deployment implements AutoCloseable {
   }
 
   private void open() {
-    StartUp.orExit(
-        () -> {
-          node.open();
-          return node;
-        });
+    StartUp.orExit(() -> {
+      node.open();
+      return node;
+    });
     Hosting.managerStarted();
   }
 
@@ -78,12 +77,11 @@ final class Deployment implements AutoCloseable {
   public void close() {
     pendingOpen.close();
     if (Hosting.shared()) {
-      ClassLoaderLeaks.onOwnThread(
-          () -> {
-            node.close();
-            ClassLoaderLeaks.sweep();
-            return node;
-          });
+      ClassLoaderLeaks.onOwnThread(() -> {
+        node.close();
+        ClassLoaderLeaks.sweep();
+        return node;
+      });
     } else {
       node.close();
     }

@@ -33,12 +33,11 @@ final class HistoryConfig {
             number(config, "waggle.history.days", HistorySettings.DEFAULT_AGE.toDays(), MAX_DAYS)),
         HistorySettings.QUEUED_ROWS,
         ManagerConfig.text(config, "waggle.history.url")
-            .map(
-                url ->
-                    new PostgresAddress(
-                        url.strip(),
-                        ManagerConfig.text(config, "waggle.history.user"),
-                        password(config))));
+            .map(url ->
+                new PostgresAddress(
+                    url.strip(),
+                    ManagerConfig.text(config, "waggle.history.user"),
+                    password(config))));
   }
 
   private static long number(Config config, String key, long fallback, long max) {

@@ -81,21 +81,20 @@ public record ManagerConfig(
    * @throws IllegalArgumentException if the value is malformed; the message omits the token
    */
   Optional<SwarmJoinRequest> joinRequest() {
-    return join.map(
-        text -> {
-          int at = text.indexOf('@');
-          if (at < 1) {
-            throw new IllegalArgumentException("waggle.join must look like TOKEN@ADDR:PORT");
-          }
-          return new SwarmJoinRequest(
-              Optional.of(Addresses.DEFAULT_LISTEN),
-              advertise,
-              Optional.empty(),
-              Optional.of(List.of(text.substring(at + 1))),
-              Optional.of(text.substring(0, at)),
-              Optional.empty(),
-              Extra.NONE);
-        });
+    return join.map(text -> {
+      int at = text.indexOf('@');
+      if (at < 1) {
+        throw new IllegalArgumentException("waggle.join must look like TOKEN@ADDR:PORT");
+      }
+      return new SwarmJoinRequest(
+          Optional.of(Addresses.DEFAULT_LISTEN),
+          advertise,
+          Optional.empty(),
+          Optional.of(List.of(text.substring(at + 1))),
+          Optional.of(text.substring(0, at)),
+          Optional.empty(),
+          Extra.NONE);
+    });
   }
 
   @Override

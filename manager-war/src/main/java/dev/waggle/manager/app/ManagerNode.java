@@ -202,18 +202,17 @@ final class ManagerNode implements AutoCloseable {
     registries.start();
     sites.start();
     gate.openLocal(dataDirectory.socket(), dataDirectory.socketGroup())
-        .whenComplete(
-            (opened, failure) -> {
-              if (failure == null) {
-                LOG.log(
-                    Level.INFO,
-                    "node " + config.hostname() + " listens on unix://" + dataDirectory.socket());
-                console.port().start();
-                config.engineSocket().ifPresent(this::openForContainers);
-              } else {
-                StartUp.fail(failure.getCause() == null ? failure : failure.getCause());
-              }
-            });
+        .whenComplete((opened, failure) -> {
+          if (failure == null) {
+            LOG.log(
+                Level.INFO,
+                "node " + config.hostname() + " listens on unix://" + dataDirectory.socket());
+            console.port().start();
+            config.engineSocket().ifPresent(this::openForContainers);
+          } else {
+            StartUp.fail(failure.getCause() == null ? failure : failure.getCause());
+          }
+        });
   }
 
   private void openForContainers(Path engine) {

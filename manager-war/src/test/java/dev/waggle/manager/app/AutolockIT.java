@@ -64,11 +64,10 @@ class AutolockIT {
   private void awaitShownLocked(LoopbackNode node) {
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(String.valueOf(swarm.leader().current().liveStatuses().get(node.id())))
-                    .as("%s", swarm.leader().state().nodes().get(node.id()))
-                    .contains("locked"));
+        .untilAsserted(() ->
+            assertThat(String.valueOf(swarm.leader().current().liveStatuses().get(node.id())))
+                .as("%s", swarm.leader().state().nodes().get(node.id()))
+                .contains("locked"));
   }
 
   private String key() {
@@ -97,20 +96,18 @@ class AutolockIT {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(RejectedException.class)
-        .untilAsserted(
-            () -> {
-              LoopbackNode leader = swarm.leader();
-              Cluster now = leader.state().cluster().orElseThrow();
-              ClusterSpec spec =
-                  now.spec()
-                      .withEncryptionConfig(new EncryptionConfig(Optional.of(on), Extra.NONE));
-              leader
-                  .current()
-                  .submit(
-                      ClusterCommands.update(
-                          now.version().index(), spec, new TokenRotation(false, false, true)));
-              leader.lifecycle().awaitSealed();
-            });
+        .untilAsserted(() -> {
+          LoopbackNode leader = swarm.leader();
+          Cluster now = leader.state().cluster().orElseThrow();
+          ClusterSpec spec =
+              now.spec().withEncryptionConfig(new EncryptionConfig(Optional.of(on), Extra.NONE));
+          leader
+              .current()
+              .submit(
+                  ClusterCommands.update(
+                      now.version().index(), spec, new TokenRotation(false, false, true)));
+          leader.lifecycle().awaitSealed();
+        });
   }
 
   @Test
@@ -213,12 +210,11 @@ class AutolockIT {
     assertThat(promoted.dataDirectory().lockSetting()).isEqualTo(LockSetting.NONE);
     Set<Optional<String>> asManagers = ConcurrentHashMap.newKeySet();
     for (LoopbackNode node : List.of(joined, promoted)) {
-      node.watch(
-          step ->
-              node.identity()
-                  .flatMap(NodeIdentity::raftMember)
-                  .ifPresent(
-                      raftMembership -> asManagers.add(node.dataDirectory().lockSetting().key())));
+      node.watch(step ->
+          node.identity()
+              .flatMap(NodeIdentity::raftMember)
+              .ifPresent(
+                  raftMembership -> asManagers.add(node.dataDirectory().lockSetting().key())));
     }
     joined.join(founder, Role.MANAGER);
     swarm.ready(promoted.id());

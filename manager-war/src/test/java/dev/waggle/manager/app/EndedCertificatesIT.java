@@ -61,11 +61,10 @@ class EndedCertificatesIT {
   private void awaitValid(LoopbackNode node) {
     await(node.directory() + " has a certificate that is valid")
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                NodeCertificate.of(node.dataDirectory().credentials().orElseThrow())
-                    .validUntil()
-                    .isAfter(now.get()));
+        .until(() ->
+            NodeCertificate.of(node.dataDirectory().credentials().orElseThrow())
+                .validUntil()
+                .isAfter(now.get()));
   }
 
   @Test
@@ -87,11 +86,10 @@ class EndedCertificatesIT {
     nodes.forEach(this::awaitValid);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                nodes.stream()
-                    .limit(2)
-                    .allMatch(manager -> manager.current().log().reachable().size() == 2));
+        .until(() ->
+            nodes.stream()
+                .limit(2)
+                .allMatch(manager -> manager.current().log().reachable().size() == 2));
   }
 
   /** Two of three would be a majority of the old swarm. */

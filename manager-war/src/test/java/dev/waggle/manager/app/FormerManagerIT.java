@@ -78,10 +78,8 @@ class FormerManagerIT {
     node.join(leader, Role.MANAGER);
     Awaitility.await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                leader.current().log().voters().size() == voters
-                    && node.local().controlAvailable());
+        .until(() ->
+            leader.current().log().voters().size() == voters && node.local().controlAvailable());
     return node;
   }
 
@@ -135,15 +133,14 @@ class FormerManagerIT {
     Awaitility.await()
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(5))
-        .until(
-            () -> {
-              boolean before = isTakenForWorker();
-              boolean available = other.local().controlAvailable();
-              if (before && isTakenForWorker()) {
-                said.add(available);
-              }
-              return !said.isEmpty();
-            });
+        .until(() -> {
+          boolean before = isTakenForWorker();
+          boolean available = other.local().controlAvailable();
+          if (before && isTakenForWorker()) {
+            said.add(available);
+          }
+          return !said.isEmpty();
+        });
     assertThat(said).containsExactly(false);
     assertThat(other.identity().orElseThrow().role()).isEqualTo(Role.MANAGER);
   }
@@ -254,11 +251,8 @@ class FormerManagerIT {
 
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () ->
-                assertThat(worker.local().managers())
-                    .extracting("addr")
-                    .containsExactly(left.addr()));
+        .untilAsserted(() ->
+            assertThat(worker.local().managers()).extracting("addr").containsExactly(left.addr()));
   }
 
   @Test

@@ -64,7 +64,8 @@ class FullDiskIT {
     String json =
         """
         {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"web"}},
-         "Mode":{"Replicated":{"Replicas":%d}}}"""
+         "Mode":{"Replicated":{"Replicas":%d}}}\
+        """
             .formatted(name, replicas);
     return ServiceCommands.create(
         EngineJson.api().fromJson(json, ServiceSpec.class), Optional.empty());
@@ -106,9 +107,8 @@ class FullDiskIT {
     started("c", 64).join(first, Role.MANAGER);
     write(service("old", 3));
     for (LoopbackNode node : nodes) {
-      soon(
-          () ->
-              assertThat(node.dataDirectory().raftDirectory().resolve("entries.reserve")).exists());
+      soon(() ->
+          assertThat(node.dataDirectory().raftDirectory().resolve("entries.reserve")).exists());
       soon(() -> assertThat(node.dataDirectory().raftDirectory().resolve("meta.reserve")).exists());
     }
 

@@ -69,9 +69,8 @@ class ImageCopiesIT {
       if (i == 0) {
         node.init(false);
         node.current()
-            .submit(
-                (draft, context) ->
-                    Verdict.of("", Features.require(draft, context, Feature.STORED_IMAGES)));
+            .submit((draft, context) ->
+                Verdict.of("", Features.require(draft, context, Feature.STORED_IMAGES)));
         // Now, because the other managers have no agents that would report their versions.
         key = RemoteClientsIT.add(node, "ci", "127.0.0.1", Optional.of("shop"));
       } else {
@@ -115,11 +114,9 @@ class ImageCopiesIT {
     nodes.get(1).lifecycle().leave(true);
     await()
         .ignoreException(RejectedException.class)
-        .until(
-            () ->
-                swarm.leader().state().images().size() == 0
-                    || swarm.leader().current().submit(ImageCommands.remove(name.toString()))
-                        != null);
+        .until(() ->
+            swarm.leader().state().images().size() == 0
+                || swarm.leader().current().submit(ImageCommands.remove(name.toString())) != null);
     awaitEmpty(0);
     assertThat(file(1)).as("a forced leave is a step of recovery").exists();
   }
@@ -136,14 +133,13 @@ class ImageCopiesIT {
         swarm
             .leader()
             .current()
-            .submit(
-                (draft, context) -> {
-                  draft
-                      .state()
-                      .images()
-                      .forEach(old -> draft.put(old.withReservedUntilMillis(OptionalLong.of(0))));
-                  return Verdict.accepted("");
-                });
+            .submit((draft, context) -> {
+              draft
+                  .state()
+                  .images()
+                  .forEach(old -> draft.put(old.withReservedUntilMillis(OptionalLong.of(0))));
+              return Verdict.accepted("");
+            });
         assertThat(addAnother(through, 3 + through)).contains("aux");
         awaitHolders(3);
         assertThat(swarm.leader().state().images().keys()).containsExactly(name.toString());
@@ -271,29 +267,27 @@ class ImageCopiesIT {
       assertThat(file(i)).exists();
     }
     await()
-        .untilAsserted(
-            () -> {
-              for (int i = 0; i < 3; i++) {
-                Files.deleteIfExists(file(i));
-              }
-              for (int i = 0; i < 3; i++) {
-                assertThat(read(1, i).status()).isEqualTo(503);
-              }
-              assertHolders(0);
-            });
+        .untilAsserted(() -> {
+          for (int i = 0; i < 3; i++) {
+            Files.deleteIfExists(file(i));
+          }
+          for (int i = 0; i < 3; i++) {
+            assertThat(read(1, i).status()).isEqualTo(503);
+          }
+          assertHolders(0);
+        });
   }
 
   private void aDemotedManagerKeepsAndReadsNothing() throws IOException {
     CurrentManager third = nodes.get(2).current();
     NodeId id = nodes.get(2).id();
     AtomicBoolean hasSeenDemotion = new AtomicBoolean();
-    third.onStateChanged(
-        () ->
-            third
-                .localState()
-                .flatMap(state -> state.nodes().get(id))
-                .filter(node -> !ImageCopies.mayHold(node))
-                .ifPresent(node -> hasSeenDemotion.set(true)));
+    third.onStateChanged(() ->
+        third
+            .localState()
+            .flatMap(state -> state.nodes().get(id))
+            .filter(node -> !ImageCopies.mayHold(node))
+            .ifPresent(node -> hasSeenDemotion.set(true)));
     swarm.order(Role.WORKER, nodes.get(2));
     swarm.awaitWorker(nodes.get(2));
     // One that lags is evicted before it learns why, and then keeps its files on purpose.

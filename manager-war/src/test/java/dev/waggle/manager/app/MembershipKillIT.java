@@ -151,15 +151,14 @@ class MembershipKillIT {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(NoSuchElementException.class)
-        .untilAsserted(
-            () -> {
-              NodeIdentity identity = node.identity().orElseThrow();
-              assertThat(identity.stage()).isEqualTo(Stage.MEMBER);
-              assertThat(voters(leader))
-                  .contains(identity.raftMember().map(RaftMembership::raftId).orElseThrow());
-              assertThat(node.local().controlAvailable()).isTrue();
-              assertThat(node.current().leaderNode()).isPresent();
-            });
+        .untilAsserted(() -> {
+          NodeIdentity identity = node.identity().orElseThrow();
+          assertThat(identity.stage()).isEqualTo(Stage.MEMBER);
+          assertThat(voters(leader))
+              .contains(identity.raftMember().map(RaftMembership::raftId).orElseThrow());
+          assertThat(node.local().controlAvailable()).isTrue();
+          assertThat(node.current().leaderNode()).isPresent();
+        });
   }
 
   @Test
@@ -171,10 +170,9 @@ class MembershipKillIT {
           LoopbackNode after = died ? restarted(node) : node;
           await()
               .atMost(TIMEOUT)
-              .until(
-                  () ->
-                      after.local().state() == State.ACTIVE
-                          || after.local().state() == State.INACTIVE && after.identity().isEmpty());
+              .until(() ->
+                  after.local().state() == State.ACTIVE
+                      || after.local().state() == State.INACTIVE && after.identity().isEmpty());
           if (after.local().state() == State.INACTIVE) {
             after.init(false);
           }
@@ -415,19 +413,18 @@ class MembershipKillIT {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(NoSuchElementException.class)
-        .untilAsserted(
-            () -> {
-              NodeIdentity identity = node.identity().orElseThrow();
-              assertThat(identity.stage()).isEqualTo(Stage.MEMBER);
-              assertThat(identity.epoch().count()).isEqualTo(2);
-              assertThat(node.current().thisNodeLeads()).isTrue();
-              assertThat(voters(node)).hasSize(1);
-              assertThat(node.state().cluster().orElseThrow().bookkeeping().epoch()).isEqualTo(2);
-              assertThat(
-                      node.state().nodes().stream()
-                          .filter(n -> n.bookkeeping().raftId().isPresent())
-                          .map(Node::id))
-                  .containsExactly(node.id());
-            });
+        .untilAsserted(() -> {
+          NodeIdentity identity = node.identity().orElseThrow();
+          assertThat(identity.stage()).isEqualTo(Stage.MEMBER);
+          assertThat(identity.epoch().count()).isEqualTo(2);
+          assertThat(node.current().thisNodeLeads()).isTrue();
+          assertThat(voters(node)).hasSize(1);
+          assertThat(node.state().cluster().orElseThrow().bookkeeping().epoch()).isEqualTo(2);
+          assertThat(
+                  node.state().nodes().stream()
+                      .filter(n -> n.bookkeeping().raftId().isPresent())
+                      .map(Node::id))
+              .containsExactly(node.id());
+        });
   }
 }

@@ -80,15 +80,14 @@ class RemoteClientsIT {
       for (String host : List.of("*.example.org", "a:1", "10.0.0.0/8", "1.2.3.256", "")) {
         assertThatThrownBy(() -> add(first, "bob", host)).hasMessageContaining("invalid Hosts");
       }
-      assertThatThrownBy(
-              () ->
-                  first
-                      .clients()
-                      .add(
-                          new ClientRequest(
-                              "bob", "AAAA", Optional.empty(), List.of(), Optional.empty()),
-                          Optional.empty(),
-                          first.current()))
+      assertThatThrownBy(() ->
+              first
+                  .clients()
+                  .add(
+                      new ClientRequest(
+                          "bob", "AAAA", Optional.empty(), List.of(), Optional.empty()),
+                      Optional.empty(),
+                      first.current()))
           .hasMessageContaining("invalid PublicKey");
       assertThat(first.clients().list(first.current())).extracting("name").containsExactly("anna");
     }

@@ -91,10 +91,9 @@ class RenewalIT {
       assertThat(node.steps()).as("nothing was opened or closed").isEmpty();
       assertThat(node.identity().orElseThrow().role()).isEqualTo(Role.MANAGER);
       assertThat(leader.current().read().nodes().get(node.id()).orElseThrow().bookkeeping())
-          .satisfies(
-              kept ->
-                  assertThat(kept.certificatePem().orElseThrow())
-                      .isEqualTo(after.certificate() + before.certificate()));
+          .satisfies(kept ->
+              assertThat(kept.certificatePem().orElseThrow())
+                  .isEqualTo(after.certificate() + before.certificate()));
     }
     assertThat(leader.current().log().voters()).hasSize(2);
   }
@@ -174,9 +173,8 @@ class RenewalIT {
             () -> node.dataDirectory().credentials().map(NodeCredentials::trustMark).equals(trust));
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                shown(node).equals(certificate(node.dataDirectory().credentials().orElseThrow())));
+        .until(() ->
+            shown(node).equals(certificate(node.dataDirectory().credentials().orElseThrow())));
     return trust;
   }
 
@@ -191,22 +189,16 @@ class RenewalIT {
   private void report(Optional<String> trust) {
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              for (LoopbackNode node : List.of(leader, other)) {
-                Hello hello =
-                    new Hello(
-                        1,
-                        node.id(),
-                        "p",
-                        Optional.empty(),
-                        Optional.empty(),
-                        NodeDescription.EMPTY);
-                leading().open(hello.withTrust(trust), "127.0.0.1", verdict -> {});
-              }
-              return leading().stale().nodes().stream()
-                  .allMatch(node -> node.bookkeeping().trust().equals(trust));
-            });
+        .until(() -> {
+          for (LoopbackNode node : List.of(leader, other)) {
+            Hello hello =
+                new Hello(
+                    1, node.id(), "p", Optional.empty(), Optional.empty(), NodeDescription.EMPTY);
+            leading().open(hello.withTrust(trust), "127.0.0.1", verdict -> {});
+          }
+          return leading().stale().nodes().stream()
+              .allMatch(node -> node.bookkeeping().trust().equals(trust));
+        });
   }
 
   private NodeCredentials changedFrom(NodeCredentials before) {

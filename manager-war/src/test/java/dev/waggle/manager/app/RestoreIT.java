@@ -333,18 +333,11 @@ class RestoreIT {
     Set<Optional<String>> issued = new HashSet<>();
     await("the backup's certificate, and two renewals")
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              issued.add(
-                  fresh
-                      .state()
-                      .nodes()
-                      .get(last.id())
-                      .orElseThrow()
-                      .bookkeeping()
-                      .certificatePem());
-              return issued.size() > 2 || last.steps().contains(Step.IDENTITY_KEPT);
-            });
+        .until(() -> {
+          issued.add(
+              fresh.state().nodes().get(last.id()).orElseThrow().bookkeeping().certificatePem());
+          return issued.size() > 2 || last.steps().contains(Step.IDENTITY_KEPT);
+        });
     assertThat(last.dataDirectory().raftDirectory()).isNotEmptyDirectory();
     assertThat(last.identity().orElseThrow().raftMember()).isPresent();
 
@@ -434,9 +427,8 @@ class RestoreIT {
             () -> worker.backups().rejoin(new RejoinRequest(real.clusterAddress(), true)));
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                RestoreFiles.refused(worker.directory(), worker.id()).of(epoch(drill)).isPresent());
+        .until(() ->
+            RestoreFiles.refused(worker.directory(), worker.id()).of(epoch(drill)).isPresent());
     agentFollows(worker, 1);
     back.join();
     renew(worker);

@@ -55,11 +55,10 @@ public final class Swarm {
     wanted(id, role);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              open(id, verdict -> {});
-              return stored(id).role() == role;
-            });
+        .until(() -> {
+          open(id, verdict -> {});
+          return stored(id).role() == role;
+        });
     writeAssignedRole(node, role);
   }
 
@@ -67,13 +66,12 @@ public final class Swarm {
   void awaitManager(LoopbackNode node) {
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                node.identity()
-                        .filter(i -> i.role() == Role.MANAGER)
-                        .filter(i -> i.stage() == NodeIdentity.Stage.MEMBER)
-                        .isPresent()
-                    && node.local().controlAvailable());
+        .until(() ->
+            node.identity()
+                    .filter(i -> i.role() == Role.MANAGER)
+                    .filter(i -> i.stage() == NodeIdentity.Stage.MEMBER)
+                    .isPresent()
+                && node.local().controlAvailable());
   }
 
   /** Waits until the node has left Raft and its identity file says that it is a worker. */
@@ -81,28 +79,26 @@ public final class Swarm {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(NoSuchElementException.class)
-        .untilAsserted(
-            () -> {
-              NodeIdentity identity = node.identity().orElseThrow();
-              assertThat(identity.role()).isEqualTo(Role.WORKER);
-              assertThat(identity.raftMember()).isEmpty();
-              assertThat(node.current().group()).isEmpty();
-              assertThat(node.local().error()).isEmpty();
-              assertThat(node.dataDirectory().raftDirectory()).isEmptyDirectory();
-              assertThat(node.steps()).endsWith(Step.OPENED);
-            });
+        .untilAsserted(() -> {
+          NodeIdentity identity = node.identity().orElseThrow();
+          assertThat(identity.role()).isEqualTo(Role.WORKER);
+          assertThat(identity.raftMember()).isEmpty();
+          assertThat(node.current().group()).isEmpty();
+          assertThat(node.local().error()).isEmpty();
+          assertThat(node.dataDirectory().raftDirectory()).isEmptyDirectory();
+          assertThat(node.steps()).endsWith(Step.OPENED);
+        });
   }
 
   /** Opens an agent session and awaits its commit, since the test may break the quorum next. */
   void ready(NodeId id) {
     await("a session of " + id)
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              CompletableFuture<Verdict<ManagerMessage>> answer = new CompletableFuture<>();
-              open(id, answer::complete);
-              return answer.get() instanceof Verdict.Accepted;
-            });
+        .until(() -> {
+          CompletableFuture<Verdict<ManagerMessage>> answer = new CompletableFuture<>();
+          open(id, answer::complete);
+          return answer.get() instanceof Verdict.Accepted;
+        });
   }
 
   private void open(NodeId id, Consumer<Verdict<ManagerMessage>> answer) {
@@ -118,18 +114,14 @@ public final class Swarm {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(RejectedException.class)
-        .until(
-            () -> {
-              Node node = stored(id);
-              CurrentManager manager = leader().current();
-              manager.submit(
-                  NodeCommands.update(
-                      id.value(),
-                      node.version().index(),
-                      node.spec().withRole(role),
-                      manager::log));
-              return true;
-            });
+        .until(() -> {
+          Node node = stored(id);
+          CurrentManager manager = leader().current();
+          manager.submit(
+              NodeCommands.update(
+                  id.value(), node.version().index(), node.spec().withRole(role), manager::log));
+          return true;
+        });
   }
 
   static void writeAssignedRole(LoopbackNode node, Role role) {

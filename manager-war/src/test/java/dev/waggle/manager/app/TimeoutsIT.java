@@ -158,11 +158,10 @@ class TimeoutsIT {
     try (LoopbackNode other = new LoopbackNode(dir, "m2").start()) {
       other.join(leader, Role.MANAGER);
       raftThread(leader)
-          .submit(
-              (node, now) -> {
-                node.resign(now);
-                mayVote.join();
-              });
+          .submit((node, now) -> {
+            node.resign(now);
+            mayVote.join();
+          });
       await().atMost(TIMEOUT).until(() -> other.current().leaderNode().isEmpty());
 
       Future<?> left = threads.submit(() -> other.lifecycle().leave(true));

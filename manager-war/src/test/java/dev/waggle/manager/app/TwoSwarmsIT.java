@@ -112,12 +112,11 @@ class TwoSwarmsIT {
     for (LoopbackNode node : List.of(first, second, third)) {
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(node.local().warnings())
-                      .singleElement()
-                      .asString()
-                      .contains("split in two"));
+          .untilAsserted(() ->
+              assertThat(node.local().warnings())
+                  .singleElement()
+                  .asString()
+                  .contains("split in two"));
       assertThat(node.local().state()).isEqualTo(State.ACTIVE);
     }
     second.close();
@@ -140,12 +139,11 @@ class TwoSwarmsIT {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(RejectedException.class)
-        .until(
-            () ->
-                leaderOf(first, second)
-                    .current()
-                    .submit(NodeCommands.remove(removed.value(), true))
-                    .equals(removed));
+        .until(() ->
+            leaderOf(first, second)
+                .current()
+                .submit(NodeCommands.remove(removed.value(), true))
+                .equals(removed));
 
     third = tracked(third.restarted());
 

@@ -111,13 +111,12 @@ class YearAfterIT {
     // The files appear before the node has fsynced them and reloaded its identity.
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                prompt
-                    .identity()
-                    .orElseThrow()
-                    .epoch()
-                    .equals(leader.identity().orElseThrow().epoch()));
+        .until(() ->
+            prompt
+                .identity()
+                .orElseThrow()
+                .epoch()
+                .equals(leader.identity().orElseThrow().epoch()));
 
     NodeId gone = NodeCertificate.of(abandoned).identity().nodeId();
     run(20);
@@ -160,16 +159,15 @@ class YearAfterIT {
     long millis = Duration.ofDays(days).toMillis();
     leader
         .current()
-        .submit(
-            (draft, context) -> {
-              for (Node node : draft.state().nodes().stream().toList()) {
-                Node.Bookkeeping kept = node.bookkeeping();
-                kept.certificateEndedMillis().stream()
-                    .mapToObj(at -> kept.withCertificateEndedMillis(OptionalLong.of(at - millis)))
-                    .forEach(older -> draft.put(node.withBookkeeping(older)));
-              }
-              return Verdict.accepted(days);
-            });
+        .submit((draft, context) -> {
+          for (Node node : draft.state().nodes().stream().toList()) {
+            Node.Bookkeeping kept = node.bookkeeping();
+            kept.certificateEndedMillis().stream()
+                .mapToObj(at -> kept.withCertificateEndedMillis(OptionalLong.of(at - millis)))
+                .forEach(older -> draft.put(node.withBookkeeping(older)));
+          }
+          return Verdict.accepted(days);
+        });
     now.updateAndGet(then -> then.plusMillis(millis));
     leader = days > 72 ? renewed(leader) : restarted(leader);
     await().atMost(TIMEOUT).until(() -> leader.current().thisNodeLeads());

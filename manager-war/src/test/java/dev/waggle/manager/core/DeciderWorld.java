@@ -132,10 +132,9 @@ final class DeciderWorld {
               state, state.appliedIndex() + 1, TERM, draft.toTransaction(TERM, now()));
       applied
           .voidReason()
-          .ifPresent(
-              why -> {
-                throw new AssertionError(why);
-              });
+          .ifPresent(why -> {
+            throw new AssertionError(why);
+          });
       unseen.addAll(applied.events());
       state = applied.state();
       deadlines.onApplied(applied.events());
@@ -205,9 +204,8 @@ final class DeciderWorld {
 
   /** Goes back as the rollback command does; nothing without a previous spec. */
   void rollback(String service) {
-    round(
-        draft ->
-            new ServiceRollback(Optional.empty(), true).command(service).decide(draft, context));
+    round(draft ->
+        new ServiceRollback(Optional.empty(), true).command(service).decide(draft, context));
   }
 
   private void write(String service, BiFunction<Draft, Service, SpecWrite> write) {

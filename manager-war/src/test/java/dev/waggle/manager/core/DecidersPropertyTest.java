@@ -206,15 +206,12 @@ class DecidersPropertyTest {
           .state()
           .tasks()
           .get(old.id())
-          .ifPresent(
-              task -> {
-                assertThat(task.state()).as(where).isGreaterThanOrEqualTo(old.state());
-                assertThat(task.desiredState())
-                    .as(where)
-                    .isGreaterThanOrEqualTo(old.desiredState());
-                old.nodeId().ifPresent(n -> assertThat(task.nodeId()).as(where).contains(n));
-                assertThat(world.state().specOf(task)).as(where).isPresent();
-              });
+          .ifPresent(task -> {
+            assertThat(task.state()).as(where).isGreaterThanOrEqualTo(old.state());
+            assertThat(task.desiredState()).as(where).isGreaterThanOrEqualTo(old.desiredState());
+            old.nodeId().ifPresent(n -> assertThat(task.nodeId()).as(where).contains(n));
+            assertThat(world.state().specOf(task)).as(where).isPresent();
+          });
     }
   }
 
@@ -339,14 +336,13 @@ class DecidersPropertyTest {
         assertThat(report.nodes()).as(where).noneMatch(PlacementReport.NodeAnswer::accepts);
         report
             .nodes()
-            .forEach(
-                node -> {
-                  PlacementReport.Refusal refusal = node.refusal().orElseThrow();
-                  assertThat(refusal.detail()).as("%s: %s", where, refusal).isNotEmpty();
-                  assertThat(task.status().err().orElse(""))
-                      .as("%s: %s", where, refusal)
-                      .contains(refusal.reason().replaceAll(" ?1 nodes?.*| on 1 node", ""));
-                });
+            .forEach(node -> {
+              PlacementReport.Refusal refusal = node.refusal().orElseThrow();
+              assertThat(refusal.detail()).as("%s: %s", where, refusal).isNotEmpty();
+              assertThat(task.status().err().orElse(""))
+                  .as("%s: %s", where, refusal)
+                  .contains(refusal.reason().replaceAll(" ?1 nodes?.*| on 1 node", ""));
+            });
       }
     }
   }

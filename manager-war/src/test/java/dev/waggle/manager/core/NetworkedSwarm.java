@@ -147,10 +147,9 @@ public final class NetworkedSwarm {
       if (keepsTable && message instanceof ManagerMessage.Networks news) {
         tap.accept(news, base);
         CompactWriter.write(news, base)
-            .ifPresent(
-                compact ->
-                    assertThat(CompactReader.read(compact.table(), compact.random(), table))
-                        .isEqualTo(news));
+            .ifPresent(compact ->
+                assertThat(CompactReader.read(compact.table(), compact.random(), table))
+                    .isEqualTo(news));
       }
       return offer(message);
     }
@@ -256,13 +255,9 @@ public final class NetworkedSwarm {
 
   /** As {@link #with}, for hundreds of nodes, whose agents keep no table. */
   public void joinAtOnce(List<String> names) {
-    write(
-        draft ->
-            names.forEach(
-                name ->
-                    ClusterCommands.admit(newNode(name, Role.WORKER))
-                        .decide(draft, context)
-                        .orThrow()));
+    write(draft ->
+        names.forEach(name ->
+            ClusterCommands.admit(newNode(name, Role.WORKER)).decide(draft, context).orThrow()));
     for (String name : names) {
       agent(name).report = Optional.of(NetworkFixtures.report(name));
       agent(name).keepsTable = false;
@@ -383,28 +378,24 @@ public final class NetworkedSwarm {
     long index;
     do {
       index = state().appliedIndex();
-      agents.forEach(
-          (name, agent) -> {
-            if (!agent.pulls.isEmpty()) {
-              sendHeartbeat(name);
-            }
-          });
-      agents.forEach(
-          (name, agent) ->
-              state().tasksOn(Clusters.nodeId(name)).stream()
-                  .filter(
-                      task ->
-                          agent.runs
-                              && !task.state().isBefore(TaskState.ASSIGNED)
-                              && !task.state().isTerminal())
-                  .filter(task -> task.state().isBefore(task.desiredState()))
-                  .forEach(
-                      task ->
-                          observes(
-                              task,
-                              task.desiredState().isTerminal()
-                                  ? TaskState.SHUTDOWN
-                                  : task.desiredState())));
+      agents.forEach((name, agent) -> {
+        if (!agent.pulls.isEmpty()) {
+          sendHeartbeat(name);
+        }
+      });
+      agents.forEach((name, agent) ->
+          state().tasksOn(Clusters.nodeId(name)).stream()
+              .filter(task ->
+                  agent.runs
+                      && !task.state().isBefore(TaskState.ASSIGNED)
+                      && !task.state().isTerminal())
+              .filter(task -> task.state().isBefore(task.desiredState()))
+              .forEach(task ->
+                  observes(
+                      task,
+                      task.desiredState().isTerminal()
+                          ? TaskState.SHUTDOWN
+                          : task.desiredState())));
     } while (index != state().appliedIndex());
   }
 
@@ -417,9 +408,8 @@ public final class NetworkedSwarm {
                 new TaskStatusUpdate(task.id(), TaskStatus.of(context.wallClock(), seen, "seen"))));
     agent(state().nodes().get(node).orElseThrow().hostname())
         .session
-        .ifPresent(
-            session ->
-                leader.report(node, session, statuses, verdict -> {}, context.clusterMillis()));
+        .ifPresent(session ->
+            leader.report(node, session, statuses, verdict -> {}, context.clusterMillis()));
     settle();
   }
 
@@ -475,11 +465,10 @@ public final class NetworkedSwarm {
 
   /** Changes the state directly, without a command, as another version might have. */
   public void write(Consumer<Draft> change) {
-    done(
-        (draft, stamps) -> {
-          change.accept(draft);
-          return Verdict.accepted("");
-        });
+    done((draft, stamps) -> {
+      change.accept(draft);
+      return Verdict.accepted("");
+    });
   }
 
   private void settle() {

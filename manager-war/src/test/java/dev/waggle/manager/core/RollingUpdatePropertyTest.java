@@ -239,10 +239,8 @@ class RollingUpdatePropertyTest {
       assertThat(dirty).as("%s: one old, one new", where).isEqualTo(1);
       assertThat(tasks)
           .as("%s: the old one stays no longer than needed", where)
-          .allMatch(
-              t ->
-                  t.state() != TaskState.RUNNING
-                      || TaskStaleness.isDirty(world.state(), service, t));
+          .allMatch(t ->
+              t.state() != TaskState.RUNNING || TaskStaleness.isDirty(world.state(), service, t));
     }
   }
 

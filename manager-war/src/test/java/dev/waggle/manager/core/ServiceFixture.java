@@ -142,13 +142,12 @@ public final class ServiceFixture implements Clusters.Part {
   }
 
   public ServiceFixture spreadOver(String... descriptors) {
-    return placement(
-        p ->
-            p.withPreferences(
-                Arrays.stream(descriptors)
-                    .map(d -> new SpreadOver(Optional.of(d), Extra.NONE))
-                    .map(s -> new PlacementPreference(Optional.of(s), Extra.NONE))
-                    .toList()));
+    return placement(p ->
+        p.withPreferences(
+            Arrays.stream(descriptors)
+                .map(d -> new SpreadOver(Optional.of(d), Extra.NONE))
+                .map(s -> new PlacementPreference(Optional.of(s), Extra.NONE))
+                .toList()));
   }
 
   public ServiceFixture maxReplicasPerNode(long max) {
@@ -156,15 +155,14 @@ public final class ServiceFixture implements Clusters.Part {
   }
 
   public ServiceFixture reserve(Resources reservations) {
-    return task(
-        t ->
-            t.withResources(
-                new ResourceRequirements(
-                    Optional.empty(),
-                    Optional.of(reservations),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Extra.NONE)));
+    return task(t ->
+        t.withResources(
+            new ResourceRequirements(
+                Optional.empty(),
+                Optional.of(reservations),
+                Optional.empty(),
+                Optional.empty(),
+                Extra.NONE)));
   }
 
   public ServiceFixture reserve(long nanoCpus, long memoryBytes) {
@@ -172,12 +170,11 @@ public final class ServiceFixture implements Clusters.Part {
   }
 
   public ServiceFixture network(String target) {
-    return task(
-        t ->
-            t.withNetworks(
-                List.of(
-                    new NetworkAttachmentConfig(
-                        Optional.of(target), Optional.empty(), Optional.empty(), Extra.NONE))));
+    return task(t ->
+        t.withNetworks(
+            List.of(
+                new NetworkAttachmentConfig(
+                    Optional.of(target), Optional.empty(), Optional.empty(), Extra.NONE))));
   }
 
   public ServiceFixture port(String mode, long published) {

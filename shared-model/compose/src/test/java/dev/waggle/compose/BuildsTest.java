@@ -29,14 +29,14 @@ class BuildsTest {
       delimiter = '|',
       textBlock =
           """
-      include: [sub/c.yaml] | ../app | ./app
-      include: [sub/c.yaml] | {target: a} | ./sub
-      services: {web: {extends: {file: sub/c.yaml, service: web}}} | . | ./sub
-      services: {web: {extends: {file: sub/c.yaml, service: web}}} | {target: a} | .
-      include: [sub/c.yaml] | https://example.com/a.git#v1:app | https://example.com/a.git#v1:app
-      include: [sub/c.yaml] | git@example.com:a.git | git@example.com:a.git
-      include: [sub/c.yaml] | ~/app | ~/app
-      """)
+          include: [sub/c.yaml] | ../app | ./app
+          include: [sub/c.yaml] | {target: a} | ./sub
+          services: {web: {extends: {file: sub/c.yaml, service: web}}} | . | ./sub
+          services: {web: {extends: {file: sub/c.yaml, service: web}}} | {target: a} | .
+          include: [sub/c.yaml] | https://example.com/a.git#v1:app | https://example.com/a.git#v1:app
+          include: [sub/c.yaml] | git@example.com:a.git | git@example.com:a.git
+          include: [sub/c.yaml] | ~/app | ~/app
+          """)
   void a_context_is_relative_to_its_file(String main, String build, String context) {
     assertThat(
             web(Folder.of(main).file("sub/c.yaml", "services:\n web:\n  build: " + build))
@@ -49,13 +49,13 @@ class BuildsTest {
     Folder folder =
         Folder.of(
             """
-        services:
-          web:
-            platform: linux/arm64
-            pull_policy: build
-            build: {network: host, shm_size: 1k, no_cache: true, cache_from: [a, b], labels: [k=v],
-              extra_hosts: [db=::1], ulimits: {nofile: 9}, platforms: [linux/amd64, linux/arm64]}
-        """);
+            services:
+              web:
+                platform: linux/arm64
+                pull_policy: build
+                build: {network: host, shm_size: 1k, no_cache: true, cache_from: [a, b], labels: [k=v],
+                  extra_hosts: [db=::1], ulimits: {nofile: 9}, platforms: [linux/amd64, linux/arm64]}
+            """);
     assertThat(String.join(" ", web(folder).options()))
         .isEqualTo(
             "--network=host --shm-size=1024 --no-cache=true --cache-from=a --cache-from=b --label=k=v --add-host=db:::1 --ulimit=nofile=9:9 --platform=linux/arm64");
@@ -66,12 +66,12 @@ class BuildsTest {
     LoadedStack loaded =
         Folder.of(
                 """
-        services:
-          app: {build: {additional_contexts: {base: "service:base"}}}
-          base: {build: base}
-          tool: {build: tool, profiles: [tools]}
-          worker: {image: "myshop-app:latest"}
-        """)
+                services:
+                  app: {build: {additional_contexts: {base: "service:base"}}}
+                  base: {build: base}
+                  tool: {build: tool, profiles: [tools]}
+                  worker: {image: "myshop-app:latest"}
+                """)
             .load();
     assertThat(loaded.builds().keySet()).containsExactly("myshop_base", "myshop_app");
     assertThat(
@@ -90,15 +90,15 @@ class BuildsTest {
       delimiter = '|',
       textBlock =
           """
-      {contxt: .} | the nearest is context
-      {platforms: [linux/amd64, linux/arm64]} | one platform
-      {dockerfile: a, dockerfile_inline: b} | remove one
-      {additional_contexts: [a=service:web]} | circle
-      {additional_contexts: [a=service:db]} | names no service
-      {secrets: [other]} | is not defined
-      {secrets: [key]} | give it file or environment
-      [a] | must be a mapping
-      """)
+          {contxt: .} | the nearest is context
+          {platforms: [linux/amd64, linux/arm64]} | one platform
+          {dockerfile: a, dockerfile_inline: b} | remove one
+          {additional_contexts: [a=service:web]} | circle
+          {additional_contexts: [a=service:db]} | names no service
+          {secrets: [other]} | is not defined
+          {secrets: [key]} | give it file or environment
+          [a] | must be a mapping
+          """)
   void a_bad_build_is_refused_only_if_it_would_run(String build, String cause) {
     String yaml = "secrets: {key: {external: true}}\nservices:\n web:\n  build: " + build;
     assertThat(Folder.of(yaml).load().isRefused()).isTrue();

@@ -27,55 +27,55 @@ class DamagedFilesPropertyTest {
   private static Folder project() {
     return Folder.of(
             """
-        name: shop
-        include:
-          - {path: [db/compose.yaml], env_file: db/vars, project_directory: db}
-        x-base: &base
-          restart: on-failure:3
-          logging: {driver: local, options: {max-size: 1m}}
-        services:
-          web:
-            <<: *base
-            image: web:${TAG:-1}
-            extends: {file: db/compose.yaml, service: db}
-            command: serve --password "hunter2"
-            env_file: [{path: web.env, required: true}]
-            label_file: web.env
-            environment:
-              - PASSWORD=hunter2
-              - TOKEN=${TOKEN}
-            ports: ["80-81:80-81", {target: 53, protocol: udp}]
-            volumes: [./db:/db, ./site.conf:/c:ro, {type: bind, source: ~/a, target: /a}]
-            extra_hosts: {a: 10.0.0.1}
-            depends_on: [db]
-            networks: [back]
-            secrets: [key, {source: token, mode: 0440}]
-            healthcheck: {test: [CMD, ok], interval: 5s}
-            deploy: {replicas: 2, resources: {limits: {cpus: 0.5, memory: 1G}}}
-          debug: {image: debug, profiles: [debug]}
-        networks:
-          back: {ipam: {config: [{subnet: 10.1.0.0/24}]}}
-        secrets:
-          key: {file: key}
-          token: {environment: SECRET}
-        """)
+            name: shop
+            include:
+              - {path: [db/compose.yaml], env_file: db/vars, project_directory: db}
+            x-base: &base
+              restart: on-failure:3
+              logging: {driver: local, options: {max-size: 1m}}
+            services:
+              web:
+                <<: *base
+                image: web:${TAG:-1}
+                extends: {file: db/compose.yaml, service: db}
+                command: serve --password "hunter2"
+                env_file: [{path: web.env, required: true}]
+                label_file: web.env
+                environment:
+                  - PASSWORD=hunter2
+                  - TOKEN=${TOKEN}
+                ports: ["80-81:80-81", {target: 53, protocol: udp}]
+                volumes: [./db:/db, ./site.conf:/c:ro, {type: bind, source: ~/a, target: /a}]
+                extra_hosts: {a: 10.0.0.1}
+                depends_on: [db]
+                networks: [back]
+                secrets: [key, {source: token, mode: 0440}]
+                healthcheck: {test: [CMD, ok], interval: 5s}
+                deploy: {replicas: 2, resources: {limits: {cpus: 0.5, memory: 1G}}}
+              debug: {image: debug, profiles: [debug]}
+            networks:
+              back: {ipam: {config: [{subnet: 10.1.0.0/24}]}}
+            secrets:
+              key: {file: key}
+              token: {environment: SECRET}
+            """)
         .file(
             "compose.override.yaml",
             """
-        services:
-          web:
-            environment: {LEVEL: 1.10}
-            ports: ["81:81"]
-            volumes: [/b:/a]
-            extra_hosts: ["b:10.0.0.2"]
-            depends_on: {db: {condition: service_healthy}}
-            networks: {back: {aliases: [www]}}
-            logging: {options: {max-file: "2"}}
-            healthcheck: {test: ok}
-            user: !reset null
-        networks:
-          back: {ipam: {config: [{subnet: 10.1.0.0/24}]}}
-        """)
+            services:
+              web:
+                environment: {LEVEL: 1.10}
+                ports: ["81:81"]
+                volumes: [/b:/a]
+                extra_hosts: ["b:10.0.0.2"]
+                depends_on: {db: {condition: service_healthy}}
+                networks: {back: {aliases: [www]}}
+                logging: {options: {max-file: "2"}}
+                healthcheck: {test: ok}
+                user: !reset null
+            networks:
+              back: {ipam: {config: [{subnet: 10.1.0.0/24}]}}
+            """)
         .file("db/compose.yaml", "services:\n  db:\n    image: db\n    user: ${WHO-db}\n")
         .file("db/vars", "WHO=ann\n")
         .file(".env", "TAG=2\nexport OTHER='hunter2'\n")
@@ -104,14 +104,13 @@ class DamagedFilesPropertyTest {
   void damage_gives_a_result_or_a_note_without_a_password() {
     SeedShare.current()
         .of(0, Long.getLong("waggle.compose.seeds", 1600))
-        .forEach(
-            seed -> {
-              try {
-                check(new SplittableRandom(seed));
-              } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError("seed " + seed + ": " + e, e);
-              }
-            });
+        .forEach(seed -> {
+          try {
+            check(new SplittableRandom(seed));
+          } catch (RuntimeException | AssertionError e) {
+            throw new AssertionError("seed " + seed + ": " + e, e);
+          }
+        });
   }
 
   private static void check(SplittableRandom random) {

@@ -16,22 +16,22 @@ class MergingTest {
       delimiter = '|',
       textBlock =
           """
-      command     | [a]            | [b]              | [b]                  |
-      labels      | [a=1, b=1]     | {b: 2}           | {a: 1, b: 2}         |
-      dns_search  | a              | [b]              | [a, b]               |
-      volumes     | [/a:/a, /b:/b] | [/c:/a:ro]       | [/c:/a:ro, /b:/b]    |
-      extra_hosts | {a: 1.1.1.1}   | [b:1.1.1.2]      | [a:1.1.1.1, b:1.1.1.2] |
-      deploy      | {replicas: 2}  | {replicas: 0}    | {replicas: 0}        |
-      user        | a              | !reset null      | absent               |
-      logging     | {driver: a, options: {b: c}} | {driver: b} | {driver: b} |
-      logging     | {driver: a}    | {options: {b: c}} | {driver: a, options: {b: c}} | {driver: a}
-      ports       | [1-2:5-6]      | [2:7/udp]        | [1:5, 2:6, 2:7/udp]  | [1:5, 2:7/udp]
-      ports       | [1:1]          | !override [2:2]  | [2:2]                | [1:1, 2:2]
-      ports       | [1:1]          | !reset []        | absent               | [1:1]
-      tty         | true           | false            | false                | true
-      environment | [A=a]          | [A=]             | {A: }                | {A: a}
-      healthcheck | {test: a}      | {test: b}        | {test: b} | {test: [CMD-SHELL, a, CMD-SHELL, b]}
-      """)
+          command     | [a]            | [b]              | [b]                  |
+          labels      | [a=1, b=1]     | {b: 2}           | {a: 1, b: 2}         |
+          dns_search  | a              | [b]              | [a, b]               |
+          volumes     | [/a:/a, /b:/b] | [/c:/a:ro]       | [/c:/a:ro, /b:/b]    |
+          extra_hosts | {a: 1.1.1.1}   | [b:1.1.1.2]      | [a:1.1.1.1, b:1.1.1.2] |
+          deploy      | {replicas: 2}  | {replicas: 0}    | {replicas: 0}        |
+          user        | a              | !reset null      | absent               |
+          logging     | {driver: a, options: {b: c}} | {driver: b} | {driver: b} |
+          logging     | {driver: a}    | {options: {b: c}} | {driver: a, options: {b: c}} | {driver: a}
+          ports       | [1-2:5-6]      | [2:7/udp]        | [1:5, 2:6, 2:7/udp]  | [1:5, 2:7/udp]
+          ports       | [1:1]          | !override [2:2]  | [2:2]                | [1:1, 2:2]
+          ports       | [1:1]          | !reset []        | absent               | [1:1]
+          tty         | true           | false            | false                | true
+          environment | [A=a]          | [A=]             | {A: }                | {A: a}
+          healthcheck | {test: a}      | {test: b}        | {test: b} | {test: [CMD-SHELL, a, CMD-SHELL, b]}
+          """)
   void an_override_merges_by_key_and_dialect(
       String key, String base, String over, String compose, @Nullable String docker) {
     Folder folder =
@@ -71,10 +71,10 @@ class MergingTest {
             .file(
                 "lib/base.yml",
                 """
-        services:
-          a: {user: a, env_file: e, volumes: [./d:/d, ../../u:/u, ~/h:/h]}
-          b: {extends: a}
-        """);
+                services:
+                  a: {user: a, env_file: e, volumes: [./d:/d, ../../u:/u, ~/h:/h]}
+                  b: {extends: a}
+                """);
     assertThat(folder.at("web"))
         .isEqualTo("{image: web, volumes: [./lib/d:/d, ../u:/u, /home/h:/h], environment: {A: a}}");
     assertThat(folder.notes()).contains("lib/base.yml:2: services.web.volumes[0]");
@@ -118,12 +118,12 @@ class MergingTest {
     Folder folder =
         Folder.of(
                 """
-        services:
-          web: {image: a, secrets: [{source: both}]}
-          debug: {image: a, profiles: [debug], secrets: [both, own], configs: [{source: both}]}
-        secrets: {both: {file: a}, own: {file: b}, unnamed: {file: c}}
-        configs: {both: {file: missing}}
-        """)
+                services:
+                  web: {image: a, secrets: [{source: both}]}
+                  debug: {image: a, profiles: [debug], secrets: [both, own], configs: [{source: both}]}
+                secrets: {both: {file: a}, own: {file: b}, unnamed: {file: c}}
+                configs: {both: {file: missing}}
+                """)
             .file("a", "a")
             .file("b", "b")
             .file("c", "c");

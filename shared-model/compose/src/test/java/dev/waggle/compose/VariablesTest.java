@@ -17,16 +17,16 @@ class VariablesTest {
       delimiter = '|',
       textBlock =
           """
-      $S ${S} $$S           | set set $S   | set set $S
-      ${U-a}${E-b}${E:-c}   | ac           | ac
-      ${U:-${V:-x}}         | x            | ${V:-x}
-      ${S:?set-it}          | set          | it
-      $S-x                  | set-x        | set
-      ${S:+a}${E+b}${E:+c}  | ab           | ab
-      $(date) $S            | $(date) set  | (date) set
-      ${U:-{{.A}}}          | {{.A}}       | {{.A}}
-      ${D:-none}            | set.env      | none
-      """)
+          $S ${S} $$S           | set set $S   | set set $S
+          ${U-a}${E-b}${E:-c}   | ac           | ac
+          ${U:-${V:-x}}         | x            | ${V:-x}
+          ${S:?set-it}          | set          | it
+          $S-x                  | set-x        | set
+          ${S:+a}${E+b}${E:+c}  | ab           | ab
+          $(date) $S            | $(date) set  | (date) set
+          ${U:-{{.A}}}          | {{.A}}       | {{.A}}
+          ${D:-none}            | set.env      | none
+          """)
   void dialect_docker_warns_exactly_where_it_differs(
       String written, String compose, String docker) {
     Folder folder =
@@ -44,17 +44,17 @@ class VariablesTest {
       delimiter = '|',
       textBlock =
           """
-      A=a#b          | a#b     | a#b
-      A="x"          | x       | "x"
-      A=v # c        | v       | v # c
-      A=${B}$S       | bset    | ${B}$S
-      A=$$S          | $S      | $$S
-      A="\\$S\\0101" | $SA     | "\\$S\\0101"
-      export A='$S'  | $S      | $S
-      A : x          | x       | x
-      A              | shell   | shell
-      A=             | ''      | shell
-      """)
+          A=a#b          | a#b     | a#b
+          A="x"          | x       | "x"
+          A=v # c        | v       | v # c
+          A=${B}$S       | bset    | ${B}$S
+          A=$$S          | $S      | $$S
+          A="\\$S\\0101" | $SA     | "\\$S\\0101"
+          export A='$S'  | $S      | $S
+          A : x          | x       | x
+          A              | shell   | shell
+          A=             | ''      | shell
+          """)
   void an_env_file_is_read_by_dialect(String line, String compose, String docker) {
     Folder folder =
         Folder.web("env_file: e")
@@ -71,11 +71,11 @@ class VariablesTest {
     Folder folder =
         Folder.web(
                 """
-        env_file: [a, {path: b, format: raw}, {path: c, required: false}]
-        environment: [C=own, S]
-        label_file: a
-        labels: [C=own]
-        """)
+                env_file: [a, {path: b, format: raw}, {path: c, required: false}]
+                environment: [C=own, S]
+                label_file: a
+                labels: [C=own]
+                """)
             .file("a", "A='1\n2'\nB=a\nC=a")
             .file("b", "B='b'")
             .set("S", "set");
@@ -89,10 +89,10 @@ class VariablesTest {
         Folder.of(
             Folder.WEB
                 + """
-            user: ${A:?ask Ann}${OPTIONAL}
-            env_file: e
-        secrets: {s: {file: ./s}, t: {environment: T}}
-        """);
+                    user: ${A:?ask Ann}${OPTIONAL}
+                    env_file: e
+                secrets: {s: {file: ./s}, t: {environment: T}}
+                """);
     assertThat(folder.load().missing()).extracting(Input::name).containsExactly("A", "e", "s", "T");
     assertThat(folder.notes()).contains("A needs a value: ask Ann", "OPTIONAL is not set");
   }

@@ -92,23 +92,23 @@ class YamlTest {
       delimiter = '|',
       textBlock =
           """
-      user: "hunter2                   | close the quote
-      user: *hunter2                   | needs an anchor
-      user: &a [*a]                    | needs an anchor
-      user: !hunter2                   | unknown tag
-      user: @hunter2                   | special character
-      user: hunter2: x                 | quote a value
-      user: "\\Uhunter22"              | single quotes
-      user: [hunter2                   | close the bracket
-      user: {{hunter2}}                | a key must be text
-      user: hunter2\1x                 | control character
-      user: pa$hunter2                 | write $$
-      user: ${hunter2                  | plain $ as $$
-      image: hunter2                   | image is there twice
-      environment: [A: hunter2]        | KEY=VALUE
-      environment: {A=hunter2: []}     | A...: must be a text
-      env_file: [{pth: e}]             | use path, required
-      """)
+          user: "hunter2                   | close the quote
+          user: *hunter2                   | needs an anchor
+          user: &a [*a]                    | needs an anchor
+          user: !hunter2                   | unknown tag
+          user: @hunter2                   | special character
+          user: hunter2: x                 | quote a value
+          user: "\\Uhunter22"              | single quotes
+          user: [hunter2                   | close the bracket
+          user: {{hunter2}}                | a key must be text
+          user: hunter2\1x                 | control character
+          user: pa$hunter2                 | write $$
+          user: ${hunter2                  | plain $ as $$
+          image: hunter2                   | image is there twice
+          environment: [A: hunter2]        | KEY=VALUE
+          environment: {A=hunter2: []}     | A...: must be a text
+          env_file: [{pth: e}]             | use path, required
+          """)
   void a_mistake_has_its_line_and_advice_but_no_value(String line, String advice) {
     assertThat(Folder.web(line + "\ntty: true").notes())
         .startsWith("compose.yaml:4: ")

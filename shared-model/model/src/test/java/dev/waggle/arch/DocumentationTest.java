@@ -216,9 +216,8 @@ class DocumentationTest {
       String end = type.group(4) == null || type.group(4).isEmpty() ? "\\b" : "";
       Pattern used = Pattern.compile(member + end);
       return TYPES.getOrDefault(type.group(2), List.of()).stream()
-          .anyMatch(
-              file ->
-                  file.toString().contains(directory) && used.matcher(SOURCES.get(file)).find());
+          .anyMatch(file ->
+              file.toString().contains(directory) && used.matcher(SOURCES.get(file)).find());
     }
     Matcher test = TEST.matcher(name);
     if (test.matches()) {

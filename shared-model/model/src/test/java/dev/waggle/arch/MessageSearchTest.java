@@ -138,12 +138,11 @@ class MessageSearchTest {
       String rest =
           SEARCH
               .matcher(source.code())
-              .replaceAll(
-                  found -> {
-                    String text = found.group(1) == null ? found.group(2) : found.group(1);
-                    sought.add(new Source(source.name(), text));
-                    return "";
-                  });
+              .replaceAll(found -> {
+                String text = found.group(1) == null ? found.group(2) : found.group(1);
+                sought.add(new Source(source.name(), text));
+                return "";
+              });
       written.append(
           literal.matcher(rest).results().map(MatchResult::group).collect(Collectors.joining()));
     }

@@ -51,13 +51,12 @@ class ApiSchemasTest {
       assertThat(schema.path("required")).as(where).allMatch(name -> value.has(name.asText()));
       value.properties().stream()
           .filter(field -> !field.getKey().equals("X-New"))
-          .forEach(
-              field ->
-                  assertFits(
-                      field.getValue(),
-                      schema.get("properties").path(field.getKey()),
-                      document,
-                      where + "." + field.getKey()));
+          .forEach(field ->
+              assertFits(
+                  field.getValue(),
+                  schema.get("properties").path(field.getKey()),
+                  document,
+                  where + "." + field.getKey()));
     }
   }
 }

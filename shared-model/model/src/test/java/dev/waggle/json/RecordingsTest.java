@@ -125,12 +125,11 @@ class RecordingsTest {
       ObjectNode result = JSON.createObjectNode();
       object
           .properties()
-          .forEach(
-              e -> {
-                if (!e.getValue().isNull()) {
-                  result.set(e.getKey(), withoutNulls(e.getValue()));
-                }
-              });
+          .forEach(e -> {
+            if (!e.getValue().isNull()) {
+              result.set(e.getKey(), withoutNulls(e.getValue()));
+            }
+          });
       return result;
     }
     if (node instanceof ArrayNode array) {

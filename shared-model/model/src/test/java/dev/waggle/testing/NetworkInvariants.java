@@ -64,10 +64,9 @@ public final class NetworkInvariants {
     held.add("node " + part.number());
     part.leases().forEach(lease -> held.add(address(lease.network().value(), lease.ip())));
     part.shares()
-        .forEach(
-            (id, cidr) ->
-                LongStream.rangeClosed(Subnet.of(cidr).first(), Subnet.of(cidr).last())
-                    .forEach(number -> held.add(address(id, Ipv4.text(number)))));
+        .forEach((id, cidr) ->
+            LongStream.rangeClosed(Subnet.of(cidr).first(), Subnet.of(cidr).last())
+                .forEach(number -> held.add(address(id, Ipv4.text(number)))));
   }
 
   private static <T> Stream<T> only(Class<T> kind, List<StoredObject> all) {

@@ -36,15 +36,13 @@ public final class EngineSocketPlugins {
     try {
       HttpAnswer answer = new LocalHttp(engine).get("/plugins", TIMEOUT);
       return EngineJson.api().listFromJson(answer.body(), ListedPlugin.class).stream()
-          .filter(
-              plugin ->
-                  plugin.enabled()
-                      && plugin.config().api().provides("secretprovider")
-                      && uses(plugin.settings(), engine))
-          .map(
-              plugin ->
-                  "the plugin %s mounts the engine's socket, which has no swarm, so it cannot rotate secrets: %s"
-                      .formatted(plugin.name(), REMEDY))
+          .filter(plugin ->
+              plugin.enabled()
+                  && plugin.config().api().provides("secretprovider")
+                  && uses(plugin.settings(), engine))
+          .map(plugin ->
+              "the plugin %s mounts the engine's socket, which has no swarm, so it cannot rotate secrets: %s"
+                  .formatted(plugin.name(), REMEDY))
           .toList();
     } catch (IOException | MalformedJsonException | InvalidPathException e) {
       return List.of();
@@ -58,9 +56,8 @@ public final class EngineSocketPlugins {
             .contains("DOCKER_HOST=unix://" + SharedSocket.fileIn(SharedSocket.LINK_DIR))
         && settings.mounts().orElse(List.of()).stream()
             .flatMap(mount -> mount.source().stream())
-            .anyMatch(
-                source ->
-                    SharedSocket.isSame(source, engine)
-                        || SharedSocket.isSame(source + "/" + engine.getFileName(), engine));
+            .anyMatch(source ->
+                SharedSocket.isSame(source, engine)
+                    || SharedSocket.isSame(source + "/" + engine.getFileName(), engine));
   }
 }

@@ -197,12 +197,11 @@ public final class LocalHttpExchange implements AutoCloseable {
     if (maxSilence.isPresent()) {
       silence
           .completeOnTimeout(true, maxSilence.get().toNanos(), TimeUnit.NANOSECONDS)
-          .thenAccept(
-              late -> {
-                if (late) {
-                  timedOut.complete(true);
-                }
-              });
+          .thenAccept(late -> {
+            if (late) {
+              timedOut.complete(true);
+            }
+          });
     }
     try {
       return in.readNBytes(count);

@@ -39,9 +39,8 @@ public record MembershipFile(int format, boolean certain, Map<String, Payload> f
   /** Returns a copy with the given files replaced, or deleted where the value is empty. */
   public MembershipFile with(Map<String, Optional<byte[]>> changed, boolean nowCertain) {
     SortedMap<String, Payload> next = new TreeMap<>(files);
-    changed.forEach(
-        (name, bytes) ->
-            bytes.ifPresentOrElse(b -> next.put(name, Payload.of(b)), () -> next.remove(name)));
+    changed.forEach((name, bytes) ->
+        bytes.ifPresentOrElse(b -> next.put(name, Payload.of(b)), () -> next.remove(name)));
     return new MembershipFile(FORMAT, nowCertain, next);
   }
 

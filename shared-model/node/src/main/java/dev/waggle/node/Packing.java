@@ -61,13 +61,12 @@ public final class Packing {
   /** Encodes a {@link CompactTable} message. Returns empty if no row fits, or it is too large. */
   public static Optional<ManagerMessage> compact(ManagerMessage.Networks message, TableBase base) {
     return CompactWriter.write(message, base)
-        .flatMap(
-            written -> {
-              byte[] cbor = EngineJson.log().toCbor(written.table());
-              return Math.max(cbor.length, written.random().size()) > MAX_BYTES
-                  ? Optional.empty()
-                  : Optional.of(new ManagerMessage.Lean(deflate(cbor), written.random()));
-            });
+        .flatMap(written -> {
+          byte[] cbor = EngineJson.log().toCbor(written.table());
+          return Math.max(cbor.length, written.random().size()) > MAX_BYTES
+              ? Optional.empty()
+              : Optional.of(new ManagerMessage.Lean(deflate(cbor), written.random()));
+        });
   }
 
   /** Decodes a compact message, and returns any other unchanged. See {@link CompactReader#read}. */

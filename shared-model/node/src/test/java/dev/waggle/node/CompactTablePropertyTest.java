@@ -89,11 +89,10 @@ class CompactTablePropertyTest {
             new Lean(Packing.pack(new byte[] {1}).deflated(), good.random()), "damaged",
             new Lean(Packing.pack(new byte[Packing.MAX_BYTES + 1]).deflated(), good.random()),
                 "more than")
-        .forEach(
-            (bad, why) ->
-                assertThatThrownBy(() -> Packing.expand(bad, step.held()))
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining(why));
+        .forEach((bad, why) ->
+            assertThatThrownBy(() -> Packing.expand(bad, step.held()))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(why));
   }
 
   @Test

@@ -19,14 +19,14 @@ class ContainerdRootTest {
       delimiter = '|',
       textBlock =
           """
-    containerd                     | #root = "/a";[plugins.x];root = "/b"  |    | /var/lib/containerd
-    containerd                     | version = 2;root = "/a" # moved       |    | /a
-    containerd --root=/b           | root = "/a"                           |    | /b
-    containerd                     | root = "/a";[grpc];  address = "/s"   | /s | /a
-    containerd -a /s --root /b     | version = 2                           | /s | /b
-    containerd -a /s --root /b     | version = 2                           |    |
-    containerd --config /unread    | version = 2                           |    |
-    """)
+          containerd                     | #root = "/a";[plugins.x];root = "/b"  |    | /var/lib/containerd
+          containerd                     | version = 2;root = "/a" # moved       |    | /a
+          containerd --root=/b           | root = "/a"                           |    | /b
+          containerd                     | root = "/a";[grpc];  address = "/s"   | /s | /a
+          containerd -a /s --root /b     | version = 2                           | /s | /b
+          containerd -a /s --root /b     | version = 2                           |    |
+          containerd --config /unread    | version = 2                           |    |
+          """)
   void the_root_is_that_of_the_containerd_at_the_engines_socket(
       String command, String config, @Nullable String address, @Nullable Path root)
       throws IOException {

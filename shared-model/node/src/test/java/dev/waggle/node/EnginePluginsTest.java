@@ -17,7 +17,8 @@ class EnginePluginsTest {
       HTTP/1.1 200 OK
 
       {"Id":"d3d0","Name":"vault:latest","Enabled":true,"Config":{"Env":null,
-       "Interface":{"Socket":"s.sock","Types":["docker.secretprovider/1.0"]}}}""";
+       "Interface":{"Socket":"s.sock","Types":["docker.secretprovider/1.0"]}}}\
+      """;
 
   @TempDir Path directory;
 

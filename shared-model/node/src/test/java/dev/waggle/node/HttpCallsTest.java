@@ -76,11 +76,10 @@ class HttpCallsTest {
 
     await()
         .atMost(Duration.ofSeconds(20))
-        .until(
-            () -> {
-              System.gc();
-              return used.refersTo(null);
-            });
+        .until(() -> {
+          System.gc();
+          return used.refersTo(null);
+        });
   }
 
   private WeakReference<HttpCalls> used() throws IOException, InterruptedException {

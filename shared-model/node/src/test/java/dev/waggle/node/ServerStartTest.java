@@ -35,11 +35,10 @@ class ServerStartTest {
 
   private void startServer() {
     Thread main =
-        new Thread(
-            () -> {
-              new Server().start();
-              await(begun); // the thread lives on, as a launcher's does
-            });
+        new Thread(() -> {
+          new Server().start();
+          await(begun); // the thread lives on, as a launcher's does
+        });
     main.setDaemon(true);
     main.start();
     await(deployed);

@@ -13,14 +13,13 @@ class ThreadsTest {
 
   private Thread waiting() {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                never.await();
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        new Thread(() -> {
+          try {
+            never.await();
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
     thread.start();
     return thread;
   }
@@ -28,12 +27,11 @@ class ThreadsTest {
   /** Starts a thread that ignores interrupts and runs until the latch opens. */
   private Thread stubborn() {
     Thread thread =
-        new Thread(
-            () -> {
-              while (never.getCount() > 0) {
-                Thread.onSpinWait();
-              }
-            });
+        new Thread(() -> {
+          while (never.getCount() > 0) {
+            Thread.onSpinWait();
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     return thread;

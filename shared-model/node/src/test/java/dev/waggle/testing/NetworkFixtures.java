@@ -64,10 +64,9 @@ public final class NetworkFixtures {
   public static ServiceSpec on(String name, long replicas, String... networks) {
     List<NetworkAttachmentConfig> targets =
         Stream.of(networks)
-            .map(
-                target ->
-                    new NetworkAttachmentConfig(
-                        Optional.of(target), Optional.empty(), Optional.empty(), Extra.NONE))
+            .map(target ->
+                new NetworkAttachmentConfig(
+                    Optional.of(target), Optional.empty(), Optional.empty(), Extra.NONE))
             .toList();
     return ServiceSpec.of(
         name,

@@ -66,9 +66,7 @@ public record RefusedRestores(int format, NodeId node, List<Refusal> refusals) {
     return refusals.stream()
         .filter(one -> one.back.isEmpty() && now.isBefore(one.at.plus(WARN_FOR)))
         .reduce((earlier, later) -> later)
-        .map(
-            last ->
-                FrozenText.REFUSED_RESTORE.text(
-                    last.addr, last.at.truncatedTo(ChronoUnit.SECONDS)));
+        .map(last ->
+            FrozenText.REFUSED_RESTORE.text(last.addr, last.at.truncatedTo(ChronoUnit.SECONDS)));
   }
 }

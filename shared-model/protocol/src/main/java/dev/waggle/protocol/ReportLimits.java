@@ -92,12 +92,10 @@ public final class ReportLimits {
             reported.pid(),
             reported.exitCode(),
             reported.bookkeeping())
-        .withBookkeeping(
-            own ->
-                own.withVolumes(
-                        limit(
-                            clean(own.volumes()), MAX_VOLUME_CHARS, name -> ENTRY + name.length()))
-                    .withListeners(own.listeners().filter(ReportLimits::fit)));
+        .withBookkeeping(own ->
+            own.withVolumes(
+                    limit(clean(own.volumes()), MAX_VOLUME_CHARS, name -> ENTRY + name.length()))
+                .withListeners(own.listeners().filter(ReportLimits::fit)));
   }
 
   private static boolean fit(List<Listener> listeners) {
@@ -195,9 +193,8 @@ public final class ReportLimits {
         reported.labels().map(ReportLimits::labels),
         reported
             .plugins()
-            .map(
-                all ->
-                    limit(clean(all), one -> ENTRY + one.type().length() + one.name().length())));
+            .map(all ->
+                limit(clean(all), one -> ENTRY + one.type().length() + one.name().length())));
   }
 
   private static Map<String, String> labels(Map<String, String> reported) {

@@ -105,17 +105,15 @@ final class CsiCalls {
     // The docker CLI always sends a capacity range and a topology, but CSI forbids empty ones.
     Stream<Proto> range =
         spec.capacityRange().stream()
-            .map(
-                bytes ->
-                    EMPTY
-                        .with(1, bytes.requiredBytes().orElse(0L))
-                        .with(2, bytes.limitBytes().orElse(0L)))
+            .map(bytes ->
+                EMPTY
+                    .with(1, bytes.requiredBytes().orElse(0L))
+                    .with(2, bytes.limitBytes().orElse(0L)))
             .filter(CsiCalls::hasFields);
     Stream<Proto> topologyRequirement =
         spec.accessibilityRequirements().stream()
-            .map(
-                all ->
-                    EMPTY.with(1, topologies(all.requisite())).with(2, topologies(all.preferred())))
+            .map(all ->
+                EMPTY.with(1, topologies(all.requisite())).with(2, topologies(all.preferred())))
             .filter(CsiCalls::hasFields);
     Proto createdVolume =
         callController(

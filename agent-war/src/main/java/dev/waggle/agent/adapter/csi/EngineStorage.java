@@ -74,11 +74,10 @@ public final class EngineStorage implements CsiStorage {
         summary.path("Id").asText(),
         summary.path("Name").asText(),
         Stream.of(VolumeOrder.CONTROLLER, VolumeOrder.NODE)
-            .filter(
-                capability ->
-                    types
-                        .valueStream()
-                        .anyMatch(type -> type.asText().startsWith("docker." + capability + "/")))
+            .filter(capability ->
+                types
+                    .valueStream()
+                    .anyMatch(type -> type.asText().startsWith("docker." + capability + "/")))
             .toList());
   }
 
@@ -128,12 +127,11 @@ public final class EngineStorage implements CsiStorage {
     order
         .volume()
         .secrets()
-        .forEach(
-            (key, name) -> {
-              if (!secrets.containsKey(key)) {
-                throw new CsiFailure("secret " + name + " not found: create it again");
-              }
-            });
+        .forEach((key, name) -> {
+          if (!secrets.containsKey(key)) {
+            throw new CsiFailure("secret " + name + " not found: create it again");
+          }
+        });
     Path socket =
         sockets.socket(
             order.volume().plugin(),

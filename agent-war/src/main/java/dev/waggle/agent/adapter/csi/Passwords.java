@@ -45,11 +45,10 @@ final class Passwords {
         flags.stream().flatMap(Passwords::secretsInFlags),
         Stream.of(volume.parameters(), volume.context(), order.publishContext())
             .flatMap(map -> map.entrySet().stream())
-            .flatMap(
-                one ->
-                    SECRET_KEY.matcher(one.getKey()).find()
-                        ? Stream.of(one.getValue())
-                        : secretsInFlags(one.getValue())));
+            .flatMap(one ->
+                SECRET_KEY.matcher(one.getKey()).find()
+                    ? Stream.of(one.getValue())
+                    : secretsInFlags(one.getValue())));
   }
 
   private static Stream<String> secretsInFlags(String flags) {

@@ -170,19 +170,18 @@ final class Forwarder {
     boundPorts.keySet().retainAll(wantedPorts.keySet());
     claimedSince.keySet().retainAll(wantedPorts.keySet());
     SortedSet<String> lines = new TreeSet<>();
-    wantedPorts.forEach(
-        (entrance, forwarding) -> {
-          try {
-            open(ownSelector, entrance);
-          } catch (IOException e) {
-            lines.add(
-                LocalLimits.bindWarning(
-                    entrance,
-                    forwarding.service(),
-                    BindFailures.isInUse(e),
-                    String.valueOf(e.getMessage())));
-          }
-        });
+    wantedPorts.forEach((entrance, forwarding) -> {
+      try {
+        open(ownSelector, entrance);
+      } catch (IOException e) {
+        lines.add(
+            LocalLimits.bindWarning(
+                entrance,
+                forwarding.service(),
+                BindFailures.isInUse(e),
+                String.valueOf(e.getMessage())));
+      }
+    });
     limit.trouble().ifPresent(lines::add);
     troubles = List.copyOf(lines);
   }

@@ -99,11 +99,10 @@ public final class LocalPlane implements DataPlane {
   @Override
   public void watch(Runnable changed) {
     listener = changed;
-    bridges.watch(
-        () -> {
-          engineChanged.set(true);
-          notifyListener();
-        });
+    bridges.watch(() -> {
+      engineChanged.set(true);
+      notifyListener();
+    });
   }
 
   @Override

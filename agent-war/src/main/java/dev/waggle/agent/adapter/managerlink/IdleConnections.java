@@ -84,12 +84,11 @@ public final class IdleConnections {
 
   /** Sets the managers that may call this node, and ends the calls of all others. */
   public synchronized void setManagers(List<ManagerAddress> managers) {
-    dialers.forEach(
-        (manager, dialer) -> {
-          if (!managers.contains(manager)) {
-            dialer.end();
-          }
-        });
+    dialers.forEach((manager, dialer) -> {
+      if (!managers.contains(manager)) {
+        dialer.end();
+      }
+    });
     dialers.keySet().retainAll(managers);
     for (ManagerAddress manager : managers) {
       dialers.computeIfAbsent(manager, added -> new ManagerDialer(added).start());

@@ -212,11 +212,10 @@ public final class ManagerSession implements AutoCloseable {
     }
     Ending ending = outcome;
     int nodes = swarmSize();
-    signal(
-        step -> {
-          step.setSwarmSize(nodes);
-          step.onEnded(ending, nowMillis());
-        });
+    signal(step -> {
+      step.setSwarmSize(nodes);
+      step.onEnded(ending, nowMillis());
+    });
     if (ending == Ending.REMOVED) {
       events.onRemoved();
     }

@@ -19,12 +19,11 @@ public final class PullSpace {
 
   /** Sets no limit on a worker, or if the engine is known to have another disk. */
   public PullSpace(IdleConnections connections, Path data, Supplier<List<Path>> engine) {
-    this(
-        () ->
-            connections.isManager()
-                    && engine.get().stream().anyMatch(path -> DiskSpace.mayShareDisk(path, data))
-                ? DiskSpace.free(data).orElse(Long.MAX_VALUE)
-                : Long.MAX_VALUE);
+    this(() ->
+        connections.isManager()
+                && engine.get().stream().anyMatch(path -> DiskSpace.mayShareDisk(path, data))
+            ? DiskSpace.free(data).orElse(Long.MAX_VALUE)
+            : Long.MAX_VALUE);
   }
 
   PullSpace(LongSupplier freeBytes) {

@@ -101,12 +101,11 @@ final class BridgeRequests {
     }
     boolean unchanged =
         lastRequest
-            .filter(
-                before ->
-                    before.swarm().equals(desired.swarm())
-                        && before.idle().equals(desired.idle())
-                        && before.table().localNetworks().equals(desired.table().localNetworks())
-                        && before.table().networks().equals(desired.table().networks()))
+            .filter(before ->
+                before.swarm().equals(desired.swarm())
+                    && before.idle().equals(desired.idle())
+                    && before.table().localNetworks().equals(desired.table().localNetworks())
+                    && before.table().networks().equals(desired.table().networks()))
             .isPresent();
     lastRequest = Optional.of(desired);
     if (repair || !unchanged || !outcome.reconciled().unready().isEmpty()) {
@@ -169,10 +168,9 @@ final class BridgeRequests {
   private synchronized void resubmit() {
     DesiredNetworks desired = lastRequest.orElse(null);
     if (desired != null && !thread.isShutdown() && queued.put(desired.swarm(), desired) == null) {
-      thread.execute(
-          () ->
-              Optional.ofNullable(queued.remove(desired.swarm()))
-                  .ifPresent(newest -> bridges.withCachedLists(() -> execute(newest))));
+      thread.execute(() ->
+          Optional.ofNullable(queued.remove(desired.swarm()))
+              .ifPresent(newest -> bridges.withCachedLists(() -> execute(newest))));
     }
   }
 

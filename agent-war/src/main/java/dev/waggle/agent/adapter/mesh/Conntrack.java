@@ -65,10 +65,9 @@ final class Conntrack {
         .map(found -> new Flow(found.group(1), Integer.parseInt(found.group(2)), found.group(3)))
         .distinct()
         .filter(isStale)
-        .forEach(
-            flow ->
-                Programs.run(
-                    "conntrack -D %s --orig-dst %s --orig-port-dst %s --reply-src %s"
-                        .formatted(filter, flow.original(), flow.port(), flow.translated())));
+        .forEach(flow ->
+            Programs.run(
+                "conntrack -D %s --orig-dst %s --orig-port-dst %s --reply-src %s"
+                    .formatted(filter, flow.original(), flow.port(), flow.translated())));
   }
 }

@@ -32,12 +32,11 @@ record DockerProxy(Path program, int uid) {
   /** Finds the program. It runs as the resolvers' user, so that no task can signal it. */
   static Optional<DockerProxy> ofHost() {
     return Programs.find(NAME)
-        .or(
-            () ->
-                Stream.of("/usr/local/libexec/docker", "/usr/libexec/docker", "/usr/libexec")
-                    .map(directory -> Path.of(directory, NAME))
-                    .filter(Files::isExecutable)
-                    .findFirst())
+        .or(() ->
+            Stream.of("/usr/local/libexec/docker", "/usr/libexec/docker", "/usr/libexec")
+                .map(directory -> Path.of(directory, NAME))
+                .filter(Files::isExecutable)
+                .findFirst())
         .map(program -> new DockerProxy(program, Dnsmasq.ofHost().uid()));
   }
 

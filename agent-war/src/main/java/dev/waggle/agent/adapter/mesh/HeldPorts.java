@@ -66,13 +66,12 @@ final class HeldPorts {
     Function<HostPort, String> line = port -> swarm.value() + " " + port;
     Set<HostPort> yielded = new HashSet<>(failures.keySet());
     yielded.removeIf(port -> before.contains(line.apply(port)));
-    failures.replaceAll(
-        (port, why) ->
-            yielded.contains(port)
-                ? why
-                : "port "
-                    + port
-                    + " stays published, but another program has bound it while this node was stopped, and gets no clients: stop that program");
+    failures.replaceAll((port, why) ->
+        yielded.contains(port)
+            ? why
+            : "port "
+                + port
+                + " stays published, but another program has bound it while this node was stopped, and gets no clients: stop that program");
     HostFiles.replace(
         portsFile,
         wanted.stream()

@@ -58,9 +58,8 @@ final class HostNeeds {
               + " --networks local");
     }
     return MeshPrograms.missing(installed)
-        .map(
-            it ->
-                "overlay networks need " + it.names() + ": " + distribution.install(it.programs()));
+        .map(it ->
+            "overlay networks need " + it.names() + ": " + distribution.install(it.programs()));
   }
 
   /** Suggests wireguard-go only if the kernel lacks WireGuard, since some distributions lack it. */
@@ -110,9 +109,7 @@ final class HostNeeds {
     return HostFiles.read(Path.of("/proc/self/status"))
         .lines()
         .filter(line -> line.startsWith(label))
-        .anyMatch(
-            line ->
-                (Long.parseUnsignedLong(line.substring(label.length()).strip(), 16) >> bit & 1)
-                    == 1);
+        .anyMatch(line ->
+            (Long.parseUnsignedLong(line.substring(label.length()).strip(), 16) >> bit & 1) == 1);
   }
 }

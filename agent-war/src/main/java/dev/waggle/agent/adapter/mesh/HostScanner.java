@@ -58,13 +58,12 @@ public final class HostScanner {
                 columns("/proc/net/route")
                     .skip(1)
                     .filter(line -> line.length > MASK)
-                    .map(
-                        line ->
-                            new Routed(
-                                line[0],
-                                new Subnet(
-                                    parseHexIp(line[DESTINATION]),
-                                    Long.bitCount(parseHexIp(line[MASK]))))))
+                    .map(line ->
+                        new Routed(
+                            line[0],
+                            new Subnet(
+                                parseHexIp(line[DESTINATION]),
+                                Long.bitCount(parseHexIp(line[MASK]))))))
             .toList(),
         nameservers(),
         ipv6);

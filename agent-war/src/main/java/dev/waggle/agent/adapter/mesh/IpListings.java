@@ -62,12 +62,11 @@ final class IpListings {
             queries.stream().map(one -> one.subcommand + "\n").collect(Collectors.joining()));
     List<JsonNode> answers = new ArrayList<>();
     try {
-      result.parse(
-          json -> {
-            while (json.nextToken() != null) {
-              answers.add(json.readValueAsTree());
-            }
-          });
+      result.parse(json -> {
+        while (json.nextToken() != null) {
+          answers.add(json.readValueAsTree());
+        }
+      });
     } catch (NetworkFailure e) {
       return new IpListings();
     }

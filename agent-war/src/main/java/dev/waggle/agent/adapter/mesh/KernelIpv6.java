@@ -139,16 +139,15 @@ final class KernelIpv6 {
 
     boolean forwards = !get("all", "forwarding").equals("0");
     Optional<FirewallLines> found =
-        firewall.change(
-            lines -> {
-              // Mark only once ip6tables has worked, or every later removal would fail.
-              HostFiles.replace(markerFile, "");
-              List<String> commands = new ArrayList<>(lines.ipv6Commands(engineBridges));
-              if (!forwards && lines.hasEngine()) {
-                commands.add("-P FORWARD DROP"); // as the engine does if it is the first to forward
-              }
-              return commands;
-            });
+        firewall.change(lines -> {
+          // Mark only once ip6tables has worked, or every later removal would fail.
+          HostFiles.replace(markerFile, "");
+          List<String> commands = new ArrayList<>(lines.ipv6Commands(engineBridges));
+          if (!forwards && lines.hasEngine()) {
+            commands.add("-P FORWARD DROP"); // as the engine does if it is the first to forward
+          }
+          return commands;
+        });
     HostFiles.replace(markerFile, ""); // also on a host without ip6tables
     forwardsForAnyHost =
         found.filter(FirewallLines::forwardsAll).isPresent()
@@ -193,14 +192,13 @@ final class KernelIpv6 {
       String name = link.path("ifname").asText();
       if (Devices.is(Devices.BRIDGES, name)) {
         link.path("addr_info")
-            .forEach(
-                one ->
-                    addresses.add(
-                        one.path("local").asText()
-                            + "/"
-                            + one.path("prefixlen").asInt()
-                            + " dev "
-                            + name));
+            .forEach(one ->
+                addresses.add(
+                    one.path("local").asText()
+                        + "/"
+                        + one.path("prefixlen").asInt()
+                        + " dev "
+                        + name));
       }
     }
     return new Ipv6Routes(
@@ -208,13 +206,12 @@ final class KernelIpv6 {
         list(Query.ROUTES)
             .valueStream()
             .filter(one -> RoutingRules.TABLES.contains(one.path("table").asText()))
-            .map(
-                one ->
-                    Ipv6Routes.route(
-                        one.path("dst").asText(),
-                        one.path("gateway").asText(),
-                        one.path("dev").asText(),
-                        one.path("table").asText()))
+            .map(one ->
+                Ipv6Routes.route(
+                    one.path("dst").asText(),
+                    one.path("gateway").asText(),
+                    one.path("dev").asText(),
+                    one.path("table").asText()))
             .collect(Collectors.toSet()));
   }
 

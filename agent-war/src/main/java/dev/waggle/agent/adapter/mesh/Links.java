@@ -206,24 +206,21 @@ final class Links {
 
   private static void forEachEntry(String command, Consumer<JsonNode> entries) {
     Programs.run(command)
-        .parse(
-            json -> {
-              json.nextToken();
-              while (json.nextToken() == JsonToken.START_OBJECT) {
-                entries.accept(json.readValueAsTree());
-              }
-            });
+        .parse(json -> {
+          json.nextToken();
+          while (json.nextToken() == JsonToken.START_OBJECT) {
+            entries.accept(json.readValueAsTree());
+          }
+        });
   }
 
   private static void put(
       Map<DeviceAddress, String> entries, JsonNode entry, String device, String key, String value) {
     text(entry, value)
         .map(to -> to + text(entry, "viaIf").map(" via "::concat).orElse(""))
-        .ifPresent(
-            text ->
-                entries.put(
-                    new DeviceAddress(entry.path(device).asText(), entry.path(key).asText()),
-                    text));
+        .ifPresent(text ->
+            entries.put(
+                new DeviceAddress(entry.path(device).asText(), entry.path(key).asText()), text));
   }
 
   private static Optional<String> text(JsonNode object, String field) {

@@ -153,10 +153,9 @@ final class NameService {
   private static <A, B> Map<B, Integer> routes(
       Map<A, NameView> views, Map<NameView, Integer> ports, Function<A, B> key) {
     Map<B, Integer> routes = new LinkedHashMap<>();
-    views.forEach(
-        (client, view) ->
-            Optional.ofNullable(ports.get(view))
-                .ifPresent(port -> routes.put(key.apply(client), port)));
+    views.forEach((client, view) ->
+        Optional.ofNullable(ports.get(view))
+            .ifPresent(port -> routes.put(key.apply(client), port)));
     return routes;
   }
 }

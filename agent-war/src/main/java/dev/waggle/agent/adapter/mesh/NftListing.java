@@ -27,16 +27,15 @@ record NftListing(KernelTable found, Map<String, Long> packets) {
   /** Parses the mesh's tables from the output of {@code nft -j list}. */
   static Map<String, NftListing> byFamily(Programs.ExitResult listed) {
     Map<String, NftListing> tables = new HashMap<>();
-    listed.parse(
-        json -> {
-          while (json.nextToken() != null && json.currentToken() != JsonToken.START_ARRAY) {
-            // skip to the array of items
-          }
-          while (json.nextToken() == JsonToken.START_OBJECT) {
-            readItem(json.nextFieldName(), json, tables);
-            json.nextToken();
-          }
-        });
+    listed.parse(json -> {
+      while (json.nextToken() != null && json.currentToken() != JsonToken.START_ARRAY) {
+        // skip to the array of items
+      }
+      while (json.nextToken() == JsonToken.START_OBJECT) {
+        readItem(json.nextFieldName(), json, tables);
+        json.nextToken();
+      }
+    });
     return tables;
   }
 

@@ -73,9 +73,8 @@ final class Nftables {
             .filter(ended -> !ended.succeeded());
     if (failure.isPresent()) {
       load(tables.stream()
-              .map(
-                  table ->
-                      RuleTable.deletion(table.family()) + table.rewriteScript(KernelTable.NOTHING))
+              .map(table ->
+                  RuleTable.deletion(table.family()) + table.rewriteScript(KernelTable.NOTHING))
               .collect(Collectors.joining()))
           .orThrow();
       LOG.log(
@@ -130,13 +129,12 @@ final class Nftables {
     Optional<CheckResult> earlier =
         listings
             .computeIfAbsent(table.family(), none -> new SlowListings<>(System::nanoTime))
-            .poll(
-                () -> {
-                  NftListing listing = NftListing.of(table.family());
-                  KernelTable found = listing.found();
-                  return new CheckResult(
-                      listing.packets(), table.isVersionIn(found) && !found.equals(expected));
-                });
+            .poll(() -> {
+              NftListing listing = NftListing.of(table.family());
+              KernelTable found = listing.found();
+              return new CheckResult(
+                  listing.packets(), table.isVersionIn(found) && !found.equals(expected));
+            });
     earlier.ifPresent(checked -> tunnelCheck.updateCounters(checked.packets()));
     String refusal = Programs.run("nft --check " + table.probe()).err();
     return refusal.contains("busy")

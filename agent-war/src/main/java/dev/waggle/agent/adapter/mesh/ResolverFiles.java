@@ -83,15 +83,14 @@ final class ResolverFiles {
    */
   private Map<Integer, String> additions(Map<Integer, String> texts) {
     Map<Integer, String> grown = new TreeMap<>();
-    texts.forEach(
-        (number, text) -> {
-          Set<String> old = new LinkedHashSet<>(HostFiles.read(part(number)).lines().toList());
-          if (!text.lines().allMatch(old::contains)) {
-            text.lines().forEach(old::remove);
-            grown.put(
-                number, text + old.stream().map(line -> line + "\n").collect(Collectors.joining()));
-          }
-        });
+    texts.forEach((number, text) -> {
+      Set<String> old = new LinkedHashSet<>(HostFiles.read(part(number)).lines().toList());
+      if (!text.lines().allMatch(old::contains)) {
+        text.lines().forEach(old::remove);
+        grown.put(
+            number, text + old.stream().map(line -> line + "\n").collect(Collectors.joining()));
+      }
+    });
     return grown;
   }
 

@@ -252,10 +252,9 @@ final class Resolvers {
                 name,
                 Optional.ofNullable(previous.get(name))
                     .filter(same -> same.process().equals(process.get()))
-                    .orElseGet(
-                        () ->
-                            new Resolver(
-                                ownFiles, process.get(), Integer.parseInt(parts.group(2)), file)));
+                    .orElseGet(() ->
+                        new Resolver(
+                            ownFiles, process.get(), Integer.parseInt(parts.group(2)), file)));
           }
         }
       }

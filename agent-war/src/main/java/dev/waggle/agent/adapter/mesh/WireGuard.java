@@ -146,19 +146,13 @@ final class WireGuard {
         .forEach(key -> change.addAll(List.of("peer", key, "remove")));
     wanted
         .peers()
-        .forEach(
-            (key, peer) -> {
-              if (!peer.equals(found.get(key))) {
-                change.addAll(
-                    List.of(
-                        "peer",
-                        key,
-                        "endpoint",
-                        peer.endpoint(),
-                        "allowed-ips",
-                        peer.allowedIps()));
-              }
-            });
+        .forEach((key, peer) -> {
+          if (!peer.equals(found.get(key))) {
+            change.addAll(
+                List.of(
+                    "peer", key, "endpoint", peer.endpoint(), "allowed-ips", peer.allowedIps()));
+          }
+        });
     if (!change.isEmpty()) {
       change.addAll(0, List.of("wg", "set", wanted.device()));
       Programs.run(change, HostFiles.read(keyFile)).orThrow();
@@ -170,14 +164,13 @@ final class WireGuard {
     for (NodeRow other : machines.others()) {
       other
           .tunnelKey()
-          .ifPresent(
-              key ->
-                  peers.put(
-                      key,
-                      new Peer(
-                          new HostAndPort(other.address(), String.valueOf(PeerChecks.TUNNEL_PORT))
-                              .toString(),
-                          Machines.tunnelAddress(other) + "/32")));
+          .ifPresent(key ->
+              peers.put(
+                  key,
+                  new Peer(
+                      new HostAndPort(other.address(), String.valueOf(PeerChecks.TUNNEL_PORT))
+                          .toString(),
+                      Machines.tunnelAddress(other) + "/32")));
     }
     return peers;
   }

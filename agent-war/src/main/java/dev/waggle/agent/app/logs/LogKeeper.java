@@ -114,11 +114,10 @@ public final class LogKeeper implements AutoCloseable {
     store = Optional.empty();
     left.ifPresent(LogStore::end);
     List<Path> directories = LogFiles.nodesIn(data);
-    threads.execute(
-        () -> {
-          left.ifPresent(LogStore::awaitWrites);
-          directories.forEach(LogFiles::deleteTree);
-        });
+    threads.execute(() -> {
+      left.ifPresent(LogStore::awaitWrites);
+      directories.forEach(LogFiles::deleteTree);
+    });
   }
 
   public void onRules(LogRules rules) {
@@ -231,16 +230,15 @@ public final class LogKeeper implements AutoCloseable {
   }
 
   private void inBackground(Runnable work, Runnable afterwards) {
-    threads.execute(
-        () -> {
-          try {
-            work.run();
-          } catch (EngineFailure interrupted) {
-            LOG.log(Level.DEBUG, "the agent stops: its next start goes on with the copy");
-          } finally {
-            afterwards.run();
-          }
-        });
+    threads.execute(() -> {
+      try {
+        work.run();
+      } catch (EngineFailure interrupted) {
+        LOG.log(Level.DEBUG, "the agent stops: its next start goes on with the copy");
+      } finally {
+        afterwards.run();
+      }
+    });
   }
 
   /** Empty if the task has no log. */

@@ -182,10 +182,9 @@ public final class LeaseReconciler implements AutoCloseable {
           awaited,
           coordinator
               .fromLeader()
-              .flatMap(
-                  wanted ->
-                      tracker.claims(
-                          IdleNetworks.marked(wanted, awaited), coordinator.savedNetworks())));
+              .flatMap(wanted ->
+                  tracker.claims(
+                      IdleNetworks.marked(wanted, awaited), coordinator.savedNetworks())));
     }
   }
 

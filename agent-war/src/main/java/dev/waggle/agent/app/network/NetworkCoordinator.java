@@ -229,13 +229,12 @@ public final class NetworkCoordinator {
    */
   public boolean awaitContainers(Duration timeout) throws InterruptedException {
     AtomicLong due = new AtomicLong(Long.MAX_VALUE);
-    refresh(
-        () -> {
-          synchronized (this) {
-            hintHostChanged();
-            due.set(desired.hints());
-          }
-        });
+    refresh(() -> {
+      synchronized (this) {
+        hintHostChanged();
+        due.set(desired.hints());
+      }
+    });
     synchronized (this) {
       waitUntil(() -> hintsHandled >= due.get(), timeout);
       return hintsHandled >= due.get();
@@ -249,11 +248,10 @@ public final class NetworkCoordinator {
 
   /** Reports that an expected container start has succeeded or failed. */
   void onStarted(String container) {
-    refresh(
-        () -> {
-          plane.ifPresent(own -> own.onStarted(container));
-          hintHostChanged();
-        });
+    refresh(() -> {
+      plane.ifPresent(own -> own.onStarted(container));
+      hintHostChanged();
+    });
   }
 
   private void refresh(Runnable done) {
@@ -333,10 +331,9 @@ public final class NetworkCoordinator {
         () ->
             !inSession
                 || fromLeader().stream()
-                    .flatMap(
-                        wanted ->
-                            wanted.table().members().stream()
-                                .filter(one -> one.node().equals(wanted.self())))
+                    .flatMap(wanted ->
+                        wanted.table().members().stream()
+                            .filter(one -> one.node().equals(wanted.self())))
                     .filter(one -> one.isLease() && one.addressOn(network).equals(Optional.of(ip)))
                     .allMatch(lease -> lease.trafficState() == TrafficState.DRAINED),
         timeout);
@@ -390,9 +387,8 @@ public final class NetworkCoordinator {
     missing
         .filter(network -> !waitReason(network).equals(DataPlane.IN_PROGRESS))
         .ifPresent(network -> failedNetworks.recordFailure(network, System.nanoTime()));
-    return missing.map(
-        network ->
-            FrozenText.NETWORK_WAIT.text(networks.getOrDefault(network, ""), waitReason(network)));
+    return missing.map(network ->
+        FrozenText.NETWORK_WAIT.text(networks.getOrDefault(network, ""), waitReason(network)));
   }
 
   /**
@@ -416,10 +412,9 @@ public final class NetworkCoordinator {
         () ->
             !inSession
                 || Stream.of(desired.fromLeader(), appliedNetworks())
-                    .allMatch(
-                        wanted ->
-                            trafficState(wanted, task).orElse(TrafficState.DRAINED)
-                                == TrafficState.DRAINED),
+                    .allMatch(wanted ->
+                        trafficState(wanted, task).orElse(TrafficState.DRAINED)
+                            == TrafficState.DRAINED),
         timeout);
     return true;
   }
@@ -438,23 +433,21 @@ public final class NetworkCoordinator {
 
   private String waitReason(NetworkId network) {
     return applied
-        .flatMap(
-            state ->
-                state
-                    .unsupported()
-                    .or(state::fault)
-                    .or(() -> Optional.ofNullable(state.unready().get(network))))
+        .flatMap(state ->
+            state
+                .unsupported()
+                .or(state::fault)
+                .or(() -> Optional.ofNullable(state.unready().get(network))))
         .orElse(DataPlane.IN_PROGRESS);
   }
 
   private static Optional<TrafficState> trafficState(
       Optional<DesiredNetworks> wanted, TaskId task) {
     return wanted
-        .flatMap(
-            one ->
-                one.table().members().stream()
-                    .filter(member -> member.id().equals(task.value()))
-                    .findFirst())
+        .flatMap(one ->
+            one.table().members().stream()
+                .filter(member -> member.id().equals(task.value()))
+                .findFirst())
         .map(MemberRow::trafficState);
   }
 

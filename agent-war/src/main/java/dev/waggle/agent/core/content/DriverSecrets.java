@@ -17,14 +17,13 @@ public final class DriverSecrets {
   /** Returns the distinct driver secrets that the task uses. */
   public static List<Secret> of(AssignedTask task, TaskInputs taskInputs) {
     return task.spec().containerOrEmpty().secretsOrEmpty().stream()
-        .flatMap(
-            used ->
-                used
-                    .secretId()
-                    .filter(Ids::isWellFormed)
-                    .map(SecretId::new)
-                    .map(taskInputs.secrets()::get)
-                    .stream())
+        .flatMap(used ->
+            used
+                .secretId()
+                .filter(Ids::isWellFormed)
+                .map(SecretId::new)
+                .map(taskInputs.secrets()::get)
+                .stream())
         .filter(secret -> secret.spec().driver().isPresent())
         .distinct()
         .toList();

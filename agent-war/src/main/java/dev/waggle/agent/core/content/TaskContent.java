@@ -99,12 +99,9 @@ public final class TaskContent {
   private DirectoryArchive directory(String target, Payload bytes) {
     DirectoryArchive archive =
         DirectoryArchive.unpack(bytes)
-            .orElseThrow(
-                () ->
-                    ContentFault.fatal(
-                        "the config at "
-                            + target
-                            + " is no directory: give it a mode such as 0444"));
+            .orElseThrow(() ->
+                ContentFault.fatal(
+                    "the config at " + target + " is no directory: give it a mode such as 0444"));
     BiConsumer<String, Boolean> add =
         (point, isDirectory) ->
             addMissing(
@@ -117,11 +114,10 @@ public final class TaskContent {
         .spec()
         .containerOrEmpty()
         .mountsOrEmpty()
-        .forEach(
-            mount ->
-                add.accept(
-                    mount.target().orElse(""),
-                    !DirectoryArchive.isNamedLikeFile(mount.source().orElse(""))));
+        .forEach(mount ->
+            add.accept(
+                mount.target().orElse(""),
+                !DirectoryArchive.isNamedLikeFile(mount.source().orElse(""))));
     return archive;
   }
 

@@ -123,9 +123,8 @@ public final class ImageSweeper {
           images.get(removalQueue.remove()).filter(image -> isDue(image, nowMillis));
       if (due.isPresent() && nowMillis < queryAtMillis) {
         removing = true;
-        return due.map(
-            image ->
-                new ImageStore.Removal(image.id, List.copyOf(image.keys), endedContainers(tasks)));
+        return due.map(image ->
+            new ImageStore.Removal(image.id, List.copyOf(image.keys), endedContainers(tasks)));
       }
     }
     if (queryEarly || nowMillis >= queryAtMillis) {
@@ -161,19 +160,18 @@ public final class ImageSweeper {
     removing = false;
     images
         .get(removal.id())
-        .ifPresent(
-            image -> {
-              switch (result) {
-                case REMOVED -> {
-                  images.forget(image);
-                  removed = removed.plusOne(image.bytes);
-                  queryEarly = true; // the next question reports the sweep
-                }
-                case ABSENT -> images.forget(image);
-                case IN_USE -> images.markUsed(image, nowMillis);
-                case FAILED -> {} // retried after a later query
-              }
-            });
+        .ifPresent(image -> {
+          switch (result) {
+            case REMOVED -> {
+              images.forget(image);
+              removed = removed.plusOne(image.bytes);
+              queryEarly = true; // the next question reports the sweep
+            }
+            case ABSENT -> images.forget(image);
+            case IN_USE -> images.markUsed(image, nowMillis);
+            case FAILED -> {} // retried after a later query
+          }
+        });
   }
 
   /** Resets the sweep after the node has left its swarm. The images and their records stay. */

@@ -44,12 +44,11 @@ public final class OrderedPulls {
   private void follow(List<PullOrder> orders) {
     // Start first, so that a new leader's order takes over a running download.
     orders.forEach(order -> cancellers.computeIfAbsent(order, starter));
-    cancellers.forEach(
-        (order, canceller) -> {
-          if (!orders.contains(order)) {
-            canceller.run();
-          }
-        });
+    cancellers.forEach((order, canceller) -> {
+      if (!orders.contains(order)) {
+        canceller.run();
+      }
+    });
     cancellers.keySet().retainAll(orders);
     reports.keySet().retainAll(orders);
   }

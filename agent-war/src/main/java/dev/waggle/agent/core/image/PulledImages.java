@@ -141,13 +141,9 @@ final class PulledImages {
   ImageNotes notes(RemovedImages removed, long nowMillis) {
     return new ImageNotes(
         all().stream()
-            .map(
-                image ->
-                    new ImageNotes.Note(
-                        image.id,
-                        List.copyOf(image.keys),
-                        image.bytes,
-                        nowMillis - image.usedMillis))
+            .map(image ->
+                new ImageNotes.Note(
+                    image.id, List.copyOf(image.keys), image.bytes, nowMillis - image.usedMillis))
             .toList(),
         new TreeMap<>(imageByTask),
         removed);

@@ -26,9 +26,8 @@ record Addresses(DesiredNetworks desired, NetworkRow row, AddressUse addressUse)
   long freeInSlice() {
     long broadcast = Subnet.of(row.subnet()).last();
     return slice()
-        .map(
-            slice ->
-                slice.size() - (slice.contains(broadcast) ? 1 : 0) - addressUse.runningIn(slice))
+        .map(slice ->
+            slice.size() - (slice.contains(broadcast) ? 1 : 0) - addressUse.runningIn(slice))
         .orElse(0L);
   }
 
@@ -85,10 +84,9 @@ record Addresses(DesiredNetworks desired, NetworkRow row, AddressUse addressUse)
         .filter(slice -> !localNodes.contains(new NodeId(slice.getKey())))
         .filter(slice -> Subnet.of(slice.getValue()).contains(Ipv4.number(ip)))
         .findFirst()
-        .map(
-            slice ->
-                "the range %s of node %s"
-                    .formatted(slice.getValue(), hostname(new NodeId(slice.getKey()))));
+        .map(slice ->
+            "the range %s of node %s"
+                .formatted(slice.getValue(), hostname(new NodeId(slice.getKey()))));
   }
 
   private String hostname(NodeId id) {

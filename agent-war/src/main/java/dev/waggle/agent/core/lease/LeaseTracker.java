@@ -92,10 +92,9 @@ public final class LeaseTracker {
   /** Returns the completed and expired tickets. A container listing that starts now ends them. */
   public Set<String> finishedTickets(long nowMillis) {
     return tickets.entrySet().stream()
-        .filter(
-            ticket ->
-                completed.contains(ticket.getKey())
-                    || nowMillis - ticket.getValue().openedMillis() >= TICKET_MILLIS)
+        .filter(ticket ->
+            completed.contains(ticket.getKey())
+                || nowMillis - ticket.getValue().openedMillis() >= TICKET_MILLIS)
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }
@@ -109,12 +108,11 @@ public final class LeaseTracker {
     useByNetwork = Map.copyOf(uses);
     tickets.keySet().removeAll(ended);
     completed.removeAll(ended);
-    yielded.removeIf(
-        at ->
-            useByNetwork
-                .getOrDefault(at.network(), AddressUse.NONE)
-                .fixed()
-                .noneMatch(at.ip()::equals));
+    yielded.removeIf(at ->
+        useByNetwork
+            .getOrDefault(at.network(), AddressUse.NONE)
+            .fixed()
+            .noneMatch(at.ip()::equals));
   }
 
   /** Returns the networks with a pending attachment, which therefore need their bridge. */
@@ -174,13 +172,10 @@ public final class LeaseTracker {
     NetworkId id = network.row().id();
     ipsToYield(network).forEach(ip -> yielded.add(MemberRow.Address.of(id, ip)));
     return usedIps(network)
-        .filter(
-            ip ->
-                !yielded.contains(MemberRow.Address.of(id, ip))
-                    || network.addressUse().isActiveAt(ip))
-        .filter(
-            ip ->
-                network.isHostAddress(ip) && !network.isInSlice(ip) && !siblingLeases.contains(ip))
+        .filter(ip ->
+            !yielded.contains(MemberRow.Address.of(id, ip)) || network.addressUse().isActiveAt(ip))
+        .filter(ip ->
+            network.isHostAddress(ip) && !network.isInSlice(ip) && !siblingLeases.contains(ip))
         .sorted()
         .toList();
   }
@@ -191,10 +186,8 @@ public final class LeaseTracker {
         .flatMap(leasing -> leasing.wanted().stream())
         .filter(ip -> network.addressUse().fixed().anyMatch(ip::equals))
         .filter(network.addressUse()::canRelease)
-        .filter(
-            ip ->
-                ticketsOn(network.row().id())
-                    .noneMatch(one -> one.grantedIp().equals(Optional.of(ip))))
+        .filter(ip ->
+            ticketsOn(network.row().id()).noneMatch(one -> one.grantedIp().equals(Optional.of(ip))))
         .collect(Collectors.toSet());
   }
 
@@ -234,8 +227,7 @@ public final class LeaseTracker {
 
   private Stream<Addresses> networks(DesiredNetworks desired) {
     return networksOf(desired).stream()
-        .map(
-            row ->
-                new Addresses(desired, row, useByNetwork.getOrDefault(row.id(), AddressUse.NONE)));
+        .map(row ->
+            new Addresses(desired, row, useByNetwork.getOrDefault(row.id(), AddressUse.NONE)));
   }
 }

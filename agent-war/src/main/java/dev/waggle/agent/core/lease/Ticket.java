@@ -65,12 +65,11 @@ final class Ticket {
             .filter(lease -> lease.isLeaseFor(id))
             .findFirst()
             .<AttachAnswer>map(lease -> new Granted(lease.addressOn(attach.network())))
-            .orElseGet(
-                () ->
-                    attach
-                        .ip()
-                        .map(ip -> decideFixedIp(network, ip, inputs))
-                        .orElseGet(() -> decideAnyIp(network, inputs)));
+            .orElseGet(() ->
+                attach
+                    .ip()
+                    .map(ip -> decideFixedIp(network, ip, inputs))
+                    .orElseGet(() -> decideAnyIp(network, inputs)));
     granted = admission instanceof Granted yes ? Optional.of(yes) : Optional.empty();
     needsLease = admission instanceof Waiting && !inputs.full();
     return admission;

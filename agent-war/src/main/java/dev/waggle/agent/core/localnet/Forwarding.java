@@ -48,27 +48,23 @@ public record Forwarding(String service, List<Target> targets, boolean hasTasks)
     List<MemberRow> tasks = Machine.tasks(desired);
     Map<ListenPort, Forwarding> all = new HashMap<>();
     for (ServiceRow service : desired.table().services()) {
-      service.forEachPort(
-          (port, loopback) -> {
-            if (port.protocol() != PortProtocol.SCTP) {
-              List<MemberRow> own =
-                  tasks.stream()
-                      .filter(t -> t.service().equals(Optional.of(service.id())))
-                      .toList();
-              List<Target> targets =
-                  own.stream()
-                      .filter(
-                          t ->
-                              t.trafficState() == MemberRow.TrafficState.SERVING
-                                  && readyTasks.contains(t.id()))
-                      .flatMap(task -> targets(task, ingress, port))
-                      .toList();
-              all.put(
-                  new ListenPort(
-                      desired.swarm(), port.protocol(), loopback.orElse(address), port.published()),
-                  new Forwarding(service.name(), targets, !own.isEmpty()));
-            }
-          });
+      service.forEachPort((port, loopback) -> {
+        if (port.protocol() != PortProtocol.SCTP) {
+          List<MemberRow> own =
+              tasks.stream().filter(t -> t.service().equals(Optional.of(service.id()))).toList();
+          List<Target> targets =
+              own.stream()
+                  .filter(t ->
+                      t.trafficState() == MemberRow.TrafficState.SERVING
+                          && readyTasks.contains(t.id()))
+                  .flatMap(task -> targets(task, ingress, port))
+                  .toList();
+          all.put(
+              new ListenPort(
+                  desired.swarm(), port.protocol(), loopback.orElse(address), port.published()),
+              new Forwarding(service.name(), targets, !own.isEmpty()));
+        }
+      });
     }
     return all;
   }
@@ -77,10 +73,9 @@ public record Forwarding(String service, List<Target> targets, boolean hasTasks)
   private static Stream<Target> targets(MemberRow task, List<NetworkId> ingress, MeshPort port) {
     return task.ports().stream()
         .filter(own -> own.protocol() == port.protocol() && own.published() == port.published())
-        .flatMap(
-            own ->
-                ingress.stream()
-                    .flatMap(id -> task.addressOn(id).stream())
-                    .map(ip -> new Target(ip, own.target())));
+        .flatMap(own ->
+            ingress.stream()
+                .flatMap(id -> task.addressOn(id).stream())
+                .map(ip -> new Target(ip, own.target())));
   }
 }

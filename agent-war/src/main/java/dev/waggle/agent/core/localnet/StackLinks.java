@@ -37,9 +37,8 @@ public final class StackLinks {
       // A nameless row has the names of services that are not deployed.
       names(own, on -> own.stack().equals(stack) && task.addressOn(on).isPresent())
           .filter(foreign::contains)
-          .forEach(
-              name ->
-                  targets.putIfAbsent(name, own.name().isEmpty() ? own.id().value() : own.name()));
+          .forEach(name ->
+              targets.putIfAbsent(name, own.name().isEmpty() ? own.id().value() : own.name()));
     }
     return targets.entrySet().stream()
         .flatMap(link -> Stream.of(":", ":tasks.").map(to -> link.getValue() + to + link.getKey()))

@@ -43,11 +43,10 @@ public record LogNotes(LogRules rules, List<Gap> gaps) {
     return new LogNotes(
         next,
         gaps.stream()
-            .filter(
-                gap ->
-                    next.keep()
-                        && gap.untilNanos() >= LogTime.nanos(now.minus(next.maxAge()))
-                        && !next.isDeleted(gap.stack(), Instant.EPOCH.plusNanos(gap.untilNanos())))
+            .filter(gap ->
+                next.keep()
+                    && gap.untilNanos() >= LogTime.nanos(now.minus(next.maxAge()))
+                    && !next.isDeleted(gap.stack(), Instant.EPOCH.plusNanos(gap.untilNanos())))
             .toList());
   }
 }

@@ -59,48 +59,45 @@ public final class DeviceChanges {
   private void diffDevices() {
     found
         .vxlans()
-        .forEach(
-            (name, device) -> {
-              Vxlan next = wanted.vxlans().get(name);
-              if (next != null
-                  && (device.shape().isEmpty() || next.shape().equals(device.shape()))
-                  && device.bridge().isPresent()) {
-                keptVxlans.add(name);
-              } else {
-                ip.add("link del " + name);
-              }
-            });
+        .forEach((name, device) -> {
+          Vxlan next = wanted.vxlans().get(name);
+          if (next != null
+              && (device.shape().isEmpty() || next.shape().equals(device.shape()))
+              && device.bridge().isPresent()) {
+            keptVxlans.add(name);
+          } else {
+            ip.add("link del " + name);
+          }
+        });
     wanted
         .bridges()
-        .forEach(
-            (name, mac) -> {
-              if (!mac.equals(found.bridges().get(name))) {
-                ip.add("link set " + name + " address " + mac + " up");
-                ip.add("link set " + name + " type bridge nf_call_iptables 1");
-              }
-            });
+        .forEach((name, mac) -> {
+          if (!mac.equals(found.bridges().get(name))) {
+            ip.add("link set " + name + " address " + mac + " up");
+            ip.add("link set " + name + " type bridge nf_call_iptables 1");
+          }
+        });
     wanted
         .vxlans()
-        .forEach(
-            (name, device) -> {
-              Vxlan current = keptVxlans.contains(name) ? found.vxlans().get(name) : null;
-              if (current == null || current.shape().isEmpty()) {
-                createOrAdopt(name, device.shape().orElseThrow(), current != null);
-              }
-              // The MTU of a device in use only grows: its containers keep theirs.
-              if (current == null
-                  || current.mtu() < device.mtu()
-                  || !current.bridge().equals(device.bridge())) {
-                ip.add(
-                    "link set "
-                        + name
-                        + " mtu "
-                        + device.mtu()
-                        + " master "
-                        + device.bridge().orElseThrow()
-                        + " up");
-              }
-            });
+        .forEach((name, device) -> {
+          Vxlan current = keptVxlans.contains(name) ? found.vxlans().get(name) : null;
+          if (current == null || current.shape().isEmpty()) {
+            createOrAdopt(name, device.shape().orElseThrow(), current != null);
+          }
+          // The MTU of a device in use only grows: its containers keep theirs.
+          if (current == null
+              || current.mtu() < device.mtu()
+              || !current.bridge().equals(device.bridge())) {
+            ip.add(
+                "link set "
+                    + name
+                    + " mtu "
+                    + device.mtu()
+                    + " master "
+                    + device.bridge().orElseThrow()
+                    + " up");
+          }
+        });
   }
 
   /**
@@ -123,12 +120,11 @@ public final class DeviceChanges {
     current.keySet().stream()
         .filter(at -> !needed.containsKey(at) && keptVxlans.contains(at.device()))
         .forEach(delete);
-    needed.forEach(
-        (at, value) -> {
-          if (!value.equals(current.get(at)) || !keptVxlans.contains(at.device())) {
-            put.accept(at, value);
-          }
-        });
+    needed.forEach((at, value) -> {
+      if (!value.equals(current.get(at)) || !keptVxlans.contains(at.device())) {
+        put.accept(at, value);
+      }
+    });
   }
 
   private void addReturnRoute(String ingress) {

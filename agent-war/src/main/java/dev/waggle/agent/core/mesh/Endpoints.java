@@ -200,16 +200,15 @@ public final class Endpoints {
       return current;
     }
     Map<K, List<T>> pools = new HashMap<>(current);
-    changes.forEach(
-        (pool, change) -> {
-          List<T> ordered =
-              BackendOrder.applyDiff(current.getOrDefault(pool, List.of()), change, order, machine);
-          if (ordered.isEmpty()) {
-            pools.remove(pool);
-          } else {
-            pools.put(pool, ordered);
-          }
-        });
+    changes.forEach((pool, change) -> {
+      List<T> ordered =
+          BackendOrder.applyDiff(current.getOrDefault(pool, List.of()), change, order, machine);
+      if (ordered.isEmpty()) {
+        pools.remove(pool);
+      } else {
+        pools.put(pool, ordered);
+      }
+    });
     return pools;
   }
 }

@@ -42,11 +42,10 @@ public record Ipv6Routes(Set<String> addresses, Set<String> routes) {
       routes.add(route(pool.subnet(), DEAD_END_HOP, network.bridge(), HostRoutes.DEAD_ENDS));
     }
     returnBridge(plan)
-        .ifPresent(
-            bridge -> {
-              routes.add(route("default", RETURN_HOP, bridge, MeshDevices.ROUTES));
-              routes.add(route(ENTRY_MACHINE, RETURN_HOP, bridge, HostRoutes.DEAD_ENDS));
-            });
+        .ifPresent(bridge -> {
+          routes.add(route("default", RETURN_HOP, bridge, MeshDevices.ROUTES));
+          routes.add(route(ENTRY_MACHINE, RETURN_HOP, bridge, HostRoutes.DEAD_ENDS));
+        });
     return new Ipv6Routes(addresses, routes);
   }
 
@@ -61,10 +60,9 @@ public record Ipv6Routes(Set<String> addresses, Set<String> routes) {
   /** Returns the idempotent command that adds the neighbour entry of the return route. */
   public static Optional<String> returnHop(MeshPlan plan) {
     return returnBridge(plan)
-        .map(
-            bridge ->
-                "neigh replace %s dev %s lladdr %s nud permanent"
-                    .formatted(RETURN_HOP, bridge, MeshDevices.RETURN_MAC));
+        .map(bridge ->
+            "neigh replace %s dev %s lladdr %s nud permanent"
+                .formatted(RETURN_HOP, bridge, MeshDevices.RETURN_MAC));
   }
 
   private static Optional<String> returnBridge(MeshPlan plan) {
@@ -82,13 +80,12 @@ public record Ipv6Routes(Set<String> addresses, Set<String> routes) {
         .forEach(address -> steps.add("address del " + address));
     // The kernel does not choose a deprecated address as a source.
     missing(addresses, found.addresses)
-        .forEach(
-            address ->
-                steps.add(
-                    "address replace "
-                        + address
-                        + " nodad"
-                        + (isVirtual(address) ? " noprefixroute preferred_lft 0" : "")));
+        .forEach(address ->
+            steps.add(
+                "address replace "
+                    + address
+                    + " nodad"
+                    + (isVirtual(address) ? " noprefixroute preferred_lft 0" : "")));
     missing(routes, found.routes).forEach(route -> steps.add("route replace " + route));
     return steps;
   }

@@ -110,14 +110,9 @@ final class Ipv6Rules {
     for (DualStack network : networks) {
       audit.proxied().stream()
           .filter(one -> network.row().has(one.ip()))
-          .forEach(
-              one ->
-                  proxied.accept(
-                      network.pool().address(one.ip())
-                          + " . "
-                          + one.protocol()
-                          + " . "
-                          + one.port()));
+          .forEach(one ->
+              proxied.accept(
+                  network.pool().address(one.ip()) + " . " + one.protocol() + " . " + one.port()));
     }
     ip6.rules(
         "steerout",

@@ -103,9 +103,8 @@ final class Layout {
     for (NetworkRow network : rows) {
       network
           .slices()
-          .forEach(
-              (node, slice) ->
-                  addresses(slice).forEach(ip -> addNeighbour(network, ip, new NodeId(node), all)));
+          .forEach((node, slice) ->
+              addresses(slice).forEach(ip -> addNeighbour(network, ip, new NodeId(node), all)));
     }
     // Add each machine to every ingress network, because replies find it by its MAC address.
     if (machines.here().ingressAddress().isPresent()) {
@@ -185,9 +184,8 @@ final class Layout {
     if (!machines.isHere(node) && !ip.equals(network.gateway())) {
       machines
           .of(node)
-          .ifPresent(
-              remote ->
-                  to.add(new Neighbour(network.id(), ip, Ipv4.mac(ip), via(network, remote))));
+          .ifPresent(remote ->
+              to.add(new Neighbour(network.id(), ip, Ipv4.mac(ip), via(network, remote))));
     }
   }
 

@@ -50,10 +50,9 @@ public final class Machines {
             .filter(node -> node.id().equals(desired.self()))
             .map(self -> byAddress.getOrDefault(self.address(), self))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new NetworkFailure(
-                        "the managers have not added this node to the overlay networks yet"));
+            .orElseThrow(() ->
+                new NetworkFailure(
+                    "the managers have not added this node to the overlay networks yet"));
     Predicate<NodeRow> isHere = Machine.has(desired);
     byAddress.keySet().removeIf(address -> Ipv6.isIpv6(address) != hasIpv6());
     for (NodeRow node : nodes) {

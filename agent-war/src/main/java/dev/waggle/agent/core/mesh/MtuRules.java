@@ -29,11 +29,10 @@ final class MtuRules {
           .computeIfAbsent(network.mtu() - headers, none -> new ArrayList<>())
           .add(MeshRules.device(network.id()));
     }
-    bySize.forEach(
-        (size, devices) ->
-            table.rules(
-                "guard",
-                "tcp flags syn %1$s { %2$s } tcp option maxseg size > %3$s tcp option maxseg size set %3$s"
-                    .formatted(side, String.join(", ", devices), size)));
+    bySize.forEach((size, devices) ->
+        table.rules(
+            "guard",
+            "tcp flags syn %1$s { %2$s } tcp option maxseg size > %3$s tcp option maxseg size set %3$s"
+                .formatted(side, String.join(", ", devices), size)));
   }
 }

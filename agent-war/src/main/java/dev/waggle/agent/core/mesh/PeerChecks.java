@@ -87,12 +87,11 @@ public final class PeerChecks {
     this.hasLeader = hasLeader;
     plannedNetworks = Optional.of(desired);
     List<Check> due = new ArrayList<>();
-    misses.forEach(
-        (check, count) -> {
-          if (!hasLeader || count > 0 || due.size() < MAX_PER_ROUND) {
-            due.add(check);
-          }
-        });
+    misses.forEach((check, count) -> {
+      if (!hasLeader || count > 0 || due.size() < MAX_PER_ROUND) {
+        due.add(check);
+      }
+    });
     return due;
   }
 
@@ -111,23 +110,19 @@ public final class PeerChecks {
 
   private Map<String, Boolean> alive(boolean tunnelled) {
     Map<String, Boolean> alive = new HashMap<>();
-    misses.forEach(
-        (check, count) -> {
-          if (check.tunnelled() == tunnelled && (count == MAX_MISSES || count == 0 && !hasLeader)) {
-            alive.put(check.machine(), count == 0);
-          }
-        });
+    misses.forEach((check, count) -> {
+      if (check.tunnelled() == tunnelled && (count == MAX_MISSES || count == 0 && !hasLeader)) {
+        alive.put(check.machine(), count == 0);
+      }
+    });
     return alive;
   }
 
   /** Returns warnings about blocked paths to machines that the leader reports as alive. */
   public List<String> troubles() {
     return misses.entrySet().stream()
-        .filter(
-            one ->
-                hasLeader
-                    && one.getValue() == MAX_MISSES
-                    && reachable.contains(one.getKey().machine()))
+        .filter(one ->
+            hasLeader && one.getValue() == MAX_MISSES && reachable.contains(one.getKey().machine()))
         .flatMap(one -> one.getKey().trouble().stream())
         .sorted()
         .toList();
@@ -155,66 +150,53 @@ public final class PeerChecks {
           Boolean::logicalOr);
     }
     Map<NodeRow, Boolean> tunnelled = new LinkedHashMap<>();
-    nodes.forEach(
-        (node, hasTunnel) ->
-            machines
-                .of(node)
-                .filter(machine -> !machines.isHere(machine.id()))
-                .ifPresent(machine -> tunnelled.merge(machine, hasTunnel, Boolean::logicalOr)));
+    nodes.forEach((node, hasTunnel) ->
+        machines
+            .of(node)
+            .filter(machine -> !machines.isHere(machine.id()))
+            .ifPresent(machine -> tunnelled.merge(machine, hasTunnel, Boolean::logicalOr)));
     Optional<String> ownIp = machines.here().ingressAddress();
     Optional<NetworkRow> ingress =
         table.networks().stream()
             .filter(row -> row.ingress() && !row.encrypted() && ownIp.isPresent())
             .findFirst();
-    tunnelled.forEach(
-        (other, hasTunnel) -> {
-          ingress
-              .flatMap(
-                  network ->
-                      other
-                          .ingressAddress()
-                          // Skip a broken ingress: its failure says nothing about other networks.
-                          .filter(
-                              ip ->
-                                  hasWorkingIngress(table, other, ip)
-                                      && hasWorkingIngress(
-                                          table, machines.here(), ownIp.orElseThrow()))
-                          .map(
-                              ip ->
-                                  new Check(
-                                      other.address(),
-                                      Optional.of(MeshDevices.HOST),
-                                      ip + ANY_PORT,
-                                      portWarning(
-                                          other, "the overlay", network.port(), CONNTRACK_HINT))))
-              .or(
-                  () ->
-                      hasLeader && other.reachable()
-                          ? Optional.empty()
-                          : other
-                              .probe()
-                              .map(
-                                  probe ->
-                                      new Check(
-                                          other.address(),
-                                          Optional.empty(),
-                                          probe,
-                                          Optional.empty())))
-              .ifPresent(all::add);
-          if (hasTunnel) {
-            all.add(
-                new Check(
-                    other.address(),
-                    Optional.of(Machines.tunnelAddress(machines.here())),
-                    Machines.tunnelAddress(other) + ANY_PORT,
-                    true,
-                    portWarning(other, "encrypted networks", TUNNEL_PORT, ""),
-                    table.networks().stream()
-                        .filter(NetworkRow::encrypted)
-                        .mapToInt(MeshDevices::port)
-                        .findFirst()));
-          }
-        });
+    tunnelled.forEach((other, hasTunnel) -> {
+      ingress
+          .flatMap(network ->
+              other
+                  .ingressAddress()
+                  // Skip a broken ingress: its failure says nothing about other networks.
+                  .filter(ip ->
+                      hasWorkingIngress(table, other, ip)
+                          && hasWorkingIngress(table, machines.here(), ownIp.orElseThrow()))
+                  .map(ip ->
+                      new Check(
+                          other.address(),
+                          Optional.of(MeshDevices.HOST),
+                          ip + ANY_PORT,
+                          portWarning(other, "the overlay", network.port(), CONNTRACK_HINT))))
+          .or(() ->
+              hasLeader && other.reachable()
+                  ? Optional.empty()
+                  : other
+                      .probe()
+                      .map(probe ->
+                          new Check(other.address(), Optional.empty(), probe, Optional.empty())))
+          .ifPresent(all::add);
+      if (hasTunnel) {
+        all.add(
+            new Check(
+                other.address(),
+                Optional.of(Machines.tunnelAddress(machines.here())),
+                Machines.tunnelAddress(other) + ANY_PORT,
+                true,
+                portWarning(other, "encrypted networks", TUNNEL_PORT, ""),
+                table.networks().stream()
+                    .filter(NetworkRow::encrypted)
+                    .mapToInt(MeshDevices::port)
+                    .findFirst()));
+      }
+    });
     return all;
   }
 

@@ -39,10 +39,8 @@ public record RoutingRules(List<Rule> found) {
       // A blackhole or unreachable route would end the lookup before the dead-end table.
       network.subnets().stream()
           .filter(subnet -> host.rejects(Subnet.of(subnet)))
-          .forEach(
-              subnet ->
-                  wanted.add(
-                      new Rule(FIRST_PRIORITY + 2, "to " + subnet, HostRoutes.DEAD_ENDS, true)));
+          .forEach(subnet ->
+              wanted.add(new Rule(FIRST_PRIORITY + 2, "to " + subnet, HostRoutes.DEAD_ENDS, true)));
     }
     return steps(wanted);
   }

@@ -158,16 +158,13 @@ public final class RuleTable {
     }
     found.elements().keySet().stream()
         .sorted()
-        .forEach(
-            name -> {
-              Elements set = sets.get(name);
-              appendCommand(script, set == null ? "delete set" : "flush " + set.kind(), name);
-            });
+        .forEach(name -> {
+          Elements set = sets.get(name);
+          appendCommand(script, set == null ? "delete set" : "flush " + set.kind(), name);
+        });
     found.rules().keySet().stream()
-        .filter(
-            name ->
-                !chains.containsKey(name)
-                    && !List.of(STAMP, STAMPED, versionChain()).contains(name))
+        .filter(name ->
+            !chains.containsKey(name) && !List.of(STAMP, STAMPED, versionChain()).contains(name))
         .sorted()
         .forEach(emptied::rules);
     script.append(differences(emptied));
@@ -199,34 +196,31 @@ public final class RuleTable {
     objects.stream()
         .filter(object -> !before.objects.contains(object))
         .forEach(object -> script.append("table %s %s {\n%s\n}\n".formatted(family, NAME, object)));
-    chains.forEach(
-        (name, chain) -> {
-          if (!before.chains.containsKey(name)) {
-            appendCommand(
-                script,
-                "add chain",
-                chain.hook().isEmpty() ? name : name + " { " + chain.hook() + " }");
-          }
-        });
-    chains.forEach(
-        (name, chain) -> {
-          if (!chain.equals(before.chains.get(name))) {
-            if (before.chains.containsKey(name)) {
-              appendCommand(script, "flush chain", name);
-            }
-            chain.rules().forEach(rule -> appendCommand(script, "add rule", name + " " + rule));
-          }
-        });
-    sets.forEach(
-        (name, set) -> {
-          Elements current = before.sets.get(name);
-          elements(
-              script,
-              name,
-              current == null ? Map.of() : current.byKey(),
-              set.byKey(),
-              taskElements(name).since(before.taskElements(name)));
-        });
+    chains.forEach((name, chain) -> {
+      if (!before.chains.containsKey(name)) {
+        appendCommand(
+            script,
+            "add chain",
+            chain.hook().isEmpty() ? name : name + " { " + chain.hook() + " }");
+      }
+    });
+    chains.forEach((name, chain) -> {
+      if (!chain.equals(before.chains.get(name))) {
+        if (before.chains.containsKey(name)) {
+          appendCommand(script, "flush chain", name);
+        }
+        chain.rules().forEach(rule -> appendCommand(script, "add rule", name + " " + rule));
+      }
+    });
+    sets.forEach((name, set) -> {
+      Elements current = before.sets.get(name);
+      elements(
+          script,
+          name,
+          current == null ? Map.of() : current.byKey(),
+          set.byKey(),
+          taskElements(name).since(before.taskElements(name)));
+    });
     before.chains.keySet().stream()
         .filter(name -> !chains.containsKey(name))
         .forEach(name -> appendCommand(script, "delete chain", name));
@@ -241,19 +235,17 @@ public final class RuleTable {
       CollectionDiff<String> tasks) {
     List<String> toDelete = new ArrayList<>();
     tasks.removed().forEach(element -> toDelete.add(key(element)));
-    current.forEach(
-        (key, value) -> {
-          if (!value.equals(wanted.get(key))) {
-            toDelete.add(key);
-          }
-        });
+    current.forEach((key, value) -> {
+      if (!value.equals(wanted.get(key))) {
+        toDelete.add(key);
+      }
+    });
     List<String> toAdd = new ArrayList<>(tasks.added());
-    wanted.forEach(
-        (key, value) -> {
-          if (!value.equals(current.get(key))) {
-            toAdd.add(value.isEmpty() ? key : key + " : " + value);
-          }
-        });
+    wanted.forEach((key, value) -> {
+      if (!value.equals(current.get(key))) {
+        toAdd.add(value.isEmpty() ? key : key + " : " + value);
+      }
+    });
     if (!toDelete.isEmpty()) {
       appendCommand(script, "delete element", set + " { " + String.join(", ", toDelete) + " }");
     }
@@ -271,16 +263,14 @@ public final class RuleTable {
   private String versionChain() {
     if (versionChain.isEmpty()) {
       StringBuilder text = new StringBuilder();
-      sets.forEach(
-          (name, set) -> {
-            text.append(name).append(set.type()).append(taskElements(name).digest());
-            set.byKey().forEach((key, value) -> text.append(key).append('=').append(value));
-          });
-      chains.forEach(
-          (name, chain) -> {
-            text.append(name).append(chain.hook());
-            chain.rules().forEach(text::append);
-          });
+      sets.forEach((name, set) -> {
+        text.append(name).append(set.type()).append(taskElements(name).digest());
+        set.byKey().forEach((key, value) -> text.append(key).append('=').append(value));
+      });
+      chains.forEach((name, chain) -> {
+        text.append(name).append(chain.hook());
+        chain.rules().forEach(text::append);
+      });
       // Not the maps' own hash codes: they are sums, in which swapped targets cancel out.
       versionChain = Optional.of("s-" + Integer.toHexString(text.toString().hashCode()));
     }

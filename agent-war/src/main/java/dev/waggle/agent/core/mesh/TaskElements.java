@@ -41,12 +41,11 @@ final class TaskElements {
     CollectionDiff<String> change = new CollectionDiff<>();
     services.forEach(
         (key, tasks) -> compare(byService.getOrDefault(key, Tasks.NONE), tasks, change));
-    byService.forEach(
-        (key, tasks) -> {
-          if (!services.containsKey(key)) {
-            compare(tasks, Tasks.NONE, change);
-          }
-        });
+    byService.forEach((key, tasks) -> {
+      if (!services.containsKey(key)) {
+        compare(tasks, Tasks.NONE, change);
+      }
+    });
     Bag<String> next = elements.changed(change);
     CollectionDiff<String> distinct = next.since(elements);
     return new TaskElements(

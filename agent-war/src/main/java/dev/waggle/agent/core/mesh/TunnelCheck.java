@@ -36,10 +36,9 @@ public final class TunnelCheck {
     return plan.networks().stream()
         .filter(network -> blocked && network.encrypted() && !plan.machines().others().isEmpty())
         .findFirst()
-        .map(
-            network ->
-                "this machine's firewall blocks encrypted networks: allow %s/udp from the interfaces %s*"
-                    .formatted(MeshDevices.port(network), Devices.TUNNELS));
+        .map(network ->
+            "this machine's firewall blocks encrypted networks: allow %s/udp from the interfaces %s*"
+                .formatted(MeshDevices.port(network), Devices.TUNNELS));
   }
 
   private boolean grew(String counter, Map<String, Long> packets) {

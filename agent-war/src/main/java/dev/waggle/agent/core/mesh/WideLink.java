@@ -44,11 +44,10 @@ public record WideLink(NetworkRow network, String device, String ip, int mtu) {
     // The metric beats the kernel's route. Without the lock its MTU would follow the link's.
     network
         .ipv6()
-        .ifPresent(
-            pool ->
-                steps.add(
-                    "route replace %s dev %s metric 255 mtu lock %s"
-                        .formatted(pool.subnet(), device, network.mtu())));
+        .ifPresent(pool ->
+            steps.add(
+                "route replace %s dev %s metric 255 mtu lock %s"
+                    .formatted(pool.subnet(), device, network.mtu())));
     steps.add("link set dev " + device + " mtu " + mtu);
     return steps;
   }
@@ -56,9 +55,7 @@ public record WideLink(NetworkRow network, String device, String ip, int mtu) {
   /** Returns the host's routes to the link. The bridge keeps its low MTU for remote peers. */
   public Stream<String> routes() {
     return Stream.concat(Stream.of(ip), network.ipv6().stream().map(pool -> pool.address(ip)))
-        .map(
-            to ->
-                "%s dev %s %s mtu lock %s"
-                    .formatted(to, Devices.bridge(network.id()), ROUTES, mtu));
+        .map(to ->
+            "%s dev %s %s mtu lock %s".formatted(to, Devices.bridge(network.id()), ROUTES, mtu));
   }
 }

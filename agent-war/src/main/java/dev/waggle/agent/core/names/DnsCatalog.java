@@ -63,12 +63,11 @@ public final class DnsCatalog {
       distribute(NetworkTable.EMPTY, other, fresh);
     }
     kept.putAll(fresh);
-    next.replaceAll(
-        (id, names) ->
-            Optional.ofNullable(kept.get(id))
-                .filter(rows -> !rows.services().isEmpty() || !rows.members().isEmpty())
-                .map(rows -> new NetworkNames(names, rows.services(), rows.members()))
-                .orElse(names));
+    next.replaceAll((id, names) ->
+        Optional.ofNullable(kept.get(id))
+            .filter(rows -> !rows.services().isEmpty() || !rows.members().isEmpty())
+            .map(rows -> new NetworkNames(names, rows.services(), rows.members()))
+            .orElse(names));
     return new DnsCatalog(other, next);
   }
 

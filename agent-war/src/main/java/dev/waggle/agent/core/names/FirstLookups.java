@@ -85,10 +85,9 @@ public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> s
     // Until a restart, a container's queries go through the DNS redirect of its present run.
     String ofSenders =
         senders.stream()
-            .map(
-                ip ->
-                    "    udp dport 53 iifname \"%s*\" ip saddr %s ip dscp != %s jump names\n"
-                        .formatted(Devices.BRIDGES, ip, NameRules.DNS_REDIRECT_DSCP))
+            .map(ip ->
+                "    udp dport 53 iifname \"%s*\" ip saddr %s ip dscp != %s jump names\n"
+                    .formatted(Devices.BRIDGES, ip, NameRules.DNS_REDIRECT_DSCP))
             .collect(Collectors.joining());
     return REMOVAL
         + """

@@ -59,18 +59,14 @@ final class HiddenNames {
   Optional<String> warning(Set<NetworkId> networks, Zone zone) {
     return conflicts(networks, zone)
         .filter(Conflict::unrelated)
-        .filter(
-            conflict ->
-                conflict.ownStack() || ingress.containsAll(sharedNetworks(conflict, networks)))
+        .filter(conflict ->
+            conflict.ownStack() || ingress.containsAll(sharedNetworks(conflict, networks)))
         .findFirst()
-        .map(
-            conflict ->
-                "container %s has the name \"%s\", which tasks on this node also use for another service. A program that ignores /etc/hosts may find the wrong one at its start: give it another hostname or alias"
-                    .formatted(
-                        conflict.holder().names().stream()
-                            .findFirst()
-                            .orElse(conflict.holder().id()),
-                        conflict.name()));
+        .map(conflict ->
+            "container %s has the name \"%s\", which tasks on this node also use for another service. A program that ignores /etc/hosts may find the wrong one at its start: give it another hostname or alias"
+                .formatted(
+                    conflict.holder().names().stream().findFirst().orElse(conflict.holder().id()),
+                    conflict.name()));
   }
 
   /**
@@ -79,11 +75,9 @@ final class HiddenNames {
    */
   boolean isIncomplete(Set<NetworkId> networks, Zone zone, boolean task) {
     return conflicts(networks, zone)
-        .anyMatch(
-            conflict ->
-                !conflict.unrelated()
-                    || (conflict.hidesService()
-                        && (task || conflict.holder().service().isPresent())));
+        .anyMatch(conflict ->
+            !conflict.unrelated()
+                || (conflict.hidesService() && (task || conflict.holder().service().isPresent())));
   }
 
   /** Returns the right addresses for names that would resolve to an unrelated container. */
@@ -92,10 +86,9 @@ final class HiddenNames {
         .filter(Conflict::unrelated)
         .map(Conflict::name)
         .distinct()
-        .flatMap(
-            name ->
-                (zone.addresses(name).isEmpty() ? List.of(Ipv4.NOWHERE) : zone.addresses(name))
-                    .stream().limit(MAX_PINS_OF_A_NAME).map(ip -> new HostsEntry(name, ip)))
+        .flatMap(name ->
+            (zone.addresses(name).isEmpty() ? List.of(Ipv4.NOWHERE) : zone.addresses(name))
+                .stream().limit(MAX_PINS_OF_A_NAME).map(ip -> new HostsEntry(name, ip)))
         .toList();
   }
 
@@ -106,26 +99,25 @@ final class HiddenNames {
 
   private List<Conflict> conflicts(Zone zone) {
     List<Conflict> found = new ArrayList<>();
-    holders.forEach(
-        (name, members) -> {
-          List<Claim> winners = zone.winners(name);
-          Set<String> groups = winners.stream().map(Claim::group).collect(Collectors.toSet());
-          List<String> addresses = zone.addresses(name);
-          // A single address is never incomplete: a replica can stand in for its virtual IP.
-          boolean incomplete = addresses.size() > 1 && !addressesOf(members).containsAll(addresses);
-          for (MemberRow holder : members) {
-            String group = holder.service().map(ServiceId::value).orElse(holder.id());
-            if (!winners.isEmpty() && (incomplete || !groups.contains(group))) {
-              found.add(
-                  new Conflict(
-                      name,
-                      holder,
-                      !groups.contains(group),
-                      zone.isOwnStack(winners.get(0)),
-                      winners.get(0).kind().compareTo(NetworkNames.Kind.ALIAS) <= 0));
-            }
-          }
-        });
+    holders.forEach((name, members) -> {
+      List<Claim> winners = zone.winners(name);
+      Set<String> groups = winners.stream().map(Claim::group).collect(Collectors.toSet());
+      List<String> addresses = zone.addresses(name);
+      // A single address is never incomplete: a replica can stand in for its virtual IP.
+      boolean incomplete = addresses.size() > 1 && !addressesOf(members).containsAll(addresses);
+      for (MemberRow holder : members) {
+        String group = holder.service().map(ServiceId::value).orElse(holder.id());
+        if (!winners.isEmpty() && (incomplete || !groups.contains(group))) {
+          found.add(
+              new Conflict(
+                  name,
+                  holder,
+                  !groups.contains(group),
+                  zone.isOwnStack(winners.get(0)),
+                  winners.get(0).kind().compareTo(NetworkNames.Kind.ALIAS) <= 0));
+        }
+      }
+    });
     return found;
   }
 

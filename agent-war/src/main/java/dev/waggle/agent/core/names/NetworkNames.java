@@ -111,16 +111,15 @@ final class NetworkNames {
         .forEach(row -> before.add(row, change.removed(), id -> of.apply(id).removed()));
     members.added().forEach(row -> add(row, change.added(), id -> of.apply(id).added()));
     serving = new HashMap<>(before.serving);
-    tasks.forEach(
-        (id, addresses) -> {
-          serving.put(id, addresses.applyTo(before.serving(id), Comparator.naturalOrder()));
-          serving.remove(id, List.of());
-          if (!Objects.equals(before.services.get(id), services.get(id))
-              || !before.answerIps(id).equals(answerIps(id))) {
-            before.add(id, change.removed());
-            add(id, change.added());
-          }
-        });
+    tasks.forEach((id, addresses) -> {
+      serving.put(id, addresses.applyTo(before.serving(id), Comparator.naturalOrder()));
+      serving.remove(id, List.of());
+      if (!Objects.equals(before.services.get(id), services.get(id))
+          || !before.answerIps(id).equals(answerIps(id))) {
+        before.add(id, change.removed());
+        add(id, change.added());
+      }
+    });
     entries = before.entries.changed(change);
     lines = before.lines.changed(lines(change));
   }

@@ -23,21 +23,19 @@ final class PairRelays {
 
   private void add(ServerPair pair, Map<NetworkRow, String> addresses) {
     pairs.computeIfAbsent(pair.relay(), address -> new HashSet<>()).add(pair);
-    addresses.forEach(
-        (on, ip) -> {
-          if (!on.internal()) {
-            senders.put(new QuerySource(on.id(), ip, pair.relay()), view(pair));
-          }
-        });
+    addresses.forEach((on, ip) -> {
+      if (!on.internal()) {
+        senders.put(new QuerySource(on.id(), ip, pair.relay()), view(pair));
+      }
+    });
   }
 
   /** Adds the pair of a task that will be created with these servers. */
   void expect(List<String> nameservers, Map<NetworkRow, String> addresses) {
     if (!addresses.keySet().stream().allMatch(NetworkRow::internal)) {
       ServerPair.of(nameservers)
-          .filter(
-              pair ->
-                  pair.canBeRelayed(addresses.keySet().stream().map(NetworkRow::subnet).toList()))
+          .filter(pair ->
+              pair.canBeRelayed(addresses.keySet().stream().map(NetworkRow::subnet).toList()))
           .ifPresent(pair -> add(pair, addresses));
     }
   }

@@ -95,12 +95,9 @@ public final class Views {
         .forEach(container -> addClient(container, Optional.empty(), withoutGateways(container)));
     Map<ServiceId, String> stacks = new HashMap<>();
     services.forEach(row -> row.stack().ifPresent(stack -> stacks.put(row.id(), stack)));
-    tasks.forEach(
-        row ->
-            addTask(
-                row,
-                Optional.ofNullable(clientsById.get(row.id())),
-                row.service().map(stacks::get)));
+    tasks.forEach(row ->
+        addTask(
+            row, Optional.ofNullable(clientsById.get(row.id())), row.service().map(stacks::get)));
     if (!networks.isEmpty()) {
       host.engine()
           .map(DnsClients::containers)
@@ -128,11 +125,9 @@ public final class Views {
     Map<Client, NameView> starting = new LinkedHashMap<>();
     standalone.values().stream()
         .filter(container -> canRefuse() && ids.contains(container.id()) && lacksGateway(container))
-        .forEach(
-            container ->
-                starting.put(
-                    container,
-                    view(overlays(container), Optional.empty()).linking(container.links())));
+        .forEach(container ->
+            starting.put(
+                container, view(overlays(container), Optional.empty()).linking(container.links())));
     return starting;
   }
 
@@ -172,11 +167,10 @@ public final class Views {
   public Map<TaskId, List<HostsEntry>> overrides(Set<DnsRedirect> inEffect) {
     Set<Long> redirected = inEffect.stream().map(DnsRedirect::pid).collect(Collectors.toSet());
     return overrides.entrySet().stream()
-        .filter(
-            override ->
-                override.getKey().task()
-                    && !redirected.contains(override.getKey().pid())
-                    && !override.getValue().isEmpty())
+        .filter(override ->
+            override.getKey().task()
+                && !redirected.contains(override.getKey().pid())
+                && !override.getValue().isEmpty())
         .collect(
             Collectors.toMap(override -> new TaskId(override.getKey().id()), Map.Entry::getValue));
   }
@@ -195,9 +189,8 @@ public final class Views {
   private void unknownSenders(NetworkRow network) {
     List<Client> expected =
         standalone.values().stream()
-            .filter(
-                container ->
-                    container.places().contains(new NetworkAddress(network.id(), Optional.empty())))
+            .filter(container ->
+                container.places().contains(new NetworkAddress(network.id(), Optional.empty())))
             .toList();
     NameView view =
         view(
@@ -210,9 +203,8 @@ public final class Views {
     boolean forwards =
         !canRefuse()
             || standalone.values().stream()
-                .anyMatch(
-                    container ->
-                        overlays(container).contains(network) && hasOnlyGateway(container));
+                .anyMatch(container ->
+                    overlays(container).contains(network) && hasOnlyGateway(container));
 
     // Never forward on an internal network, where any container could pose as an unknown sender.
     unknownSenders.put(
@@ -287,10 +279,9 @@ public final class Views {
         addresses(client).entrySet().stream()
             .filter(at -> canRefuse() && client.pid() > 0 && !at.getKey().ingress())
             .findFirst()
-            .map(
-                at ->
-                    new DnsRedirect(
-                        client.pid(), at.getKey().id(), at.getValue(), at.getKey().gateway()));
+            .map(at ->
+                new DnsRedirect(
+                    client.pid(), at.getKey().id(), at.getValue(), at.getKey().gateway()));
     Zone zone = catalog.zone(view);
     // The engine still resolves the names of the container's own Compose project.
     List<String> except =

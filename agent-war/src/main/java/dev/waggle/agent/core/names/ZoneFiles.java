@@ -70,26 +70,25 @@ public final class ZoneFiles {
   private Map<Integer, String> hosts(ToIntFunction<String> partOf, IntPredicate wanted) {
     Map<Integer, StringBuilder> reverseNames = new TreeMap<>();
     Map<Integer, StringBuilder> others = new TreeMap<>();
-    answers.forEach(
-        (name, claims) -> {
-          int ipv6Left = MAX_IPV6_ADDRESSES;
-          for (String ip : addresses(claims)) {
-            int part = partOf.applyAsInt(ip);
-            if (wanted.test(part)) {
-              // The first name of an address is the answer to a reverse lookup.
-              StringBuilder text =
-                  (reverse.apply(ip).filter(name::equals).isPresent() ? reverseNames : others)
-                      .computeIfAbsent(part, none -> new StringBuilder());
-              text.append(ip).append(' ').append(name).append('\n');
-              for (Ipv6Pool pool : ipv6) {
-                if (ipv6Left > 0 && pool.maps(ip)) {
-                  ipv6Left--;
-                  text.append(pool.address(ip)).append(' ').append(name).append('\n');
-                }
-              }
+    answers.forEach((name, claims) -> {
+      int ipv6Left = MAX_IPV6_ADDRESSES;
+      for (String ip : addresses(claims)) {
+        int part = partOf.applyAsInt(ip);
+        if (wanted.test(part)) {
+          // The first name of an address is the answer to a reverse lookup.
+          StringBuilder text =
+              (reverse.apply(ip).filter(name::equals).isPresent() ? reverseNames : others)
+                  .computeIfAbsent(part, none -> new StringBuilder());
+          text.append(ip).append(' ').append(name).append('\n');
+          for (Ipv6Pool pool : ipv6) {
+            if (ipv6Left > 0 && pool.maps(ip)) {
+              ipv6Left--;
+              text.append(pool.address(ip)).append(' ').append(name).append('\n');
             }
           }
-        });
+        }
+      }
+    });
     Map<Integer, String> parts = new TreeMap<>();
     reverseNames.forEach((part, text) -> parts.put(part, text.toString()));
     others.forEach((part, text) -> parts.merge(part, text.toString(), String::concat));
@@ -102,12 +101,11 @@ public final class ZoneFiles {
    */
   public String withoutAddress() {
     StringBuilder text = new StringBuilder();
-    answers.forEach(
-        (name, claims) -> {
-          if (claims.stream().allMatch(claim -> claim.addresses().isEmpty())) {
-            appendLocalOnly(text, name, claims);
-          }
-        });
+    answers.forEach((name, claims) -> {
+      if (claims.stream().allMatch(claim -> claim.addresses().isEmpty())) {
+        appendLocalOnly(text, name, claims);
+      }
+    });
     return text.toString();
   }
 
@@ -121,15 +119,13 @@ public final class ZoneFiles {
   public String localOnlyLines(boolean singleWords, boolean domains) {
     StringBuilder text = new StringBuilder(singleWords || subnets.isEmpty() ? "" : "server=//\n");
     subnets.forEach(subnet -> text.append("rev-server=").append(subnet).append('\n'));
-    answers.forEach(
-        (name, claims) -> {
-          boolean isDomain =
-              claims.stream()
-                  .anyMatch(claim -> claim.chosenByUser() && !claim.addresses().isEmpty());
-          if (name.indexOf('.') > 0 ? !(domains && isDomain) : singleWords) {
-            appendLocalOnly(text, name, claims);
-          }
-        });
+    answers.forEach((name, claims) -> {
+      boolean isDomain =
+          claims.stream().anyMatch(claim -> claim.chosenByUser() && !claim.addresses().isEmpty());
+      if (name.indexOf('.') > 0 ? !(domains && isDomain) : singleWords) {
+        appendLocalOnly(text, name, claims);
+      }
+    });
     return text.toString();
   }
 

@@ -88,19 +88,17 @@ public final class Bag<T> {
     if (equals(before)) {
       return;
     }
-    shards.forEach(
-        (number, shard) -> {
-          List<T> old = before.shardAt(number);
-          if (!Objects.equals(old, shard)) {
-            differing.accept(old, shard);
-          }
-        });
-    before.shards.forEach(
-        (number, old) -> {
-          if (!shards.containsKey(number)) {
-            differing.accept(old, List.of());
-          }
-        });
+    shards.forEach((number, shard) -> {
+      List<T> old = before.shardAt(number);
+      if (!Objects.equals(old, shard)) {
+        differing.accept(old, shard);
+      }
+    });
+    before.shards.forEach((number, old) -> {
+      if (!shards.containsKey(number)) {
+        differing.accept(old, List.of());
+      }
+    });
   }
 
   /** Returns the distinct items that were entirely removed or newly added. */

@@ -100,13 +100,12 @@ public record HostAddresses(
   /** Returns the devices through which the host reaches these addresses. */
   public Set<String> devicesTowards(List<String> ips) {
     return ips.stream()
-        .flatMap(
-            ip ->
-                Subnet.parse(ip + "/32")
-                    .flatMap(this::route)
-                    .map(Routed::device)
-                    .or(() -> ipv6(ip).map(OwnedIpv6::device))
-                    .stream())
+        .flatMap(ip ->
+            Subnet.parse(ip + "/32")
+                .flatMap(this::route)
+                .map(Routed::device)
+                .or(() -> ipv6(ip).map(OwnedIpv6::device))
+                .stream())
         .collect(Collectors.toSet());
   }
 
@@ -167,10 +166,9 @@ public record HostAddresses(
   public List<Subnet> sharable(List<Subnet> used) {
     List<Subnet> engines =
         routes.stream()
-            .filter(
-                route ->
-                    ENGINE.matcher(route.device()).matches()
-                        || Devices.is(Devices.BRIDGES, route.device()))
+            .filter(route ->
+                ENGINE.matcher(route.device()).matches()
+                    || Devices.is(Devices.BRIDGES, route.device()))
             .map(Routed::subnet)
             .toList();
     return used.stream().filter(subnet -> !engines.contains(subnet)).toList();
@@ -195,9 +193,8 @@ public record HostAddresses(
             routes.stream().filter(route -> route.subnet().length() > WIDE_PREFIX));
     return Stream.concat(
             reached
-                .filter(
-                    route ->
-                        !ours.test(route.device()) && !Devices.is(Devices.TUNNELS, route.device()))
+                .filter(route ->
+                    !ours.test(route.device()) && !Devices.is(Devices.TUNNELS, route.device()))
                 .map(Routed::subnet),
             nameservers.stream().flatMap(one -> Subnet.parse(one + "/32").stream()))
         .filter(subnet -> !subnet.overlaps(LOOPBACK))
@@ -243,11 +240,10 @@ public record HostAddresses(
 
   private Stream<DeviceAddress> external() {
     return addresses.stream()
-        .filter(
-            owned ->
-                !LOOPBACK.contains(Ipv4.number(owned.ip()))
-                    && !Devices.is(Devices.BRIDGES, owned.device())
-                    && !Devices.is(Devices.TUNNELS, owned.device()));
+        .filter(owned ->
+            !LOOPBACK.contains(Ipv4.number(owned.ip()))
+                && !Devices.is(Devices.BRIDGES, owned.device())
+                && !Devices.is(Devices.TUNNELS, owned.device()));
   }
 
   private Optional<OwnedIpv6> ipv6(String ip) {

@@ -81,12 +81,11 @@ final class MemberRanks {
 
   private void findBetter(List<MemberRow> members, Set<String> ended) {
     Map<Optional<ServiceId>, Set<Group>> unresolved = new HashMap<>();
-    best.forEach(
-        (group, rank) -> {
-          if (rank != Rank.HEALTHY) {
-            unresolved.computeIfAbsent(group.service(), none -> new HashSet<>()).add(group);
-          }
-        });
+    best.forEach((group, rank) -> {
+      if (rank != Rank.HEALTHY) {
+        unresolved.computeIfAbsent(group.service(), none -> new HashSet<>()).add(group);
+      }
+    });
     for (int i = 0; i < members.size() && !unresolved.isEmpty(); i++) {
       MemberRow member = members.get(i);
       Set<Group> groups = unresolved.get(member.service());

@@ -105,13 +105,12 @@ public final class TableCorrections {
     }
     return table.withMembers(
         table.members().stream()
-            .map(
-                member ->
-                    member.trafficState() == TrafficState.LEAVING
-                            && member.service().isPresent()
-                            && silent.contains(member.node())
-                        ? member.withAddresses(List.of())
-                        : member)
+            .map(member ->
+                member.trafficState() == TrafficState.LEAVING
+                        && member.service().isPresent()
+                        && silent.contains(member.node())
+                    ? member.withAddresses(List.of())
+                    : member)
             .toList());
   }
 

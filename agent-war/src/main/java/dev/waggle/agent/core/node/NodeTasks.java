@@ -215,11 +215,10 @@ public final class NodeTasks {
   public List<TaskId> toInspect(Map<TaskId, Boolean> running) {
     return runners.values().stream()
         .map(TaskRunner::task)
-        .filter(
-            task ->
-                task.state() == TaskState.STARTING
-                    || task.state() == TaskState.RUNNING && !running.getOrDefault(task.id(), false)
-                    || task.state().isTerminal() && running.containsKey(task.id()))
+        .filter(task ->
+            task.state() == TaskState.STARTING
+                || task.state() == TaskState.RUNNING && !running.getOrDefault(task.id(), false)
+                || task.state().isTerminal() && running.containsKey(task.id()))
         .map(LocalTask::id)
         .toList();
   }

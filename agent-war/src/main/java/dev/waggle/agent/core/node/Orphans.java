@@ -49,14 +49,13 @@ final class Orphans {
 
   private List<Effect> removals(Set<TaskId> ownTasks) {
     List<Effect> effects = new ArrayList<>();
-    byNode.forEach(
-        (node, tasks) -> {
-          if (goneNodes.contains(node)) {
-            tasks.stream()
-                .filter(task -> !ownTasks.contains(task))
-                .forEach(task -> effects.add(new Effect.RemoveOrphan(node, task)));
-          }
-        });
+    byNode.forEach((node, tasks) -> {
+      if (goneNodes.contains(node)) {
+        tasks.stream()
+            .filter(task -> !ownTasks.contains(task))
+            .forEach(task -> effects.add(new Effect.RemoveOrphan(node, task)));
+      }
+    });
     return effects;
   }
 }

@@ -143,12 +143,11 @@ public final class NodeVolumes {
     Map<VolumeId, List<LocalTask>> users = new HashMap<>();
     tasks.values().stream()
         .filter(task -> !task.state().isTerminal())
-        .forEach(
-            task ->
-                task.assigned()
-                    .task()
-                    .volumeIds()
-                    .forEach(id -> users.computeIfAbsent(id, any -> new ArrayList<>()).add(task)));
+        .forEach(task ->
+            task.assigned()
+                .task()
+                .volumeIds()
+                .forEach(id -> users.computeIfAbsent(id, any -> new ArrayList<>()).add(task)));
     long freeSlots =
         MAX_CALLS - busySince.values().stream().filter(since -> now - since < 1_000).count();
     List<VolumeCall> calls = new ArrayList<>();
@@ -176,17 +175,16 @@ public final class NodeVolumes {
   }
 
   private void expirePaths(Map<TaskId, LocalTask> tasks, long now) {
-    mountedAt.forEach(
-        (use, since) -> {
-          LocalTask task = tasks.get(use.task());
-          if (task == null
-              || !isStarting(task)
-              || task.state() == TaskState.STARTING && stale.contains(use)) {
-            paths.remove(use);
-          } else if (task.state().isBefore(TaskState.STARTING) && now - since > MOUNT_TTL_MILLIS) {
-            stale.add(use);
-          }
-        });
+    mountedAt.forEach((use, since) -> {
+      LocalTask task = tasks.get(use.task());
+      if (task == null
+          || !isStarting(task)
+          || task.state() == TaskState.STARTING && stale.contains(use)) {
+        paths.remove(use);
+      } else if (task.state().isBefore(TaskState.STARTING) && now - since > MOUNT_TTL_MILLIS) {
+        stale.add(use);
+      }
+    });
     mountedAt.keySet().retainAll(paths.keySet());
     stale.retainAll(paths.keySet());
   }
@@ -207,11 +205,9 @@ public final class NodeVolumes {
 
   private List<TaskId> tasksToMount(VolumeOrder order, List<LocalTask> users) {
     return users.stream()
-        .filter(
-            task ->
-                isStarting(task)
-                    && (isHolder(order, task)
-                        || !isExclusive(order.volume(), task.assigned().task())))
+        .filter(task ->
+            isStarting(task)
+                && (isHolder(order, task) || !isExclusive(order.volume(), task.assigned().task())))
         .map(LocalTask::id)
         .filter(task -> !paths.containsKey(new Use(task, order.volume().id())))
         .toList();
@@ -246,25 +242,23 @@ public final class NodeVolumes {
             .collect(Collectors.toSet());
     return mountRecords.values().stream()
         .filter(note -> !orderedIds.contains(note.id()))
-        .map(
-            note ->
-                new VolumeOrder(
-                    note.id().value(),
-                    Action.UNMOUNT,
-                    note,
-                    "",
-                    Map.of(),
-                    Optional.empty(),
-                    Optional.empty()));
+        .map(note ->
+            new VolumeOrder(
+                note.id().value(),
+                Action.UNMOUNT,
+                note,
+                "",
+                Map.of(),
+                Optional.empty(),
+                Optional.empty()));
   }
 
   /** Finds a removed volume on the same storage. It must be unmounted before this one is used. */
   private Optional<VolumeOrder> predecessor(Subject volume) {
     return strays.stream()
-        .filter(
-            stray ->
-                stray.volume().plugin().equals(volume.plugin())
-                    && stray.volume().storageId().equals(volume.storageId()))
+        .filter(stray ->
+            stray.volume().plugin().equals(volume.plugin())
+                && stray.volume().storageId().equals(volume.storageId()))
         .findFirst();
   }
 
@@ -277,9 +271,8 @@ public final class NodeVolumes {
     order
         .volume()
         .secrets()
-        .forEach(
-            (key, name) ->
-                Optional.ofNullable(secrets.get(name)).ifPresent(data -> found.put(key, data)));
+        .forEach((key, name) ->
+            Optional.ofNullable(secrets.get(name)).ifPresent(data -> found.put(key, data)));
     return found;
   }
 
@@ -316,12 +309,11 @@ public final class NodeVolumes {
   /** For the heartbeat. Successes come first, so that failing volumes cannot crowd them out. */
   public List<VolumeOutcome> outcomes() {
     return orders.stream()
-        .flatMap(
-            order ->
-                lastAttempt(order)
-                    .map(Attempt::outcome)
-                    .filter(outcome -> outcome.isUpdateFor(order))
-                    .stream())
+        .flatMap(order ->
+            lastAttempt(order)
+                .map(Attempt::outcome)
+                .filter(outcome -> outcome.isUpdateFor(order))
+                .stream())
         .sorted(Comparator.comparing(outcome -> outcome.failure().isPresent()))
         .limit(VolumeOutcome.MAX_PER_HEARTBEAT)
         .toList();
@@ -338,10 +330,9 @@ public final class NodeVolumes {
             order.action() == Action.AWAIT
                 ? order.failure()
                 : predecessor(order.volume())
-                    .map(
-                        stray ->
-                            "a removed volume with its storage must be unmounted first"
-                                + failure(stray).map(": "::concat).orElse(""))
+                    .map(stray ->
+                        "a removed volume with its storage must be unmounted first"
+                            + failure(stray).map(": "::concat).orElse(""))
                     .or(() -> failure(order));
         waits.put(
             order.volume().id(),

@@ -33,10 +33,9 @@ public record TaskMounts(Map<Use, String> paths, Set<Use> stale, Map<VolumeId, S
       return Optional.empty();
     }
     return task.task().volumeIds().stream()
-        .filter(
-            id ->
-                !paths.containsKey(new Use(task.id(), id))
-                    || action instanceof TaskAction.Start && stale.contains(new Use(task.id(), id)))
+        .filter(id ->
+            !paths.containsKey(new Use(task.id(), id))
+                || action instanceof TaskAction.Start && stale.contains(new Use(task.id(), id)))
         .findFirst()
         .map(id -> waits.getOrDefault(id, "waiting for volume " + id));
   }

@@ -49,13 +49,15 @@ class EngineStorageTest {
   private static final String ID = "5r3ftp7v5grpc6rsjz2jhxn2h";
   private static final String RECORDED =
       """
-     {"AccessMode":{"MountVolume":{}},"CapacityRange":{"RequiredBytes":1024,"LimitBytes":2048},
-      "AccessibilityRequirements":{"Requisite":[{"Segments":{"zone":"z2"}}],
-                                   "Preferred":[{"Segments":{"zone":"z2"}}]}}""";
+      {"AccessMode":{"MountVolume":{}},"CapacityRange":{"RequiredBytes":1024,"LimitBytes":2048},
+       "AccessibilityRequirements":{"Requisite":[{"Segments":{"zone":"z2"}}],
+                                    "Preferred":[{"Segments":{"zone":"z2"}}]}}\
+      """;
   private static final String PLUGIN =
       """
-     {"Id":"p","Name":"dir:latest","Enabled":true,"Config":{"PropagatedMount":"/data/published",
-      "Interface":{"Socket":"s","Types":["docker.csinode/1.0","docker.csicontroller/1.0"]}}}""";
+      {"Id":"p","Name":"dir:latest","Enabled":true,"Config":{"PropagatedMount":"/data/published",
+       "Interface":{"Socket":"s","Types":["docker.csinode/1.0","docker.csicontroller/1.0"]}}}\
+      """;
   private final Map<String, String> ofEngine =
       new ConcurrentHashMap<>(
           Map.of(
@@ -222,11 +224,8 @@ class EngineStorageTest {
 
   private List<String> sent() {
     return requests.entrySet().stream()
-        .map(
-            call ->
-                call.getKey()
-                    + " "
-                    + HexFormat.of().formatHex(call.getValue().fields().toByteArray()))
+        .map(call ->
+            call.getKey() + " " + HexFormat.of().formatHex(call.getValue().fields().toByteArray()))
         .toList();
   }
 

@@ -88,11 +88,9 @@ class LocalPlaneTest {
     MemberRow leaves = serving(6, net.listen(0));
     plane.apply(desired(serving(5, stays), leaves), false);
     engine.silent = true;
-    assertThatThrownBy(
-            () ->
-                plane.apply(
-                    desired(serving(5, stays), leaves.withTrafficState(TrafficState.LEAVING)),
-                    true))
+    assertThatThrownBy(() ->
+            plane.apply(
+                desired(serving(5, stays), leaves.withTrafficState(TrafficState.LEAVING)), true))
         .isInstanceOf(NetworkFailure.class);
     net.assertForwards(port, stays);
     net.assertForwards(port, stays);

@@ -102,11 +102,10 @@ class HttpManagersTest {
     await("the end of " + selector.getName())
         .atMost(Duration.ofMinutes(2))
         .pollInterval(Duration.ofMillis(500))
-        .until(
-            () -> {
-              System.gc();
-              return !selector.isAlive();
-            });
+        .until(() -> {
+          System.gc();
+          return !selector.isAlive();
+        });
   }
 
   private static Set<Thread> selectors() {

@@ -77,7 +77,8 @@ public final class ImageManagers implements AutoCloseable {
     byte[] config =
         """
         {"architecture":"%s","os":"linux","config":{"Cmd":["none"]},
-         "rootfs":{"type":"layers","diff_ids":%s}}"""
+         "rootfs":{"type":"layers","diff_ids":%s}}\
+        """
             .formatted(
                 System.getProperty("os.arch").replace("aarch64", "arm64"),
                 layers.stream().map(layer -> '"' + digest(layer) + '"').toList())
@@ -86,7 +87,8 @@ public final class ImageManagers implements AutoCloseable {
     String manifest =
         """
         {"schemaVersion":2,"mediaType":"application/vnd.oci.image.manifest.v1+json",
-         "config":%s,"layers":%s}"""
+         "config":%s,"layers":%s}\
+        """
             .formatted(
                 put(name, "config.v1+json", config),
                 layers.stream().map(layer -> put(name, "layer.v1.tar", layer)).toList());

@@ -67,14 +67,13 @@ class LoopbackRegistryTest {
   void the_next_manager_goes_on_after_silence() {
     managers.answer(Fault.FROZEN, Fault.NONE);
     await()
-        .until(
-            () -> {
-              relay.close();
-              relay = managers.client(Duration.ofSeconds(1)).open(image);
-              listen();
-              assertThat(get(layer, login()).body()).isEqualTo(layer);
-              return managers.layerRequests.contains("1 rest");
-            });
+        .until(() -> {
+          relay.close();
+          relay = managers.client(Duration.ofSeconds(1)).open(image);
+          listen();
+          assertThat(get(layer, login()).body()).isEqualTo(layer);
+          return managers.layerRequests.contains("1 rest");
+        });
     assertThat(relay.trouble()).isEmpty();
   }
 

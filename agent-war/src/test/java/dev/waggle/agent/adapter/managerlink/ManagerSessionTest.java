@@ -242,11 +242,10 @@ class ManagerSessionTest {
     ManagerSession session = sessionOver(broken, manager.address());
     eventually(() -> assertThat(manager.heartbeats).hasSizeGreaterThan(2));
     AtomicBoolean taken = new AtomicBoolean();
-    eventually(
-        () -> {
-          session.report(new AgentMessage.Statuses(false, List.of()), taken::set);
-          assertThat(taken).isTrue();
-        });
+    eventually(() -> {
+      session.report(new AgentMessage.Statuses(false, List.of()), taken::set);
+      assertThat(taken).isTrue();
+    });
     assertThat(broken.left).isEmpty();
     assertThat(events.ended).containsExactly("java.lang.NoClassDefFoundError: assignments");
   }
@@ -399,20 +398,19 @@ class ManagerSessionTest {
   private static NetworkTable tableOf(int nodes) {
     return NetworkTable.EMPTY.withNodes(
         IntStream.rangeClosed(1, nodes)
-            .mapToObj(
-                number ->
-                    new NodeRow(
-                        new NodeId("%025d".formatted(number)),
-                        "host" + number,
-                        number,
-                        "10.0.0.1",
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        true,
-                        List.of(),
-                        false,
-                        List.of()))
+            .mapToObj(number ->
+                new NodeRow(
+                    new NodeId("%025d".formatted(number)),
+                    "host" + number,
+                    number,
+                    "10.0.0.1",
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    true,
+                    List.of(),
+                    false,
+                    List.of()))
             .toList());
   }
 

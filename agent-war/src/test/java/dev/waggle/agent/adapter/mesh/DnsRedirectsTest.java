@@ -21,7 +21,8 @@ class DnsRedirectsTest {
         directory.resolve("detours"),
         """
         [{"Detour":{"PID":4242,"Network":"aaaaaaaaaaaaaaaaaaaaaaaaa","IP":"10.0.1.5","Gateway":"10.0.1.1"},\
-        "Namespace":"net:[4026532999]","Udp":40000}]""");
+        "Namespace":"net:[4026532999]","Udp":40000}]\
+        """);
     DnsRedirects redirects = new DnsRedirects(directory);
 
     redirects.load();

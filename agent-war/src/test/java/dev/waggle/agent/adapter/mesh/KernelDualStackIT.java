@@ -59,16 +59,15 @@ class KernelDualStackIT extends MeshContract {
   private static void awaitProxies(int machine) {
     await()
         .atMost(Duration.ofSeconds(60))
-        .untilAsserted(
-            () -> {
-              assertThat(machines.apply(machine, dual(Shop.TABLE), true)).isEmpty();
-              assertThat(
-                      world
-                          .sh("host" + machine, "ss -Hlntup")
-                          .lines()
-                          .filter(line -> line.contains("docker-proxy")))
-                  .hasSize(4);
-            });
+        .untilAsserted(() -> {
+          assertThat(machines.apply(machine, dual(Shop.TABLE), true)).isEmpty();
+          assertThat(
+                  world
+                      .sh("host" + machine, "ss -Hlntup")
+                      .lines()
+                      .filter(line -> line.contains("docker-proxy")))
+              .hasSize(4);
+        });
   }
 
   @AfterAll
@@ -98,17 +97,16 @@ class KernelDualStackIT extends MeshContract {
   private static NetworkTable dual(NetworkTable table) {
     return table.withNetworks(
         table.networks().stream()
-            .map(
-                row ->
-                    row.withIpv6Ports(row.ingress())
-                        .withPools(
-                            Optional.of(
-                                new OverlayPools(
-                                    List.of(
-                                        pool(row.subnet(), row.gateway()),
-                                        pool(
-                                            ipv6(row.gateway()).replace("::1", "::/64"),
-                                            ipv6(row.gateway())))))))
+            .map(row ->
+                row.withIpv6Ports(row.ingress())
+                    .withPools(
+                        Optional.of(
+                            new OverlayPools(
+                                List.of(
+                                    pool(row.subnet(), row.gateway()),
+                                    pool(
+                                        ipv6(row.gateway()).replace("::1", "::/64"),
+                                        ipv6(row.gateway())))))))
             .toList());
   }
 
@@ -282,10 +280,9 @@ class KernelDualStackIT extends MeshContract {
   @Test
   void turning_ipv6_off_ends_the_open_connections_of_published_ports() {
     List<String> protocols = List.of("tcp", "udp");
-    protocols.forEach(
-        one ->
-            assertThat(world.peer("host9", "open %1$s %1$s fd71::3 8080".formatted(one)))
-                .endsWith("fd71::9"));
+    protocols.forEach(one ->
+        assertThat(world.peer("host9", "open %1$s %1$s fd71::3 8080".formatted(one)))
+            .endsWith("fd71::9"));
     machines.apply(3, dual(row -> row.withIpv6Ports(false)), false);
     List<String> answers =
         protocols.stream().map(one -> world.peer("host9", "again " + one)).toList();

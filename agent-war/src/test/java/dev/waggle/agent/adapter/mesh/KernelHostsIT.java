@@ -160,11 +160,10 @@ class KernelHostsIT {
   private static void complaintAfterChecks(String expected) {
     await()
         .atMost(BUDGET)
-        .untilAsserted(
-            () -> {
-              assertThat(machines.host(3).checkPeers(Shop.desired(3, Shop.TABLE))).isEmpty();
-              assertThat(machines.apply(1, Shop.TABLE, true)).isEqualTo(expected);
-            });
+        .untilAsserted(() -> {
+          assertThat(machines.host(3).checkPeers(Shop.desired(3, Shop.TABLE))).isEmpty();
+          assertThat(machines.apply(1, Shop.TABLE, true)).isEqualTo(expected);
+        });
   }
 
   @Test
@@ -325,11 +324,10 @@ class KernelHostsIT {
         "ip neigh del 10.201.3.7" + device + "; bridge fdb del 02:42:0a:c9:04:09 self" + device);
     await()
         .atMost(Duration.ofMinutes(3))
-        .untilAsserted(
-            () -> {
-              machines.apply(1, large, true);
-              assertThat(world.sh("host1", count)).isEqualTo(all);
-            });
+        .untilAsserted(() -> {
+          machines.apply(1, large, true);
+          assertThat(world.sh("host1", count)).isEqualTo(all);
+        });
   }
 
   @Test

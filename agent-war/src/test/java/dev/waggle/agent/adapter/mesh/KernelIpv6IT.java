@@ -176,11 +176,10 @@ class KernelIpv6IT {
   private static void serve(int machine, NetworkTable table, int proxies) {
     await()
         .atMost(Duration.ofSeconds(60))
-        .untilAsserted(
-            () -> {
-              assertThat(machines.apply(machine, table, true)).isEmpty();
-              assertThat(proxies(machine)).hasSize(proxies);
-            });
+        .untilAsserted(() -> {
+          assertThat(machines.apply(machine, table, true)).isEmpty();
+          assertThat(proxies(machine)).hasSize(proxies);
+        });
   }
 
   private static List<String> proxies(int machine) {

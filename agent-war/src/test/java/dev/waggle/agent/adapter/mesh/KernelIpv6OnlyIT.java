@@ -79,12 +79,11 @@ class KernelIpv6OnlyIT {
         String command = "open one " + protocol + " fd71::" + machine + " 8080";
         await()
             .atMost(Duration.ofSeconds(60))
-            .untilAsserted(
-                () -> {
-                  assertThat(machines.apply(machine, TABLE, true)).isEmpty();
-                  assertThat(Stream.generate(() -> world.peer("host9", command)).limit(2))
-                      .containsOnly("web1 sees 192.88.99.6", "web2 sees 192.88.99.6");
-                });
+            .untilAsserted(() -> {
+              assertThat(machines.apply(machine, TABLE, true)).isEmpty();
+              assertThat(Stream.generate(() -> world.peer("host9", command)).limit(2))
+                  .containsOnly("web1 sees 192.88.99.6", "web2 sees 192.88.99.6");
+            });
       }
       assertThat(world.peer("host" + machine, "ask 127.0.0.1 8080")).startsWith("web");
     }

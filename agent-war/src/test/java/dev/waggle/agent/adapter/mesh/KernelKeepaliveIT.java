@@ -50,11 +50,10 @@ class KernelKeepaliveIT {
             .forEach((key, value) -> world.sh(client, "sysctl -qw " + key + "=" + value));
       }
       apply(machines, ShopMachines.ALL, Shop.with("web1", TrafficState.LEAVING));
-      ROUTES.forEach(
-          (name, to) -> {
-            assertThat(world.peer("blogdb", "open " + name + " tcp " + to)).startsWith("web2");
-            assertThat(world.peer("blogdb", "keepalive " + name)).isEqualTo("on");
-          });
+      ROUTES.forEach((name, to) -> {
+        assertThat(world.peer("blogdb", "open " + name + " tcp " + to)).startsWith("web2");
+        assertThat(world.peer("blogdb", "keepalive " + name)).isEqualTo("on");
+      });
 
       for (String name : POOL) {
         assertThat(world.peer("blogdb", "open " + name + " tcp 10.200.1.2 80")).startsWith("web2");

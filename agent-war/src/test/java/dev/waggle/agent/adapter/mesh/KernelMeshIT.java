@@ -159,11 +159,9 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
   @Test
   void an_open_connection_outlasts_the_hosts_idle_limit_its_tasks_leaving_and_the_node()
       throws Exception {
-    ShopMachines.ALL.forEach(
-        machine ->
-            world.sh(
-                "host" + machine,
-                "sysctl -qw net.netfilter.nf_conntrack_tcp_timeout_established=1"));
+    ShopMachines.ALL.forEach(machine ->
+        world.sh(
+            "host" + machine, "sysctl -qw net.netfilter.nf_conntrack_tcp_timeout_established=1"));
     applyTable(Shop.with("web1", TrafficState.LEAVING));
     assertThat(world.peer("host9", "open kept tcp 10.71.0.3 8080")).startsWith("web2");
     assertThat(world.peer("blogdb", "open kept tcp 10.200.1.2 80")).startsWith("web2");
@@ -346,12 +344,10 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
     assertThat(machines.apply(2, NetworkTable.EMPTY, true)).isEmpty();
     await()
         .atMost(BUDGET)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        world.sh(
-                            "host2", "ip link; ip rule; nft list tables; iptables -S; ss -lnup"))
-                    .doesNotContain("wb-", "wx-", "wt-", "lookup 18", "waggle", "dnsmasq"));
+        .untilAsserted(() ->
+            assertThat(
+                    world.sh("host2", "ip link; ip rule; nft list tables; iptables -S; ss -lnup"))
+                .doesNotContain("wb-", "wx-", "wt-", "lookup 18", "waggle", "dnsmasq"));
 
     machines.host(2).close();
     machines.start(2);
@@ -373,12 +369,10 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
 
     await()
         .atMost(BUDGET)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        world.sh(
-                            "host2", "ip link; ip rule; nft list tables; iptables -S; ss -lnup"))
-                    .doesNotContain("wb-", "wx-", "wt-", "lookup 18", "waggle", "dnsmasq"));
+        .untilAsserted(() ->
+            assertThat(
+                    world.sh("host2", "ip link; ip rule; nft list tables; iptables -S; ss -lnup"))
+                .doesNotContain("wb-", "wx-", "wt-", "lookup 18", "waggle", "dnsmasq"));
     assertThat(world.sh("host2", "cd /proc/sys/net/ipv4/conf; cat all/arp_filter eth0/arp_filter"))
         .isEqualTo("1\n0");
     machines.start(2);
@@ -392,23 +386,21 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
 
     await()
         .atMost(BUDGET)
-        .untilAsserted(
-            () -> {
-              machines.apply(3, Shop.TABLE, true);
-              names_stand_for_virtual_addresses_and_tasks();
-            });
+        .untilAsserted(() -> {
+          machines.apply(3, Shop.TABLE, true);
+          names_stand_for_virtual_addresses_and_tasks();
+        });
   }
 
   private void allWorks() {
     await()
         .atMost(BUDGET)
-        .untilAsserted(
-            () -> {
-              every_machine_answers_on_a_published_port_and_the_task_sees_the_client();
-              a_virtual_address_leads_to_the_tasks_in_turn();
-              an_encrypted_network_carries_connections();
-              names_stand_for_virtual_addresses_and_tasks();
-            });
+        .untilAsserted(() -> {
+          every_machine_answers_on_a_published_port_and_the_task_sees_the_client();
+          a_virtual_address_leads_to_the_tasks_in_turn();
+          an_encrypted_network_carries_connections();
+          names_stand_for_virtual_addresses_and_tasks();
+        });
   }
 
   private static MemberRow standalone(String name, MemberRow.Address address) {

@@ -188,16 +188,14 @@ final class MeshHost implements AutoCloseable {
     MeshPlane plane = new MeshPlane(engine, directory.resolve("key"));
     AtomicReference<DesiredNetworks> last = new AtomicReference<>();
     Executor reconciler = Executors.newSingleThreadExecutor(work -> Threads.daemon("keeper", work));
-    plane.watch(
-        () ->
-            reconciler.execute(
-                () -> {
-                  synchronized (plane) {
-                    if (engine.isStopped()) {
-                      plane.apply(last.get(), false);
-                    }
-                  }
-                }));
+    plane.watch(() ->
+        reconciler.execute(() -> {
+          synchronized (plane) {
+            if (engine.isStopped()) {
+              plane.apply(last.get(), false);
+            }
+          }
+        }));
     System.out.println(plane.missingSupport().or(plane::tunnelKey).orElseThrow() + "\n.");
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

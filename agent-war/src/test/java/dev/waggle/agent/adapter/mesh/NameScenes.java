@@ -194,11 +194,10 @@ final class NameScenes {
         host.sh(install.formatted(Programs.path("dnsmasq")));
         await()
             .atMost(BUDGET)
-            .untilAsserted(
-                () -> {
-                  assertThat(machines.apply(1, Shop.TABLE, true)).isEmpty();
-                  assertThat(programs()).isEqualTo(before);
-                });
+            .untilAsserted(() -> {
+              assertThat(machines.apply(1, Shop.TABLE, true)).isEmpty();
+              assertThat(programs()).isEqualTo(before);
+            });
       }
       assertThat(world.peer("web1", "watched")).isEqualTo("NOERROR 10.200.1.2");
     } finally {

@@ -17,13 +17,12 @@ class SlowListingsTest {
   private volatile Duration takes = Duration.ZERO;
 
   private Optional<Long> poll() {
-    return listings.poll(
-        () -> {
-          long number = begun.incrementAndGet();
-          mayEnd.acquireUninterruptibly();
-          nanos.addAndGet(takes.toNanos());
-          return number;
-        });
+    return listings.poll(() -> {
+      long number = begun.incrementAndGet();
+      mayEnd.acquireUninterruptibly();
+      nanos.addAndGet(takes.toNanos());
+      return number;
+    });
   }
 
   private long next() {

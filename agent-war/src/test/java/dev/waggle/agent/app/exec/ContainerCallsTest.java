@@ -87,11 +87,10 @@ class ContainerCallsTest implements TaskContainers {
     call.close();
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                !agent.isAlive()
-                    && Thread.getAllStackTraces().keySet().stream()
-                        .noneMatch(it -> it.getName().startsWith("waggle-agent-call-")));
+        .until(() ->
+            !agent.isAlive()
+                && Thread.getAllStackTraces().keySet().stream()
+                    .noneMatch(it -> it.getName().startsWith("waggle-agent-call-")));
   }
 
   @ParameterizedTest

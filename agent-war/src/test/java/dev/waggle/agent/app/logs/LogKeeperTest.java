@@ -141,11 +141,10 @@ class LogKeeperTest {
     node.run(1, "web", FAILED, TWO);
     node.stepUntil(() -> node.refusals.get() > 0);
     node.engineIsDown = false;
-    node.stepUntil(
-        () -> {
-          node.now = node.now.plusSeconds(10);
-          return !node.files().isEmpty();
-        });
+    node.stepUntil(() -> {
+      node.now = node.now.plusSeconds(10);
+      return !node.files().isEmpty();
+    });
     assertThat(node.wholeReads).hasValue(1);
   }
 

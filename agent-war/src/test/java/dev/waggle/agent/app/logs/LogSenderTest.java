@@ -79,11 +79,10 @@ class LogSenderTest {
               (task, selection) -> Optional.of(threeLines(Integer.parseInt(task.task().value()))),
               scratch);
       FutureTask<Boolean> answered =
-          new FutureTask<>(
-              () -> {
-                sender.answer(new NodeId("n".repeat(25)), call);
-                return true;
-              });
+          new FutureTask<>(() -> {
+            sender.answer(new NodeId("n".repeat(25)), call);
+            return true;
+          });
       new Thread(answered).start();
       for (int i = tasks; i > 0; i--) {
         manager

@@ -100,11 +100,10 @@ final class LoggingNode implements TaskOutput.Source, AutoCloseable {
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(10))
         .ignoreException(UncheckedIOException.class)
-        .until(
-            () -> {
-              keeper.step(Map.copyOf(tasks), awaitedSpace);
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          keeper.step(Map.copyOf(tasks), awaitedSpace);
+          return condition.getAsBoolean();
+        });
   }
 
   List<Path> files() {
@@ -162,24 +161,23 @@ final class LoggingNode implements TaskOutput.Source, AutoCloseable {
             .skip(selection.tail() < 0 ? 0 : Math.max(0, all.size() - selection.tail()))
             .filter(line -> nanos(line.time()) >= selection.sinceNanos())
             .iterator();
-    return Optional.of(
-        sink -> {
-          if (!rest.hasNext()) {
-            return ReadResult.ENDED;
-          }
-          Line line = rest.next();
-          if (line.text().equals(CUT)) {
-            return ReadResult.ENDED;
-          }
-          if (!timePerLine.isZero()) {
-            now = now.plus(timePerLine);
-          }
-          if (line.text().equals(DAMAGED)) {
-            throw new IOException("invalid character");
-          }
-          sink.write(false, nanos(line.time()), "", UTF_8.encode(line.text() + "\n"));
-          return ReadResult.DATA;
-        });
+    return Optional.of(sink -> {
+      if (!rest.hasNext()) {
+        return ReadResult.ENDED;
+      }
+      Line line = rest.next();
+      if (line.text().equals(CUT)) {
+        return ReadResult.ENDED;
+      }
+      if (!timePerLine.isZero()) {
+        now = now.plus(timePerLine);
+      }
+      if (line.text().equals(DAMAGED)) {
+        throw new IOException("invalid character");
+      }
+      sink.write(false, nanos(line.time()), "", UTF_8.encode(line.text() + "\n"));
+      return ReadResult.DATA;
+    });
   }
 
   @Override

@@ -96,12 +96,11 @@ class NetworkReconcilerTest {
 
     await()
         .atMost(BUDGET)
-        .until(
-            () ->
-                coordinator
-                    .report()
-                    .filter(r -> r.troubles().contains("run waggle clean"))
-                    .isPresent());
+        .until(() ->
+            coordinator
+                .report()
+                .filter(r -> r.troubles().contains("run waggle clean"))
+                .isPresent());
   }
 
   @Test
@@ -126,10 +125,9 @@ class NetworkReconcilerTest {
 
     await()
         .atMost(BUDGET)
-        .untilAsserted(
-            () ->
-                assertThat(coordinator.awaitNetworks(WEB, FRONT, Duration.ZERO))
-                    .contains("network front: nft: no"));
+        .untilAsserted(() ->
+            assertThat(coordinator.awaitNetworks(WEB, FRONT, Duration.ZERO))
+                .contains("network front: nft: no"));
     assertThat(coordinator.brokenNetworks()).containsExactly(Shop.FRONT.id());
     assertThat(coordinator.report().orElseThrow().applied()).isZero();
 
@@ -185,12 +183,8 @@ class NetworkReconcilerTest {
     coordinator.updateNode(SELF, true, List.of(web()), Set.of(WEB));
     await()
         .atMost(BUDGET)
-        .until(
-            () ->
-                coordinator
-                    .report()
-                    .filter(said -> said.stopping().contains(WEB.value()))
-                    .isPresent());
+        .until(() ->
+            coordinator.report().filter(said -> said.stopping().contains(WEB.value())).isPresent());
 
     coordinator.engineUnreachable(false);
     coordinator.updateNode(SELF, true, List.of(web()), Set.of());
@@ -232,10 +226,9 @@ class NetworkReconcilerTest {
     coordinator.updateNode(Optional.empty(), false, List.of(), Set.of());
     await()
         .atMost(BUDGET)
-        .until(
-            () ->
-                inKernel.equals(Optional.of(NetworkTable.EMPTY))
-                    && new NetworkFile(data).read().isEmpty());
+        .until(() ->
+            inKernel.equals(Optional.of(NetworkTable.EMPTY))
+                && new NetworkFile(data).read().isEmpty());
   }
 
   @Test

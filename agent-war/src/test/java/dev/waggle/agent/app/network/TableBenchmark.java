@@ -179,10 +179,9 @@ public final class TableBenchmark {
         Optional.empty(),
         true,
         Stream.of(INGRESS, SHARED)
-            .map(
-                on ->
-                    new ServiceRow.Presence(
-                        on.id(), Optional.of(address(on, 2_000 + number)), List.of()))
+            .map(on ->
+                new ServiceRow.Presence(
+                    on.id(), Optional.of(address(on, 2_000 + number)), List.of()))
             .toList(),
         List.of(new MeshPort(PortProtocol.TCP, 10_000 + number, 80)),
         List.of());

@@ -97,10 +97,9 @@ class LeaseTrackerTest {
 
   private static List<StandaloneEndpoint> fullSlice() {
     return IntStream.rangeClosed(248, 254)
-        .mapToObj(
-            last ->
-                new StandaloneEndpoint(
-                    Optional.empty(), Optional.of("10.200.1." + last), State.ACTIVE, false))
+        .mapToObj(last ->
+            new StandaloneEndpoint(
+                Optional.empty(), Optional.of("10.200.1." + last), State.ACTIVE, false))
         .toList();
   }
 

@@ -31,15 +31,15 @@ class AliasPlanTest {
       delimiter = '|',
       textBlock =
           """
-      NOT_YET_SERVING | false | false | []
-      NOT_YET_SERVING | true  | false | []
-      SERVING | false | false | [[web, tasks.web, www, tasks.www]]
-      SERVING | true  | false | []
-      LEAVING | true  | false | []
-      DRAINED | true  | false | [[]]
-      DRAINED | false | false | []
-      DRAINED | true  | true  | []
-      """)
+          NOT_YET_SERVING | false | false | []
+          NOT_YET_SERVING | true  | false | []
+          SERVING | false | false | [[web, tasks.web, www, tasks.www]]
+          SERVING | true  | false | []
+          LEAVING | true  | false | []
+          DRAINED | true  | false | [[]]
+          DRAINED | false | false | []
+          DRAINED | true  | true  | []
+          """)
   void aliases_follow_the_traffic_state(
       TrafficState trafficState, boolean named, boolean hostPorts, String given) {
     MemberRow task = member(5, trafficState);

@@ -86,12 +86,10 @@ class PlansPropertyTest {
     MemberRow model = Shop.member(Shop.TABLE, "web2");
     List<MemberRow> tasks =
         IntStream.range(20, 220)
-            .mapToObj(
-                i ->
-                    model
-                        .withId(Shop.id("many" + i + "x"))
-                        .withAddresses(
-                            List.of(MemberRow.Address.of(Shop.FRONT.id(), "10.200.1." + i))))
+            .mapToObj(i ->
+                model
+                    .withId(Shop.id("many" + i + "x"))
+                    .withAddresses(List.of(MemberRow.Address.of(Shop.FRONT.id(), "10.200.1." + i))))
             .toList();
     NetworkTable large = Shop.TABLE.apply(NetworkTable.EMPTY.withMembers(tasks), List.of());
     MeshPlan plan = MeshPlan.of(Shop.desired(1, large));
@@ -194,18 +192,16 @@ class PlansPropertyTest {
     /** Returns the rules, ignoring the order of each load balancer's backends. */
     List<String> withoutTurns() {
       List<String> all = new ArrayList<>();
-      elements.forEach(
-          (key, value) -> {
-            boolean turn = key.startsWith("targets ") || key.startsWith("backends ");
-            all.add(key);
-            all.add((turn ? key.substring(0, key.lastIndexOf(' ')) : key) + value);
-          });
-      chains.forEach(
-          (name, rules) -> {
-            if (!name.equals("stamp") && !name.startsWith("s-")) {
-              all.add(name + rules);
-            }
-          });
+      elements.forEach((key, value) -> {
+        boolean turn = key.startsWith("targets ") || key.startsWith("backends ");
+        all.add(key);
+        all.add((turn ? key.substring(0, key.lastIndexOf(' ')) : key) + value);
+      });
+      chains.forEach((name, rules) -> {
+        if (!name.equals("stamp") && !name.startsWith("s-")) {
+          all.add(name + rules);
+        }
+      });
       Collections.sort(all);
       return all;
     }

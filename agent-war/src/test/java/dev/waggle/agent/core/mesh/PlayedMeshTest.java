@@ -60,17 +60,15 @@ class PlayedMeshTest extends MeshContract {
   private Stream<String> byPort(MeshPlan asked, int port, String client) {
     return asked.published().stream()
         .filter(one -> one.port().equals(new MeshPlan.HostPort(PortProtocol.TCP, port)))
-        .flatMap(
-            one ->
-                one.backends().stream()
-                    .map(
-                        task ->
-                            deliver(
-                                asked,
-                                task.ip(),
-                                one.keepsClientAddress()
-                                    ? client
-                                    : asked.machines().here().ingressAddress().orElseThrow())));
+        .flatMap(one ->
+            one.backends().stream()
+                .map(task ->
+                    deliver(
+                        asked,
+                        task.ip(),
+                        one.keepsClientAddress()
+                            ? client
+                            : asked.machines().here().ingressAddress().orElseThrow())));
   }
 
   /** A packet that was not NATed has no mark, so it cannot use the overlay routing tables. */
@@ -98,9 +96,8 @@ class PlayedMeshTest extends MeshContract {
       return Stream.of(SILENCE);
     }
     return targets.orElse(List.of(address)).stream()
-        .map(
-            target ->
-                deliver(plan, target, target.equals(own.get()) ? network.gateway() : own.get()));
+        .map(target ->
+            deliver(plan, target, target.equals(own.get()) ? network.gateway() : own.get()));
   }
 
   private String deliver(MeshPlan from, String ip, String source) {
@@ -120,12 +117,11 @@ class PlayedMeshTest extends MeshContract {
 
   private Optional<MeshPlan> planAt(String address) {
     return plans.stream()
-        .filter(
-            plan ->
-                List.of(
-                        plan.machines().here().address(),
-                        Machines.tunnelAddress(plan.machines().here()))
-                    .contains(address))
+        .filter(plan ->
+            List.of(
+                    plan.machines().here().address(),
+                    Machines.tunnelAddress(plan.machines().here()))
+                .contains(address))
         .findFirst();
   }
 

@@ -24,13 +24,12 @@ class SubnetGapTest {
               Optional.of(
                   new OverlayPools(
                       Stream.of("10.200.0.0/24", "10.200.20.0/24")
-                          .map(
-                              subnet ->
-                                  new IpamConfig(
-                                      Optional.of(subnet),
-                                      Optional.empty(),
-                                      Optional.empty(),
-                                      Extra.NONE))
+                          .map(subnet ->
+                              new IpamConfig(
+                                  Optional.of(subnet),
+                                  Optional.empty(),
+                                  Optional.empty(),
+                                  Extra.NONE))
                           .toList())));
 
   @Test

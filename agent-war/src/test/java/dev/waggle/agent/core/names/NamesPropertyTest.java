@@ -63,13 +63,11 @@ class NamesPropertyTest {
     MemberRow model = Shop.member(Shop.TABLE, "web2").withNames(List.of());
     List<MemberRow> tasks =
         IntStream.rangeClosed(0, NetworkNames.MAX_ADDRESSES)
-            .mapToObj(
-                i ->
-                    model
-                        .withId("many" + i)
-                        .withAddresses(
-                            List.of(
-                                MemberRow.Address.of(Shop.FRONT.id(), Ipv4.text(0x0a000000L + i)))))
+            .mapToObj(i ->
+                model
+                    .withId("many" + i)
+                    .withAddresses(
+                        List.of(MemberRow.Address.of(Shop.FRONT.id(), Ipv4.text(0x0a000000L + i)))))
             .toList();
 
     assertThat(

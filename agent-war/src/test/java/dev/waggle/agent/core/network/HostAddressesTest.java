@@ -75,10 +75,8 @@ class HostAddressesTest {
   void an_ipv6_subnet_must_not_hold_an_address_of_the_host() {
     List<IpamConfig> pools =
         Stream.of(Shop.FRONT.subnet(), "fd00::/64")
-            .map(
-                cidr ->
-                    new IpamConfig(
-                        Optional.of(cidr), Optional.empty(), Optional.empty(), Extra.NONE))
+            .map(cidr ->
+                new IpamConfig(Optional.of(cidr), Optional.empty(), Optional.empty(), Extra.NONE))
             .toList();
     HostAddresses onLan =
         new HostAddresses(

@@ -111,13 +111,12 @@ public final class RandomTables {
         !rarely(),
         NETWORKS.stream()
             .filter(any -> !rarely())
-            .map(
-                on ->
-                    new ServiceRow.Presence(
-                        on.id(),
-                        Optional.of(address(on, 230 + number)).filter(any -> !rarely()),
-                        List.of(name()),
-                        rarely() ? List.of(address(on, 10 + number)) : List.of()))
+            .map(on ->
+                new ServiceRow.Presence(
+                    on.id(),
+                    Optional.of(address(on, 230 + number)).filter(any -> !rarely()),
+                    List.of(name()),
+                    rarely() ? List.of(address(on, 10 + number)) : List.of()))
             .toList(),
         ports(number),
         List.of());
@@ -132,13 +131,12 @@ public final class RandomTables {
         trafficState(),
         NETWORKS.stream()
             .filter(any -> !rarely())
-            .map(
-                on ->
-                    new MemberRow.Address(
-                        on.id(),
-                        address(on, 1 + random.nextInt(220)),
-                        Optional.empty(),
-                        rarely() ? List.of(name()) : List.of()))
+            .map(on ->
+                new MemberRow.Address(
+                    on.id(),
+                    address(on, 1 + random.nextInt(220)),
+                    Optional.empty(),
+                    rarely() ? List.of(name()) : List.of()))
             .toList(),
         List.of("task" + number, rarely() ? name() : "host" + number),
         List.of(),

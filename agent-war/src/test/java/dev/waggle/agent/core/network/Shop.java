@@ -163,13 +163,12 @@ public final class Shop {
   public static NetworkTable onLoopback(NetworkTable table, String address) {
     return table.withServices(
         table.services().stream()
-            .map(
-                row ->
-                    row.withPorts(List.of())
-                        .withLoopbackPorts(
-                            row.ports().stream()
-                                .map(port -> new ServiceRow.LoopbackPort(address, port))
-                                .toList()))
+            .map(row ->
+                row.withPorts(List.of())
+                    .withLoopbackPorts(
+                        row.ports().stream()
+                            .map(port -> new ServiceRow.LoopbackPort(address, port))
+                            .toList()))
             .toList());
   }
 
@@ -209,10 +208,9 @@ public final class Shop {
         Optional.of(parts[0]),
         true,
         Stream.of(networks)
-            .map(
-                network ->
-                    new ServiceRow.Presence(
-                        network.id(), Optional.of(address(network.id(), last)), List.of(parts[1])))
+            .map(network ->
+                new ServiceRow.Presence(
+                    network.id(), Optional.of(address(network.id(), last)), List.of(parts[1])))
             .toList(),
         ports,
         List.of());

@@ -58,13 +58,12 @@ class ManagerPickerTest {
   @Test
   void a_manager_that_fell_silent_is_asked_last_until_it_answers() {
     assertThat(pickers())
-        .allSatisfy(
-            picker -> {
-              picker.onSuccess(new LeaderRoute(LEADER, false));
-              picker.onBroken(new LeaderRoute(LEADER, false));
-              assertThat(round(picker, KNOWN)).containsExactly(OWN, OTHER, LEADER);
-              assertThat(round(picker, KNOWN)).containsExactly(OWN, OTHER, LEADER);
-            });
+        .allSatisfy(picker -> {
+          picker.onSuccess(new LeaderRoute(LEADER, false));
+          picker.onBroken(new LeaderRoute(LEADER, false));
+          assertThat(round(picker, KNOWN)).containsExactly(OWN, OTHER, LEADER);
+          assertThat(round(picker, KNOWN)).containsExactly(OWN, OTHER, LEADER);
+        });
     List<ManagerAddress> far = List.of(LEADER, OTHER);
     Stream<List<ManagerAddress>> later =
         pickers()
@@ -78,11 +77,10 @@ class ManagerPickerTest {
   @Test
   void a_manager_that_only_ended_the_session_is_asked_first() {
     assertThat(pickers())
-        .allSatisfy(
-            picker -> {
-              picker.onSuccess(new LeaderRoute(LEADER, false));
-              assertThat(round(picker, KNOWN)).containsExactly(LEADER, OWN, OTHER);
-            });
+        .allSatisfy(picker -> {
+          picker.onSuccess(new LeaderRoute(LEADER, false));
+          assertThat(round(picker, KNOWN)).containsExactly(LEADER, OWN, OTHER);
+        });
   }
 
   @Test

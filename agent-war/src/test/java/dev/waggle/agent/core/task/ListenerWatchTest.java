@@ -27,11 +27,10 @@ class ListenerWatchTest {
   private int reads;
   private LocalTask task = running(Map.of(RULE, "Host(`a.test`)"));
   private final ListenerWatch watch =
-      new ListenerWatch(
-          any -> {
-            reads++;
-            return atSecond.apply(second);
-          });
+      new ListenerWatch(any -> {
+        reads++;
+        return atSecond.apply(second);
+      });
 
   private static LocalTask running(Map<String, String> labels) {
     LocalTask plain = TestTasks.local(1, TaskState.RUNNING, TaskState.RUNNING);
@@ -48,11 +47,10 @@ class ListenerWatchTest {
     for (; second < end; second++) {
       watch
           .poll(task, second * 1_000L)
-          .ifPresent(
-              status -> {
-                task = task.withStatus(status);
-                reported.add(status.containerBookkeeping().listeners());
-              });
+          .ifPresent(status -> {
+            task = task.withStatus(status);
+            reported.add(status.containerBookkeeping().listeners());
+          });
     }
   }
 

@@ -115,10 +115,8 @@ class TaskStepperTest {
             List.of(
                 task.status().withState(TaskState.STARTING),
                 task.status().withMessage(FrozenText.PROVISIONAL.text())))
-        .allMatch(
-            status ->
-                TaskStepper.next(task.withStatus(status), showing(FAILING))
-                    instanceof TaskAction.Stop);
+        .allMatch(status ->
+            TaskStepper.next(task.withStatus(status), showing(FAILING)) instanceof TaskAction.Stop);
   }
 
   private static LocalTask keepable() {
@@ -240,10 +238,9 @@ class TaskStepperTest {
   @Test
   void a_withdrawn_task_is_removed_whatever_its_state() {
     assertThat(Arrays.stream(TaskState.values()))
-        .allMatch(
-            own ->
-                TaskStepper.next(local(1, TaskState.RUNNING, own).withWithdrawn(true), FREE)
-                    instanceof TaskAction.Remove);
+        .allMatch(own ->
+            TaskStepper.next(local(1, TaskState.RUNNING, own).withWithdrawn(true), FREE)
+                instanceof TaskAction.Remove);
   }
 
   @Test

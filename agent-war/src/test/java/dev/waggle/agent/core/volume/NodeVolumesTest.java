@@ -163,16 +163,15 @@ class NodeVolumesTest {
         new ManagerMessage.Volumes(
             TestTasks.fence(term, 1),
             Stream.of(actions)
-                .map(
-                    action ->
-                        new VolumeOrder(
-                            action.name(),
-                            action,
-                            DATA,
-                            "n",
-                            Map.of(),
-                            Optional.of(TestTasks.id(1)),
-                            Optional.empty()))
+                .map(action ->
+                    new VolumeOrder(
+                        action.name(),
+                        action,
+                        DATA,
+                        "n",
+                        Map.of(),
+                        Optional.of(TestTasks.id(1)),
+                        Optional.empty()))
                 .toList(),
             Map.of()),
         WORK,
@@ -181,12 +180,11 @@ class NodeVolumesTest {
 
   private List<Action> calls(long now) {
     List<VolumeCall> all = volumes.next(tasks, true, now);
-    all.forEach(
-        call ->
-            volumes.onResult(
-                call,
-                new VolumeCall.Result(VolumeOutcome.done(call.order()), Optional.of("/host")),
-                now));
+    all.forEach(call ->
+        volumes.onResult(
+            call,
+            new VolumeCall.Result(VolumeOutcome.done(call.order()), Optional.of("/host")),
+            now));
     return all.stream().map(call -> call.order().action()).toList();
   }
 

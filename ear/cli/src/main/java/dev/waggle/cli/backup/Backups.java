@@ -126,10 +126,8 @@ record Backups(Connection.Local node, Passphrase passphrase, PrintStream out) {
   private void finish(Path file, Upload upload) {
     upload.send(file);
     confirm()
-        .ifPresent(
-            why ->
-                out.println(
-                    "The swarm's alerts may not count this backup, so take another: " + why));
+        .ifPresent(why ->
+            out.println("The swarm's alerts may not count this backup, so take another: " + why));
   }
 
   /** Reports the backup as saved, and returns any error. A 0.3 leader (404) needs no report. */

@@ -43,11 +43,11 @@ final class RestoreText {
 
   static String ofRehearsal(RestoreReport report, Instant takenAt) {
     return """
-        This is a rehearsal. The backup of %s can be restored: %s, %s.
-        It starts no task and calls no node, and no node can join or follow it.
-        Look at it with: docker service ls, secret ls, config ls, or waggle console
-        End it with: docker swarm leave --force
-        """
+    This is a rehearsal. The backup of %s can be restored: %s, %s.
+    It starts no task and calls no node, and no node can join or follow it.
+    Look at it with: docker service ls, secret ls, config ls, or waggle console
+    End it with: docker swarm leave --force
+    """
             .formatted(takenAt, content(report), Words.count(report.nodes().size(), "node"))
         + images(report);
   }
@@ -58,12 +58,12 @@ final class RestoreText {
     }
     return """
 
-        The backup lacks the files of these stored images:
-        %s
-        Until they are back, their tasks start only on nodes that have pulled them.
-        Copy the directory "images" from an old manager's data directory into the restored one's,
-        or build again with waggle stack deploy. waggle image ls shows the copies.
-        """
+    The backup lacks the files of these stored images:
+    %s
+    Until they are back, their tasks start only on nodes that have pulled them.
+    Copy the directory "images" from an old manager's data directory into the restored one's,
+    or build again with waggle stack deploy. waggle image ls shows the copies.
+    """
         .formatted(
             report.images().stream().map(RestoreText::imageLine).collect(Collectors.joining("\n")));
   }
@@ -88,11 +88,10 @@ final class RestoreText {
   private static String line(RestoreReport.Found node) {
     String state =
         node.problem()
-            .map(
-                why ->
-                    node.manager()
-                        ? "an old manager, not reached (" + why + ")"
-                        : "not reached (" + why + ")")
+            .map(why ->
+                node.manager()
+                    ? "an old manager, not reached (" + why + ")"
+                    : "not reached (" + why + ")")
             .orElse(
                 node.manager()
                     ? "rejoins, and has a manager's rights until you demote it"

@@ -75,10 +75,9 @@ public final class ClientAddCommand extends SwarmCommand {
               hosts.stream().map(ClientAddCommand::host).toList(),
               Optional.of(CertificateRequest.of(key)));
       Optional<KeyGrant> scoped =
-          stack.map(
-              own ->
-                  ClientCommands.post(
-                      node, "key", new KeyRequest(own, request), KeyGrant.class, advice));
+          stack.map(own ->
+              ClientCommands.post(
+                  node, "key", new KeyRequest(own, request), KeyGrant.class, advice));
       ClientGrant grant =
           scoped
               .map(KeyGrant::client)

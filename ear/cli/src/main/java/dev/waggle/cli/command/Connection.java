@@ -166,11 +166,10 @@ public interface Connection extends AutoCloseable {
       this(
           socket,
           timeout,
-          Optional.of(
-              (path, e) ->
-                  e instanceof MalformedJsonException malformed
-                      ? malformed
-                      : new Failure(String.valueOf(e.getMessage()))));
+          Optional.of((path, e) ->
+              e instanceof MalformedJsonException malformed
+                  ? malformed
+                  : new Failure(String.valueOf(e.getMessage()))));
     }
 
     @Override

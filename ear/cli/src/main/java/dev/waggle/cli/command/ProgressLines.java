@@ -23,11 +23,10 @@ public final class ProgressLines {
           + status
           + progressDetail
               .filter(bytes -> bytes.current() > 0)
-              .map(
-                  bytes ->
-                      " "
-                          + Words.bytes(bytes.current())
-                          + (bytes.total() > 0 ? " of " + Words.bytes(bytes.total()) : ""))
+              .map(bytes ->
+                  " "
+                      + Words.bytes(bytes.current())
+                      + (bytes.total() > 0 ? " of " + Words.bytes(bytes.total()) : ""))
               .orElse("");
     }
   }

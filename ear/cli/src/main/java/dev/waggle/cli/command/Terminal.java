@@ -43,11 +43,10 @@ public record Terminal(
     out.print(
         Printable.CONTROL
             .matcher(text.endsWith("\n") ? text : text + "\n")
-            .replaceAll(
-                found ->
-                    "\n\t".contains(found.group())
-                        ? "$0"
-                        : "\\\\u%04x".formatted((int) found.group().charAt(0))));
+            .replaceAll(found ->
+                "\n\t".contains(found.group())
+                    ? "$0"
+                    : "\\\\u%04x".formatted((int) found.group().charAt(0))));
     if (out.checkError()) {
       throw new Failure("cannot write all of the output: is the disk full?");
     }

@@ -73,13 +73,12 @@ record SshTunnel(Process ssh, UnixDomainSocketAddress socket) {
   private int listen(String address, int port) throws IOException {
     ServerSocketChannel server = ServerSocketChannel.open();
     server.bind(new InetSocketAddress(address, port));
-    inBackground(
-        () -> {
-          while (true) {
-            SocketChannel browser = server.accept();
-            inBackground(() -> relay(browser));
-          }
-        });
+    inBackground(() -> {
+      while (true) {
+        SocketChannel browser = server.accept();
+        inBackground(() -> relay(browser));
+      }
+    });
     return server.socket().getLocalPort();
   }
 

@@ -48,10 +48,9 @@ final class EngineContents {
           info.driverStatus()
               .filter(
                   rows -> rows.stream().anyMatch(row -> row.contains(ContainerdRoot.DRIVER_TYPE)))
-              .flatMap(
-                  any ->
-                      new ContainerdRoot(machine.root())
-                          .find(info.containerd().flatMap(Containerd::address)))
+              .flatMap(any ->
+                  new ContainerdRoot(machine.root())
+                      .find(info.containerd().flatMap(Containerd::address)))
               .filter(root -> !root.startsWith(data));
       return Stream.concat(Stream.of(data), images.stream()).toList();
     } catch (IOException | MalformedJsonException | InvalidPathException e) {

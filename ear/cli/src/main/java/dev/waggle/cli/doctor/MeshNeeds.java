@@ -40,12 +40,11 @@ final class MeshNeeds {
 
   private Finding programs() {
     return MeshPrograms.missing(program -> machine.program(program).isPresent())
-        .map(
-            missing ->
-                fail(
-                    "programs",
-                    "overlay networks and published ports need " + missing.names(),
-                    machine.installCommand(missing.programs())))
+        .map(missing ->
+            fail(
+                "programs",
+                "overlay networks and published ports need " + missing.names(),
+                machine.installCommand(missing.programs())))
         .orElse(ok("programs", MeshPrograms.ALL.names()));
   }
 
@@ -95,14 +94,13 @@ final class MeshNeeds {
     String release = machine.read("proc/sys/kernel/osrelease");
     List<String> installed = machine.list("lib/modules");
     boolean kernelUpgraded = !installed.isEmpty() && !installed.contains(release);
-    return refusal.map(
-        why ->
-            kernelUpgraded
-                ? fail(
-                    KERNEL,
-                    "no " + module + ": an upgrade has removed the modules of the running kernel",
-                    "reboot")
-                : fail(KERNEL, "no " + module + " (" + why + ")", "modprobe " + module));
+    return refusal.map(why ->
+        kernelUpgraded
+            ? fail(
+                KERNEL,
+                "no " + module + ": an upgrade has removed the modules of the running kernel",
+                "reboot")
+            : fail(KERNEL, "no " + module + " (" + why + ")", "modprobe " + module));
   }
 
   private Finding wireGuard() {

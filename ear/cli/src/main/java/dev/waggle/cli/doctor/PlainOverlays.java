@@ -56,11 +56,10 @@ final class PlainOverlays {
         .values()
         .stream()
         .filter(rows -> !rows.isEmpty())
-        .map(
-            rows ->
-                finding(
-                    rows.stream().sorted(Comparator.comparing(NetworkRow::name)).toList(),
-                    exposed.get()))
+        .map(rows ->
+            finding(
+                rows.stream().sorted(Comparator.comparing(NetworkRow::name)).toList(),
+                exposed.get()))
         .toList();
   }
 

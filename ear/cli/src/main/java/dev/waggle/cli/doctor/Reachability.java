@@ -58,10 +58,8 @@ record Reachability(
     for (Endpoint manager : managers()) {
       boolean inTable =
           swarm.managers().stream()
-              .anyMatch(
-                  one ->
-                      Endpoint.of(one.addr()).equals(manager)
-                          && swarm.row(one.nodeId()).isPresent());
+              .anyMatch(one ->
+                  Endpoint.of(one.addr()).equals(manager) && swarm.row(one.nodeId()).isPresent());
       if (mesh && !inTable && isNewRemote(manager.host(), machines)) {
         String host = manager.host();
         checks.add(() -> probeUdp(udp(host, host, false), false, Listens.PERHAPS));
@@ -101,11 +99,9 @@ record Reachability(
       other
           .probe()
           .map(Endpoint::of)
-          .ifPresent(
-              at ->
-                  checks.add(
-                      () ->
-                          verdicts(other.hostname(), at).probe(Probes.tcp(Optional.empty(), at))));
+          .ifPresent(at ->
+              checks.add(
+                  () -> verdicts(other.hostname(), at).probe(Probes.tcp(Optional.empty(), at))));
     }
     if (mesh) {
       checks.add(() -> dataPath(other, false));
@@ -146,11 +142,10 @@ record Reachability(
     }
     return other
         .ingressAddress()
-        .filter(
-            ip ->
-                machine.hasDevice("wx-")
-                    && swarm.appliedNetworks().stream()
-                        .anyMatch(row -> row.ingress() && !row.encrypted() && row.has(ip)))
+        .filter(ip ->
+            machine.hasDevice("wx-")
+                && swarm.appliedNetworks().stream()
+                    .anyMatch(row -> row.ingress() && !row.encrypted() && row.has(ip)))
         .map(ip -> connect(BRIDGE, ip));
   }
 
@@ -158,9 +153,8 @@ record Reachability(
   private static boolean refusesDatagrams(NodeRow other) {
     return other
         .ingressAddress()
-        .filter(
-            ip ->
-                Probes.udp(new InetSocketAddress(BRIDGE, 0), new Endpoint(ip, ANY_PORT)).isAnswer())
+        .filter(ip ->
+            Probes.udp(new InetSocketAddress(BRIDGE, 0), new Endpoint(ip, ANY_PORT)).isAnswer())
         .isPresent();
   }
 

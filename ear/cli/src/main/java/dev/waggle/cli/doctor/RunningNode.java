@@ -85,13 +85,12 @@ final class RunningNode {
       info.swarm()
           .warnings()
           .orElse(List.of())
-          .forEach(
-              warning ->
-                  findings.add(
-                      warn(
-                          NODE,
-                          warning.replaceFirst("^WARNING: ", "").replaceAll("\\s+", " "),
-                          docker("info"))));
+          .forEach(warning ->
+              findings.add(
+                  warn(
+                      NODE,
+                      warning.replaceFirst("^WARNING: ", "").replaceAll("\\s+", " "),
+                      docker("info"))));
       String state = info.swarm().localNodeState();
       if (state.equals("error") || state.equals("pending")) {
         findings.add(fail(NODE, "its state in the swarm is " + state, docker("info")));
@@ -209,11 +208,10 @@ final class RunningNode {
     try {
       return answersPing
           && api.list("/services", Service.class).stream()
-              .allMatch(
-                  service ->
-                      isNone(service.endpoint().flatMap(Ports::virtualIps))
-                          && isNone(service.spec().networks())
-                          && isNone(service.spec().taskTemplate().flatMap(Template::networks)));
+              .allMatch(service ->
+                  isNone(service.endpoint().flatMap(Ports::virtualIps))
+                      && isNone(service.spec().networks())
+                      && isNone(service.spec().taskTemplate().flatMap(Template::networks)));
     } catch (Failure | MalformedJsonException e) {
       return false;
     }

@@ -21,10 +21,9 @@ final class SilentMachines {
     findings.stream()
         .collect(groupingBy(Finding::subject, LinkedHashMap::new, toList()))
         .values()
-        .forEach(
-            ofOneNode ->
-                offlineFinding(ofOneNode, swarm)
-                    .ifPresentOrElse(merged::add, () -> merged.addAll(ofOneNode)));
+        .forEach(ofOneNode ->
+            offlineFinding(ofOneNode, swarm)
+                .ifPresentOrElse(merged::add, () -> merged.addAll(ofOneNode)));
     return merged;
   }
 

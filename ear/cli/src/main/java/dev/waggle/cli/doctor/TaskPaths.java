@@ -72,13 +72,12 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
   private Finding unanswered(Probe probe) {
     String remedy =
         swarm.table().members().stream()
-            .filter(
-                member ->
-                    !isLocal(member)
-                        && member
-                            .addressOn(probe.network().id())
-                            .filter(probe.address()::equals)
-                            .isPresent())
+            .filter(member ->
+                !isLocal(member)
+                    && member
+                        .addressOn(probe.network().id())
+                        .filter(probe.address()::equals)
+                        .isPresent())
             .flatMap(member -> swarm.row(member.node()).stream())
             .map(node -> "waggle doctor   # on " + node.hostname())
             .findFirst()
@@ -94,13 +93,12 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
             .toList();
     Map<Integer, String> pids = LinkedNamespaces.pids(machine.output(LinkedNamespaces.COMMAND));
     return swarm.table().networks().stream()
-        .flatMap(
-            network ->
-                veths.stream()
-                    .filter(veth -> network.id().value().startsWith(veth.group(1)))
-                    .flatMap(veth -> Stream.ofNullable(pids.get(Integer.valueOf(veth.group(2)))))
-                    .limit(1)
-                    .map(pid -> new Probe(pid, network, network.gateway(), DNS)))
+        .flatMap(network ->
+            veths.stream()
+                .filter(veth -> network.id().value().startsWith(veth.group(1)))
+                .flatMap(veth -> Stream.ofNullable(pids.get(Integer.valueOf(veth.group(2)))))
+                .limit(1)
+                .map(pid -> new Probe(pid, network, network.gateway(), DNS)))
         .limit(MAX_NETWORKS)
         .flatMap(query -> Stream.concat(Stream.of(query), tcpProbes(query.pid(), query.network())))
         .toList();
@@ -109,9 +107,8 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
   private Stream<Probe> tcpProbes(String pid, NetworkRow network) {
     Stream<MemberRow> serving =
         swarm.table().members().stream()
-            .filter(
-                member ->
-                    member.trafficState() == MemberRow.TrafficState.SERVING && !member.isLease());
+            .filter(member ->
+                member.trafficState() == MemberRow.TrafficState.SERVING && !member.isLease());
     if (network.ingress()) { // the ingress network reaches only published ports
       return serving
           .flatMap(member -> member.ports().stream())

@@ -72,11 +72,10 @@ final class UserChain {
   private static boolean isOpenToIpv6(Machine machine) {
     return machine
             .processes()
-            .anyMatch(
-                process ->
-                    machine
-                        .read(process + "/cmdline")
-                        .matches("(?s).*--pid-file=/run/waggle-networks/[^/]+/ipv6-.*"))
+            .anyMatch(process ->
+                machine
+                    .read(process + "/cmdline")
+                    .matches("(?s).*--pid-file=/run/waggle-networks/[^/]+/ipv6-.*"))
         && machine
             .output(List.of("ip6tables", "-w", "-S", "INPUT"))
             .strip()

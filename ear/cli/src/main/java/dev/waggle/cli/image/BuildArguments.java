@@ -77,24 +77,18 @@ final class BuildArguments {
     findBases(text, new HashSet<>(build.contexts().keySet()));
     build
         .args()
-        .forEach(
-            (name, setting) ->
-                setting.in(caller.environment()).ifPresent(value -> addArg(name, value)));
+        .forEach((name, setting) ->
+            setting.in(caller.environment()).ifPresent(value -> addArg(name, value)));
     build.secrets().forEach(this::addSecret);
     build
         .secretFiles()
-        .forEach(
-            (id, source) ->
-                words.add(
-                    "--secret="
-                        + csv("id=" + id)
-                        + ","
-                        + csv("src=" + existing("secret", source))));
+        .forEach((id, source) ->
+            words.add(
+                "--secret=" + csv("id=" + id) + "," + csv("src=" + existing("secret", source))));
     build
         .ssh()
-        .forEach(
-            (id, key) ->
-                words.add("--ssh=" + id + (key.isEmpty() ? "" : "=" + existing("ssh key", key))));
+        .forEach((id, key) ->
+            words.add("--ssh=" + id + (key.isEmpty() ? "" : "=" + existing("ssh key", key))));
     build.contexts().forEach((name, other) -> contexts.put(name, context(other)));
     words.add(context);
   }
@@ -112,15 +106,14 @@ final class BuildArguments {
   /** Returns the arguments, given the tags of the services that were built before. */
   List<String> words(Map<String, String> tags) {
     List<String> all = new ArrayList<>();
-    contexts.forEach(
-        (name, context) ->
-            all.add(
-                "--build-context="
-                    + name
-                    + "="
-                    + (context.startsWith(Build.SERVICE)
-                        ? "docker-image://" + tags.get(context.substring(Build.SERVICE.length()))
-                        : context)));
+    contexts.forEach((name, context) ->
+        all.add(
+            "--build-context="
+                + name
+                + "="
+                + (context.startsWith(Build.SERVICE)
+                    ? "docker-image://" + tags.get(context.substring(Build.SERVICE.length()))
+                    : context)));
     all.addAll(words);
     return all;
   }
@@ -141,11 +134,10 @@ final class BuildArguments {
         variable,
         secret
             .in(caller.environment())
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "cannot build %s: the variable of its secret %s is not set. Set it, and name it without $"
-                            .formatted(service, id))));
+            .orElseThrow(() ->
+                new Failure(
+                    "cannot build %s: the variable of its secret %s is not set. Set it, and name it without $"
+                        .formatted(service, id))));
     words.add("--secret=" + csv("id=" + id) + ",env=" + variable);
   }
 

@@ -72,21 +72,16 @@ final class BuildTags {
     List<String> tags = newestFirst();
     Stream<String> older =
         stored.stream()
-            .flatMap(
-                newest ->
-                    tags.stream()
-                        .filter(
-                            tag ->
-                                StoredImageName.parse(tag)
-                                    .filter(
-                                        name ->
-                                            KeptBuild.withoutDigest(name.repository())
-                                                    .equals(
-                                                        KeptBuild.withoutDigest(
-                                                            newest.repository()))
-                                                && !stored.contains(name))
-                                    .isPresent())
-                        .skip(OLDER_BUILDS));
+            .flatMap(newest ->
+                tags.stream()
+                    .filter(tag ->
+                        StoredImageName.parse(tag)
+                            .filter(name ->
+                                KeptBuild.withoutDigest(name.repository())
+                                        .equals(KeptBuild.withoutDigest(newest.repository()))
+                                    && !stored.contains(name))
+                            .isPresent())
+                    .skip(OLDER_BUILDS));
     older.forEach(tag -> send("DELETE", tag));
     for (String tag : tags) {
       if (temporary.contains(tag)) {

@@ -74,10 +74,8 @@ record ImageApi(Connection connection, Consumer<String> progress) {
     String keys = StoredImageName.namespace(stack);
     List<ImageSummary> found =
         connection.list(Paths.IMAGES, ImageSummary.class).stream()
-            .filter(
-                image ->
-                    repositories.stream()
-                        .anyMatch(one -> isIn(one, image) || isIn(keys + one, image)))
+            .filter(image ->
+                repositories.stream().anyMatch(one -> isIn(one, image) || isIn(keys + one, image)))
             .filter(image -> !image.copies().isEmpty())
             .toList();
     Predicate<ImageSummary> isTrusted =

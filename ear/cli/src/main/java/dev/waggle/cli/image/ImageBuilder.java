@@ -66,9 +66,8 @@ public final class ImageBuilder implements AutoCloseable {
       boolean isBase =
           all.stream()
               .flatMap(other -> other.contexts().values().stream())
-              .anyMatch(
-                  context ->
-                      services.stream().anyMatch(one -> context.equals(Build.SERVICE + one)));
+              .anyMatch(context ->
+                  services.stream().anyMatch(one -> context.equals(Build.SERVICE + one)));
       if (KeptBuild.is(build)
           && (isBase
               || !BuildArguments.isLocal(build.context())
@@ -96,18 +95,17 @@ public final class ImageBuilder implements AutoCloseable {
     Map<Build, Step> steps = new LinkedHashMap<>();
     Map<String, Build> builds = new LinkedHashMap<>(stack.builds());
     builds.keySet().retainAll(services);
-    builds.forEach(
-        (service, build) ->
-            steps
-                .computeIfAbsent(
-                    build,
-                    any ->
-                        new Step(
-                            build,
-                            new BuildArguments(service, build, call.caller(), project),
-                            new ArrayList<>()))
-                .services()
-                .add(service));
+    builds.forEach((service, build) ->
+        steps
+            .computeIfAbsent(
+                build,
+                any ->
+                    new Step(
+                        build,
+                        new BuildArguments(service, build, call.caller(), project),
+                        new ArrayList<>()))
+            .services()
+            .add(service));
     steps.values().forEach(step -> step.checkBases(stack.name()));
     steps.values().forEach(step -> step.checkKept(builds.values()));
     Map<String, String> built = new HashMap<>();
@@ -211,10 +209,9 @@ public final class ImageBuilder implements AutoCloseable {
 
   @Override
   public void close() {
-    engine.ifPresent(
-        used -> {
-          used.tags().clean();
-          used.site().close();
-        });
+    engine.ifPresent(used -> {
+      used.tags().clean();
+      used.site().close();
+    });
   }
 }

@@ -49,9 +49,8 @@ public final class DockerLogins {
   /** Returns the logins for these registries by host, each as in {@code X-Registry-Auth}. */
   public Map<String, String> of(List<String> hosts) {
     Map<String, String> logins = new TreeMap<>();
-    hosts.forEach(
-        host ->
-            known.computeIfAbsent(host, this::read).ifPresent(login -> logins.put(host, login)));
+    hosts.forEach(host ->
+        known.computeIfAbsent(host, this::read).ifPresent(login -> logins.put(host, login)));
     if (logins.isEmpty() && !hosts.isEmpty()) {
       call.terminal()
           .printErr(
@@ -79,15 +78,13 @@ public final class DockerLogins {
   /** Older clients wrote a URL as the key. Docker Desktop keeps other tokens below Hub's URL. */
   private static <T> Optional<T> entry(Map<String, T> byServer, String host) {
     return Optional.ofNullable(byServer.get(RegistryPrefix.serverOf(host)))
-        .or(
-            () ->
-                byServer.entrySet().stream()
-                    .filter(
-                        one ->
-                            !one.getKey().endsWith("-token")
-                                && RegistryPrefix.hostOfServer(one.getKey()).equals(host))
-                    .map(Map.Entry::getValue)
-                    .findFirst());
+        .or(() ->
+            byServer.entrySet().stream()
+                .filter(one ->
+                    !one.getKey().endsWith("-token")
+                        && RegistryPrefix.hostOfServer(one.getKey()).equals(host))
+                .map(Map.Entry::getValue)
+                .findFirst());
   }
 
   private static Optional<String> header(Stored stored, String server) {
@@ -118,11 +115,10 @@ public final class DockerLogins {
     try {
       return run(program, server)
           .map(json -> EngineJson.api().fromJson(json, HelperAnswer.class))
-          .map(
-              answer ->
-                  answer.username().equals("<token>")
-                      ? new Stored("", "", "", answer.secret(), "")
-                      : new Stored("", answer.username(), answer.secret(), "", ""));
+          .map(answer ->
+              answer.username().equals("<token>")
+                  ? new Stored("", "", "", answer.secret(), "")
+                  : new Stored("", answer.username(), answer.secret(), "", ""));
     } catch (IOException | MalformedJsonException | ExecutionException | TimeoutException e) {
       throw new Failure(
           "the credential helper failed. See why with: echo %s | %s get"

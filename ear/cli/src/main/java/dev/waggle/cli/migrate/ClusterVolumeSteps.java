@@ -28,13 +28,12 @@ final class ClusterVolumeSteps {
   /** Returns a step per volume. {@code priorSteps} must include the steps for secrets. */
   static List<Step> of(Inventory docker, Inventory waggle, List<Step> priorSteps) {
     return docker.volumes().stream()
-        .map(
-            source ->
-                waggle.volumes().stream()
-                    .filter(target -> target.name().equalsIgnoreCase(source.name()))
-                    .findFirst()
-                    .map(target -> compare(source, docker, target, waggle))
-                    .orElseGet(() -> createStep(request(source, docker), waggle, priorSteps)))
+        .map(source ->
+            waggle.volumes().stream()
+                .filter(target -> target.name().equalsIgnoreCase(source.name()))
+                .findFirst()
+                .map(target -> compare(source, docker, target, waggle))
+                .orElseGet(() -> createStep(request(source, docker), waggle, priorSteps)))
         .toList();
   }
 
@@ -46,10 +45,9 @@ final class ClusterVolumeSteps {
             .flatMap(mount -> mount.source().stream())
             .toList();
     return docker.volumes().stream()
-        .filter(
-            volume ->
-                sources.contains(volume.name())
-                    || sources.contains("group:" + spec(volume).group().orElse("")))
+        .filter(volume ->
+            sources.contains(volume.name())
+                || sources.contains("group:" + spec(volume).group().orElse("")))
         .map(volume -> new Step.Subject(Kind.VOLUME, volume.name()))
         .toList();
   }
@@ -59,11 +57,10 @@ final class ClusterVolumeSteps {
     String missing =
         request.clusterVolumeSpec().secrets().orElse(List.of()).stream()
             .map(ref -> new Step.Subject(Kind.SECRET, ref.secret().orElse("")))
-            .filter(
-                secret ->
-                    waggle.secret(secret.name()).isEmpty()
-                        && priorSteps.stream()
-                            .noneMatch(step -> step.subject().equals(secret) && step.hasChanges()))
+            .filter(secret ->
+                waggle.secret(secret.name()).isEmpty()
+                    && priorSteps.stream()
+                        .noneMatch(step -> step.subject().equals(secret) && step.hasChanges()))
             .map(Step.Subject::toString)
             .collect(Collectors.joining(", "));
     return missing.isEmpty()
@@ -80,13 +77,8 @@ final class ClusterVolumeSteps {
     List<String> differences =
         new ArrayList<>(Differences.between(request(source, docker), request(target, waggle)));
     if (Stream.of(source, target)
-            .flatMap(
-                one ->
-                    one
-                        .clusterVolume()
-                        .flatMap(Volume::info)
-                        .flatMap(VolumeDetails::volumeId)
-                        .stream())
+            .flatMap(one ->
+                one.clusterVolume().flatMap(Volume::info).flatMap(VolumeDetails::volumeId).stream())
             .distinct()
             .count()
         > 1) {

@@ -41,10 +41,9 @@ final class Constraints {
   /** Rewrites a node id constraint to use the hostname, because ids differ between swarms. */
   static String byHostname(String expression, Inventory swarm) {
     return parseNodeId(expression)
-        .flatMap(
-            onId ->
-                node(onId, swarm)
-                    .map(node -> "node.hostname" + onId.operator().sign() + node.hostname()))
+        .flatMap(onId ->
+            node(onId, swarm)
+                .map(node -> "node.hostname" + onId.operator().sign() + node.hostname()))
         .orElse(expression);
   }
 

@@ -60,13 +60,12 @@ final class Differences {
   private static @Nullable String canonical(String key, @Nullable Object value) {
     if (value instanceof Map<?, ?> map) {
       Map<String, String> members = new TreeMap<>();
-      map.forEach(
-          (name, member) -> {
-            String text = canonical(name.toString(), member);
-            if (text != null) {
-              members.put(name.toString(), text);
-            }
-          });
+      map.forEach((name, member) -> {
+        String text = canonical(name.toString(), member);
+        if (text != null) {
+          members.put(name.toString(), text);
+        }
+      });
       return members.isEmpty() ? null : members.toString();
     }
     if (value instanceof List<?> list) {

@@ -166,12 +166,11 @@ final class NetworkSteps {
   private Optional<String> overlap(NetworkInspect old) {
     Optional<Subnet> wanted = keepsSubnet(old) ? subnet(old) : Optional.empty();
     String advice = isFromPool(old, docker.swarm()) ? ": --new-subnets chooses another" : "";
-    return wanted.flatMap(
-        subnet ->
-            keptNetworks.stream()
-                .filter(target -> subnet(target).filter(subnet::overlaps).isPresent())
-                .map(target -> subnet + " overlaps the network " + target.name() + " here" + advice)
-                .findFirst());
+    return wanted.flatMap(subnet ->
+        keptNetworks.stream()
+            .filter(target -> subnet(target).filter(subnet::overlaps).isPresent())
+            .map(target -> subnet + " overlaps the network " + target.name() + " here" + advice)
+            .findFirst());
   }
 
   private boolean keepsSubnet(NetworkInspect old) {
@@ -185,11 +184,10 @@ final class NetworkSteps {
         && pools(network).stream().allMatch(pool -> pool.ipRange().orElse("").isEmpty())
         && subnet(network)
             .filter(subnet -> subnet.length() == swarm.poolPrefix())
-            .filter(
-                subnet ->
-                    swarm.pools().stream()
-                        .flatMap(pool -> Subnet.parse(pool).stream())
-                        .anyMatch(subnet::overlaps))
+            .filter(subnet ->
+                swarm.pools().stream()
+                    .flatMap(pool -> Subnet.parse(pool).stream())
+                    .anyMatch(subnet::overlaps))
             .isPresent();
   }
 

@@ -102,14 +102,12 @@ record NodeIdConstraints(ServiceSpec spec, List<String> notes, boolean unresolve
       String expression, ServiceSpec spec, Inventory waggle) {
     return Constraints.parseNodeId(expression)
         .filter(onId -> Constraints.node(onId, waggle).isEmpty())
-        .map(
-            onId ->
-                List.of(
-                    "Its constraint %s names no node here, so it %s."
-                        .formatted(
-                            expression, excludes(expression) ? "excludes none" : "runs nowhere"),
-                    "Take the machine's NEW_ID from docker node ls, also for its stack file:",
-                    updateCommand(expression, "node.id" + onId.operator().sign() + "NEW_ID", spec)))
+        .map(onId ->
+            List.of(
+                "Its constraint %s names no node here, so it %s."
+                    .formatted(expression, excludes(expression) ? "excludes none" : "runs nowhere"),
+                "Take the machine's NEW_ID from docker node ls, also for its stack file:",
+                updateCommand(expression, "node.id" + onId.operator().sign() + "NEW_ID", spec)))
         .orElse(List.of());
   }
 

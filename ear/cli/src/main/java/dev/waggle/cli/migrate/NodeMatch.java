@@ -20,9 +20,8 @@ record NodeMatch(Node old, List<Node> sameName, Optional<Node> match) {
     return new NodeMatch(
         old,
         sameName,
-        only.filter(
-            node ->
-                hasSameAddress(old, node) || unique && node.spec().wantedRole() == Role.MANAGER));
+        only.filter(node ->
+            hasSameAddress(old, node) || unique && node.spec().wantedRole() == Role.MANAGER));
   }
 
   private static boolean hasSameAddress(Node old, Node node) {

@@ -47,16 +47,14 @@ final class NodeSteps {
     List<String> added = new ArrayList<>();
     List<String> notes = new ArrayList<>();
     new TreeMap<>(old.spec().labelsOrEmpty())
-        .forEach(
-            (key, value) -> {
-              String current = labels.putIfAbsent(key, value);
-              if (current == null) {
-                added.add(key);
-              } else if (!current.equals(value)) {
-                notes.add(
-                    "The label " + key + " is " + current + " here, " + value + " in Docker.");
-              }
-            });
+        .forEach((key, value) -> {
+          String current = labels.putIfAbsent(key, value);
+          if (current == null) {
+            added.add(key);
+          } else if (!current.equals(value)) {
+            notes.add("The label " + key + " is " + current + " here, " + value + " in Docker.");
+          }
+        });
     notes.addAll(otherDifferences(old, node));
     if (machine.match().isEmpty() && !(added.isEmpty() && notes.isEmpty())) {
       return Step.ofDiff(Kind.NODE, name, List.of(machine.whyUnmatched()))

@@ -75,10 +75,9 @@ final class PayloadSteps {
   static List<Step> secretCopySteps(Inventory docker) {
     return docker.secrets().stream()
         .filter(secret -> secret.spec().driver().isEmpty())
-        .map(
-            secret ->
-                Step.of(Kind.SECRET, secret.spec().nameOrEmpty(), Action.BRING, "")
-                    .withNotes(fetch(secret, docker)))
+        .map(secret ->
+            Step.of(Kind.SECRET, secret.spec().nameOrEmpty(), Action.BRING, "")
+                .withNotes(fetch(secret, docker)))
         .toList();
   }
 
@@ -86,10 +85,9 @@ final class PayloadSteps {
   private static List<String> fetch(Secret secret, Inventory docker) {
     Map<String, Inventory.PlacedTask> byHost = new LinkedHashMap<>();
     docker.services().stream()
-        .filter(
-            service ->
-                References.container(service.spec()).secretsOrEmpty().stream()
-                    .anyMatch(used -> used.secretId().equals(Optional.of(secret.key()))))
+        .filter(service ->
+            References.container(service.spec()).secretsOrEmpty().stream()
+                .anyMatch(used -> used.secretId().equals(Optional.of(secret.key()))))
         .flatMap(service -> docker.tasksOf(service).stream())
         .filter(Inventory.PlacedTask::running)
         .forEach(task -> byHost.putIfAbsent(task.hostname(), task));

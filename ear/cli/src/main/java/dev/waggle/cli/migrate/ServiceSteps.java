@@ -38,12 +38,11 @@ final class ServiceSteps {
 
   List<Step> all() {
     return docker.services().stream()
-        .map(
-            old ->
-                waggle
-                    .service(old.name())
-                    .map(target -> compare(old, target))
-                    .orElseGet(() -> missingStep(old)))
+        .map(old ->
+            waggle
+                .service(old.name())
+                .map(target -> compare(old, target))
+                .orElseGet(() -> missingStep(old)))
         .toList();
   }
 
@@ -187,11 +186,10 @@ final class ServiceSteps {
         .flatMap(expression -> Constraints.parseNodeId(expression).stream())
         .flatMap(onId -> Constraints.node(onId, docker).stream())
         .filter(node -> docker.nodesNamed(node.hostname()).size() > 1)
-        .map(
-            node ->
-                "a constraint names a node by its id, and several nodes have the host name "
-                    + node.hostname()
-                    + ": use a node label")
+        .map(node ->
+            "a constraint names a node by its id, and several nodes have the host name "
+                + node.hostname()
+                + ": use a node label")
         .findFirst();
   }
 

@@ -28,12 +28,10 @@ final class StartPlan {
     return waggle.services().stream()
         .filter(service -> StoppedServices.isStopped(service.spec()))
         .filter(service -> names.isEmpty() || names.stream().anyMatch(n -> matches(service, n)))
-        .map(
-            service ->
-                step(service, names.contains(service.name()), waggle)
-                    .withNotes(
-                        NodeIdConstraints.unsatisfiable(
-                            StoppedServices.start(service.spec()), waggle)))
+        .map(service ->
+            step(service, names.contains(service.name()), waggle)
+                .withNotes(
+                    NodeIdConstraints.unsatisfiable(StoppedServices.start(service.spec()), waggle)))
         .toList();
   }
 

@@ -88,11 +88,10 @@ final class StoppedServices {
                 spec.withLabels(labels),
                 Constraints.of(spec).stream().filter(one -> !one.equals(NO_NODE)).toList()),
             ports(spec).stream()
-                .map(
-                    p ->
-                        chosen.contains(publishedPortKey(p))
-                            ? p.withPublishedPort(Optional.empty())
-                            : p)
+                .map(p ->
+                    chosen.contains(publishedPortKey(p))
+                        ? p.withPublishedPort(Optional.empty())
+                        : p)
                 .toList());
     return isScalable(spec) && spec.modeOrDefault().wantedTasks() == 0 && count.matches("\\d{1,9}")
         ? withCount(started, Long.parseLong(count))

@@ -156,10 +156,9 @@ final class SwarmReader {
       String container = service.name() + "." + task.slotOrNode() + "." + task.id();
       base.nodes().stream()
           .filter(node -> node.key().equals(task.nodeId()))
-          .map(
-              node ->
-                  new Inventory.PlacedTask(
-                      service.name(), node.hostname(), container, task.isRunning()))
+          .map(node ->
+              new Inventory.PlacedTask(
+                  service.name(), node.hostname(), container, task.isRunning()))
           .forEach(placed::add);
     }
     return placed;

@@ -100,11 +100,10 @@ final class SwarmStep {
               + docker.externalCas().stream()
                   .flatMap(ca -> ca.url().stream())
                   .distinct()
-                  .map(
-                      url ->
-                          " --external-ca 'protocol=cfssl,url="
-                              + url.replace("'", "%27").replace(",", "%2C")
-                              + "'")
+                  .map(url ->
+                      " --external-ca 'protocol=cfssl,url="
+                          + url.replace("'", "%27").replace(",", "%2C")
+                          + "'")
                   .collect(Collectors.joining()));
     }
   }

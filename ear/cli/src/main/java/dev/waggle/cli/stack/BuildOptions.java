@@ -75,12 +75,11 @@ final class BuildOptions {
       images.retainAll(
           api.refusedImages(loaded.name(), request.withImages(Optional.of(placeholders(loaded)))));
     }
-    images.forEach(
-        image ->
-            terminal.printErr(
-                "the registry refused "
-                    + image
-                    + ", so it is built, now and at later deploys: --from-registry pulls it"));
+    images.forEach(image ->
+        terminal.printErr(
+            "the registry refused "
+                + image
+                + ", so it is built, now and at later deploys: --from-registry pulls it"));
     users.keySet().retainAll(images);
     return chosen.addAll(users.values().stream().flatMap(List::stream).toList());
   }

@@ -44,13 +44,12 @@ class ComposeOptions {
 
   List<Note> notes(LoadedStack loaded) {
     return loaded.notes().stream()
-        .map(
-            note ->
-                note.text().equals(WrittenBind.NOT_COPIED)
-                    ? note.withMessage(
-                        Note.Level.INFO,
-                        "whether it is sent depends on the nodes: \"waggle stack plan\" tells")
-                    : note)
+        .map(note ->
+            note.text().equals(WrittenBind.NOT_COPIED)
+                ? note.withMessage(
+                    Note.Level.INFO,
+                    "whether it is sent depends on the nodes: \"waggle stack plan\" tells")
+                : note)
         .map(note -> strict ? note.strict() : note)
         .toList();
   }

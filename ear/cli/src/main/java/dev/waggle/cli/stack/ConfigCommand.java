@@ -51,11 +51,10 @@ public final class ConfigCommand extends StackCommand {
                       specs.networks(),
                       specs.secrets().stream().map(SecretSpec::withoutData).toList(),
                       specs.configs().stream()
-                          .map(
-                              config ->
-                                  loaded.mountedConfigs().contains(config.nameOrEmpty())
-                                      ? config.withData(Optional.empty())
-                                      : config)
+                          .map(config ->
+                              loaded.mountedConfigs().contains(config.nameOrEmpty())
+                                  ? config.withData(Optional.empty())
+                                  : config)
                           .toList(),
                       options.notes(loaded))));
       options.report(loaded, terminal);

@@ -62,10 +62,9 @@ record Deployment(
   /** Detects a rerun CI job, which changes nothing but must still roll back the failed deploy. */
   private boolean isDeployUnconverged() {
     return api.newestRevision(stack).stream()
-        .anyMatch(
-            newest ->
-                newest.origin() == RevisionSummary.Origin.DEPLOY
-                    && newest.state() != Rollout.CONVERGED);
+        .anyMatch(newest ->
+            newest.origin() == RevisionSummary.Origin.DEPLOY
+                && newest.state() != Rollout.CONVERGED);
   }
 
   /** Whether the command is run again to follow a rollout. */

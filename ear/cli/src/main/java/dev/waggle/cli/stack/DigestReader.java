@@ -53,23 +53,21 @@ final class DigestReader {
   Map<String, ClientDirectory> readAll() {
     Map<String, ClientDirectory> found = DirectoryReader.readAll(project, loaded.binds());
     Map<String, List<WrittenBind>> compared = new TreeMap<>();
-    found.forEach(
-        (path, directory) ->
-            compared.put(
-                path,
-                loaded.binds().stream()
-                    .filter(bind -> bind.relative().equals(Optional.of(path)))
-                    .filter(bind -> bind.use().filter(use -> use.mustMatch(directory)).isPresent())
-                    .toList()));
+    found.forEach((path, directory) ->
+        compared.put(
+            path,
+            loaded.binds().stream()
+                .filter(bind -> bind.relative().equals(Optional.of(path)))
+                .filter(bind -> bind.use().filter(use -> use.mustMatch(directory)).isPresent())
+                .toList()));
     compared.values().removeIf(List::isEmpty);
     Stream.concat(
             project.usedSources().files().keySet().stream(),
             found.keySet().stream().filter(path -> !compared.containsKey(path)))
         .forEach(path -> skipped.add(Target.realPath(project.onDisk(path))));
-    compared.forEach(
-        (path, binds) ->
-            found.computeIfPresent(
-                path, (any, directory) -> directory.withDigests(Optional.of(read(path, binds)))));
+    compared.forEach((path, binds) ->
+        found.computeIfPresent(
+            path, (any, directory) -> directory.withDigests(Optional.of(read(path, binds)))));
     return found;
   }
 

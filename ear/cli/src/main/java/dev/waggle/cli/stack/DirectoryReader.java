@@ -62,24 +62,21 @@ final class DirectoryReader {
   /** Returns the sources of the binds that are directories or files, by their relative paths. */
   static Map<String, ClientDirectory> readAll(Project project, List<WrittenBind> binds) {
     Map<String, DirectoryUse> uses = new TreeMap<>();
-    binds.forEach(
-        bind ->
-            bind.use()
-                .ifPresent(
-                    use ->
-                        uses.merge(
-                            bind.relative().orElseThrow(),
-                            use,
-                            BinaryOperator.maxBy(Comparator.comparing(DirectoryUse::code)))));
+    binds.forEach(bind ->
+        bind.use()
+            .ifPresent(use ->
+                uses.merge(
+                    bind.relative().orElseThrow(),
+                    use,
+                    BinaryOperator.maxBy(Comparator.comparing(DirectoryUse::code)))));
     Map<String, ClientDirectory> found = new TreeMap<>();
-    uses.forEach(
-        (path, use) -> {
-          if (path.indexOf(0) < 0 && Files.isDirectory(project.onDisk(path))) {
-            found.put(path, new DirectoryReader(project, path, use).read(project.isOutside(path)));
-          } else if (path.indexOf(0) < 0 && Files.isRegularFile(project.onDisk(path))) {
-            found.put(path, describeFile(project.onDisk(path), project.isOutside(path)));
-          }
-        });
+    uses.forEach((path, use) -> {
+      if (path.indexOf(0) < 0 && Files.isDirectory(project.onDisk(path))) {
+        found.put(path, new DirectoryReader(project, path, use).read(project.isOutside(path)));
+      } else if (path.indexOf(0) < 0 && Files.isRegularFile(project.onDisk(path))) {
+        found.put(path, describeFile(project.onDisk(path), project.isOutside(path)));
+      }
+    });
     // The smallest first, so that pictures do not crowd out settings.
     ToIntFunction<String> size =
         path -> Objects.requireNonNull(found.get(path)).archive().map(Payload::size).orElse(0);
@@ -208,11 +205,10 @@ final class DirectoryReader {
             .toList();
     Optional<String> found =
         files.stream()
-            .filter(
-                file ->
-                    (use.code() == Code.CONTEXT || matches(CODE, file))
-                        && Files.isRegularFile(file)
-                        && file.toFile().length() > 0)
+            .filter(file ->
+                (use.code() == Code.CONTEXT || matches(CODE, file))
+                    && Files.isRegularFile(file)
+                    && file.toFile().length() > 0)
             .findFirst()
             .map(file -> root.relativize(file).toString());
     for (Path file : files) {

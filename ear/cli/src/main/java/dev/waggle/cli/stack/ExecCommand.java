@@ -56,10 +56,9 @@ public final class ExecCommand extends ContainerCommand {
                 .thenComparing(Task::createdAt))
         .skip(bySlot ? 0 : index.orElse(1) - 1)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new Failure(
-                    "%s%s is not running: see waggle explain, or start a new container with waggle stack run"
-                        .formatted(service, index.map(slot -> "." + slot).orElse(""))));
+        .orElseThrow(() ->
+            new Failure(
+                "%s%s is not running: see waggle explain, or start a new container with waggle stack run"
+                    .formatted(service, index.map(slot -> "." + slot).orElse(""))));
   }
 }

@@ -49,15 +49,14 @@ final class FollowedLines {
         .computeIfAbsent(line.task(), first -> new LineFilter(wanted, found::add))
         .line(LogTime.nanos(Instant.parse(line.time())), false, text, 0, text.length);
     return found.stream()
-        .map(
-            it ->
-                new LogLine(
-                    LogTime.text(it.nanos()),
-                    line.task(),
-                    line.replica(),
-                    line.node(),
-                    line.hasEnded(),
-                    ISO_8859_1.decode(it.text()).toString()))
+        .map(it ->
+            new LogLine(
+                LogTime.text(it.nanos()),
+                line.task(),
+                line.replica(),
+                line.node(),
+                line.hasEnded(),
+                ISO_8859_1.decode(it.text()).toString()))
         .toList();
   }
 }

@@ -151,9 +151,8 @@ public final class LogsCommand extends StackCommand {
             id,
             first ->
                 api.tryGet("/nodes/" + id)
-                    .map(
-                        json ->
-                            Printable.line(EngineJson.api().fromJson(json, Node.class).hostname()))
+                    .map(json ->
+                        Printable.line(EngineJson.api().fromJson(json, Node.class).hostname()))
                     .orElse(id))
         : id;
   }

@@ -29,13 +29,12 @@ record NewestRevision(String stack, Optional<RevisionSummary> before) {
       return Optional.empty();
     }
     return Optional.of(
-        now.map(
-                    one ->
-                        "%s got revision %s%s"
-                            .formatted(
-                                stack,
-                                one.number(),
-                                one.message().isEmpty() ? "" : " (" + one.message() + ")"))
+        now.map(one ->
+                "%s got revision %s%s"
+                    .formatted(
+                        stack,
+                        one.number(),
+                        one.message().isEmpty() ? "" : " (" + one.message() + ")"))
                 .orElse(stack + " was removed")
             + " while this deploy was building");
   }

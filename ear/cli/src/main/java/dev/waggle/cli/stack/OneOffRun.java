@@ -66,11 +66,10 @@ final class OneOffRun {
 
   int run() {
     Thread onSignal =
-        new Thread(
-            () -> {
-              interrupted = true;
-              remove();
-            });
+        new Thread(() -> {
+          interrupted = true;
+          remove();
+        });
     Runtime.getRuntime().addShutdownHook(onSignal);
     boolean detached = false;
     try {

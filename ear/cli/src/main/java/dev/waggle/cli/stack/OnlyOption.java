@@ -38,9 +38,8 @@ final class OnlyOption {
         all.kept().source().compose(),
         StackSource.ONLY_FILE,
         others.stream()
-            .map(
-                other ->
-                    "'%s': {profiles: !override ['%s']}".formatted(other, StackSource.LEFT_OUT))
+            .map(other ->
+                "'%s': {profiles: !override ['%s']}".formatted(other, StackSource.LEFT_OUT))
             .collect(Collectors.joining(",\n", "services: {\n", "}\n")));
     LoadedStack some = project.load(stack, dialect, rules);
     if (!wanted.containsAll(services(some))) {

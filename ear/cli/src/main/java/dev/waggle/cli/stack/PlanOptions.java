@@ -68,10 +68,9 @@ final class PlanOptions extends ComposeOptions {
     if (keep) {
       keep(project, stack, chosen, call, api);
     }
-    project.alsoBuild(
-        service ->
-            builds.isBuilt(
-                service, stack, api, serviceToRun.isEmpty() ? terminal::printErr : line -> {}));
+    project.alsoBuild(service ->
+        builds.isBuilt(
+            service, stack, api, serviceToRun.isEmpty() ? terminal::printErr : line -> {}));
     int stackRules = rules.map(Integer::valueOf).orElseGet(() -> api.rules(stack));
     LoadedStack loaded = only.load(project, stack, chosen, stackRules);
     String namesake = stack + "_" + stack;

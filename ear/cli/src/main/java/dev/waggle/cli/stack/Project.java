@@ -59,9 +59,8 @@ final class Project implements Sources {
     // Docker takes a list with commas, too.
     List<String> compose =
         options.files.stream()
-            .flatMap(
-                word ->
-                    Files.exists(resolve(word)) ? Stream.of(word) : Stream.of(word.split(",", -1)))
+            .flatMap(word ->
+                Files.exists(resolve(word)) ? Stream.of(word) : Stream.of(word.split(",", -1)))
             .toList();
     directory =
         compose.stream()

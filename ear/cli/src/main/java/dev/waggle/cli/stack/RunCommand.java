@@ -33,12 +33,11 @@ public final class RunCommand extends ContainerCommand {
     List<String> program = entrypoint.map(RunCommand::split).orElse(List.of());
     List<String> variables =
         env.stream()
-            .flatMap(
-                entry ->
-                    entry.contains("=")
-                        ? Stream.of(entry)
-                        : Stream.ofNullable(call.caller().environment().get(entry))
-                            .map(value -> entry + "=" + value))
+            .flatMap(entry ->
+                entry.contains("=")
+                    ? Stream.of(entry)
+                    : Stream.ofNullable(call.caller().environment().get(entry))
+                        .map(value -> entry + "=" + value))
             .toList();
     RunSource.Chosen chosen = source.choose(stack, service, call, api);
     boolean hasTty = hasTty(call);

@@ -90,14 +90,12 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
             .map(Long::valueOf)
             .toList();
     return specs.stream()
-        .flatMap(
-            spec ->
-                spec.taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
-                    .filter(
-                        mount ->
-                            slots.stream()
-                                .map(slot -> LocalData.sourceOf(spec.nameOrEmpty(), mount, slot))
-                                .anyMatch(row.name()::equals)))
+        .flatMap(spec ->
+            spec.taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
+                .filter(mount ->
+                    slots.stream()
+                        .map(slot -> LocalData.sourceOf(spec.nameOrEmpty(), mount, slot))
+                        .anyMatch(row.name()::equals)))
         .toList();
   }
 

@@ -42,9 +42,8 @@ record Switches(String stack, StackApi api, Terminal terminal) {
       List<String> wave = free.isEmpty() ? all : free;
       List<Part> parts = follow(send("stop", wave), true);
       if (!parts.stream()
-          .allMatch(
-              part ->
-                  part.has(Reason.STOPPED) || part.wanted() == 0 || jobs.contains(part.name()))) {
+          .allMatch(part ->
+              part.has(Reason.STOPPED) || part.wanted() == 0 || jobs.contains(part.name()))) {
         throw new Failure(
             Exit.UNKNOWN, "somebody has started the stack again: see waggle stack ps");
       }

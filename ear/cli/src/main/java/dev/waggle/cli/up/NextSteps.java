@@ -38,19 +38,17 @@ final class NextSteps {
    */
   static Optional<String> example(String program, Path script, Path from) {
     return Stream.of("..", "../share/doc/waggle", "../../doc/waggle")
-        .map(
-            manual ->
-                script.resolveSibling(manual).resolve("docs/example/compose.yaml").normalize())
+        .map(manual ->
+            script.resolveSibling(manual).resolve("docs/example/compose.yaml").normalize())
         .filter(Files::isRegularFile)
         .findFirst()
-        .map(
-            file -> {
-              boolean resolves = program.equals("waggle") || from.resolve(program).equals(script);
-              Path shown = file.startsWith(from) ? from.relativize(file) : file;
-              return (resolves ? program : ShellWord.quoted(script.toString()))
-                  + " stack deploy -c "
-                  + ShellWord.quoted(shown.toString());
-            });
+        .map(file -> {
+          boolean resolves = program.equals("waggle") || from.resolve(program).equals(script);
+          Path shown = file.startsWith(from) ? from.relativize(file) : file;
+          return (resolves ? program : ShellWord.quoted(script.toString()))
+              + " stack deploy -c "
+              + ShellWord.quoted(shown.toString());
+        });
   }
 
   /** Commands that create the user's first service. A plain process needs a command. */
@@ -63,11 +61,10 @@ final class NextSteps {
     IntStream.range(FIRST_PORT, FIRST_PORT + PORTS)
         .filter(free)
         .findFirst()
-        .ifPresent(
-            port -> {
-              lines.add(create + " --publish " + port + ":80 nginx");
-              lines.add("curl localhost:" + port);
-            });
+        .ifPresent(port -> {
+          lines.add(create + " --publish " + port + ":80 nginx");
+          lines.add("curl localhost:" + port);
+        });
     return lines;
   }
 }

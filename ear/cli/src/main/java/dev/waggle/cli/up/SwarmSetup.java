@@ -110,33 +110,30 @@ final class SwarmSetup {
   /** Waits for a leader: after a restart the managers must find each other first. */
   private String token(UpNode node) throws InterruptedException {
     List<String> token = new ArrayList<>();
-    waiter.until(
-        () -> {
-          try {
-            token.add(node.api().managerToken());
-            return "";
-          } catch (Failure e) {
-            return "a leader (" + e.getMessage() + ")";
-          }
-        });
+    waiter.until(() -> {
+      try {
+        token.add(node.api().managerToken());
+        return "";
+      } catch (Failure e) {
+        return "a leader (" + e.getMessage() + ")";
+      }
+    });
     return token.get(0);
   }
 
   private void awaitActive(UpNode node) throws InterruptedException {
-    waiter.until(
-        () -> {
-          String state = readState(node);
-          return state.equals("active") ? "" : node.name() + " to become active: it is " + state;
-        });
+    waiter.until(() -> {
+      String state = readState(node);
+      return state.equals("active") ? "" : node.name() + " to become active: it is " + state;
+    });
   }
 
   private String state(UpNode node) throws InterruptedException {
     List<String> state = new ArrayList<>();
-    waiter.until(
-        () -> {
-          state.add(readState(node));
-          return "";
-        });
+    waiter.until(() -> {
+      state.add(readState(node));
+      return "";
+    });
     return state.get(0);
   }
 
@@ -183,13 +180,12 @@ final class SwarmSetup {
   /** Removes the demo service, and waits until its tasks have ended. */
   void removeService() throws InterruptedException {
     SwarmApi api = nodes.get(0).api();
-    waiter.until(
-        () -> {
-          if (api.hasService(SERVICE)) {
-            api.removeService(SERVICE);
-          }
-          return api.tasks().isEmpty() ? "" : "the tasks of service " + SERVICE + " to stop";
-        });
+    waiter.until(() -> {
+      if (api.hasService(SERVICE)) {
+        api.removeService(SERVICE);
+      }
+      return api.tasks().isEmpty() ? "" : "the tasks of service " + SERVICE + " to stop";
+    });
   }
 
   private record Count(long actual, long wanted, String text) {}

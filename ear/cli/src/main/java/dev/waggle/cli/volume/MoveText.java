@@ -47,9 +47,8 @@ final class MoveText {
             + ".");
     moved
         .missing()
-        .forEach(
-            item ->
-                lines.add("Not copied, because " + moved.from() + " does not have it: " + item));
+        .forEach(item ->
+            lines.add("Not copied, because " + moved.from() + " does not have it: " + item));
     for (String aside : moved.setAside()) {
       lines.add("Set aside on %s: %s. If you do not need it:".formatted(moved.to(), aside));
       lines.add("  " + DataCommands.remove(aside, moved.to()));

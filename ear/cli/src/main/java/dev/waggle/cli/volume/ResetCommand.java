@@ -155,11 +155,10 @@ public final class ResetCommand extends DataCommand {
             + (jobs.isEmpty() ? "." : ". With a job of the backup example:"));
     for (Affected job : jobs) {
       job.stack()
-          .ifPresent(
-              stack ->
-                  lines.add(
-                      "  waggle stack run --rm --stack %s %s restore"
-                          .formatted(stack, StackName.shortName(stack, job.service()))));
+          .ifPresent(stack ->
+              lines.add(
+                  "  waggle stack run --rm --stack %s %s restore"
+                      .formatted(stack, StackName.shortName(stack, job.service()))));
     }
     if (!stopped.isEmpty()) {
       lines.add("Then start the stopped services again:");
@@ -176,10 +175,9 @@ public final class ResetCommand extends DataCommand {
           : List.of();
     }
     return all(done, one -> one.stoppedServers().orElseThrow()).stream()
-        .map(
-            one ->
-                "%1$s is stopped, too: it has a published port, a shared network or depends_on. If the restore goes through it, keep its other clients away, and start only it:\n  docker service scale %1$s=1"
-                    .formatted(one.service()))
+        .map(one ->
+            "%1$s is stopped, too: it has a published port, a shared network or depends_on. If the restore goes through it, keep its other clients away, and start only it:\n  docker service scale %1$s=1"
+                .formatted(one.service()))
         .flatMap(String::lines)
         .toList();
   }

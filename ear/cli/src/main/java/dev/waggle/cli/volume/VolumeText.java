@@ -40,10 +40,9 @@ final class VolumeText {
     listing.silent().forEach(why -> lines.add(why + ": only its pins are listed."));
     for (Copy row : listing.rows()) {
       row.advice()
-          .ifPresent(
-              text ->
-                  lines.addAll(
-                      List.of("", row.name() + " on " + names(row.nodes()) + ":", "  " + text)));
+          .ifPresent(text ->
+              lines.addAll(
+                  List.of("", row.name() + " on " + names(row.nodes()) + ":", "  " + text)));
       row.command().ifPresent(command -> lines.add("    " + command));
     }
     return lines;

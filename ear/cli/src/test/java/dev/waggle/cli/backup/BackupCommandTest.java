@@ -66,26 +66,25 @@ class BackupCommandTest {
     ServerSocketChannel server =
         ServerSocketChannel.open(StandardProtocolFamily.UNIX)
             .bind(UnixDomainSocketAddress.of(dir.resolve("s")));
-    return CompletableFuture.runAsync(
-        () -> {
-          try (server;
-              SocketChannel client = server.accept()) {
-            InputStream in = Channels.newInputStream(client);
-            int last;
-            do {
-              last = in.read();
-            } while (last >= 0 && last != '}');
-            OutputStream out = Channels.newOutputStream(client);
-            out.write(
-                "HTTP/1.1 %s\r\nTransfer-Encoding: chunked\r\n\r\n%x\r\n"
-                    .formatted(status, body.length)
-                    .getBytes(UTF_8));
-            out.write(body);
-            out.write("\r\n0\r\n\r\n".getBytes(UTF_8));
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    return CompletableFuture.runAsync(() -> {
+      try (server;
+          SocketChannel client = server.accept()) {
+        InputStream in = Channels.newInputStream(client);
+        int last;
+        do {
+          last = in.read();
+        } while (last >= 0 && last != '}');
+        OutputStream out = Channels.newOutputStream(client);
+        out.write(
+            "HTTP/1.1 %s\r\nTransfer-Encoding: chunked\r\n\r\n%x\r\n"
+                .formatted(status, body.length)
+                .getBytes(UTF_8));
+        out.write(body);
+        out.write("\r\n0\r\n\r\n".getBytes(UTF_8));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 
   @Test
@@ -135,8 +134,8 @@ class BackupCommandTest {
         EngineJson.api()
             .fromJson(
                 """
-   {"Images":[{"Name":"new","Services":["shop_web"]},{"Name":"old","Stacks":["shop"]}]}
-   """,
+                {"Images":[{"Name":"new","Services":["shop_web"]},{"Name":"old","Stacks":["shop"]}]}
+                """,
                 RestoreReport.class);
     RestoreReport ofOlderNode = EngineJson.api().fromJson("{}", RestoreReport.class);
 
@@ -144,11 +143,9 @@ class BackupCommandTest {
             List.of(
                 RestoreText.of(report, Instant.EPOCH),
                 RestoreText.ofRehearsal(report, Instant.EPOCH)))
-        .allSatisfy(
-            text ->
-                assertThat(text)
-                    .contains(
-                        "  new: shop_web\n  old: earlier revisions of shop\n", "build again"));
+        .allSatisfy(text ->
+            assertThat(text)
+                .contains("  new: shop_web\n  old: earlier revisions of shop\n", "build again"));
     assertThat(RestoreText.of(ofOlderNode, Instant.EPOCH)).doesNotContain("image");
   }
 

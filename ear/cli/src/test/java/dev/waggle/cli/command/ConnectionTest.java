@@ -63,10 +63,10 @@ class ConnectionTest {
     try (Connection far =
         through(
             """
-        while read -r line; do
-          [ ${#line} != 1 ] || printf 'HTTP/1.1 %s X\\r\\nContent-Length: 0\\r\\n\\r\\n' $((200 + (n += 1)))
-        done
-        """)) {
+            while read -r line; do
+              [ ${#line} != 1 ] || printf 'HTTP/1.1 %s X\\r\\nContent-Length: 0\\r\\n\\r\\n' $((200 + (n += 1)))
+            done
+            """)) {
       assertThat(far.send("GET", "/", "", LIMIT).status()).isEqualTo(201);
       assertThat(far.send("GET", "/", "", LIMIT).status()).isEqualTo(202);
     }

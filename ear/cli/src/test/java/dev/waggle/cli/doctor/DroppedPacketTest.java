@@ -32,14 +32,14 @@ class DroppedPacketTest {
       quoteCharacter = '`',
       textBlock =
           """
-      query   | inet own in policy drop | FAIL the policy of chain in in table inet own drops the containers' DNS | nft 'add rule inet own in iifname "wb-*" ip daddr
-      connect | inet own fw policy drop meta mark 0x2 | overlay networks | add rule inet own fw oifname
-      connect | inet own fw rule counter packets 1 bytes 60 reject (verdict drop) | the rule 'reject' | insert rule inet own fw iifname
-      connect | ip filter DOCKER-USER rule drop (verdict drop) | WARN | iptables -I DOCKER-USER -i wb-+ -o wb-+
-      query   | ip filter INPUT rule drop (verdict drop) | FAIL | -p tcp -i wb-+ -d 169.254.187.2 -m multiport --dports 0,61053:65535 -j
-          frame   | ip filter INPUT policy drop | from 192.0.2.2 | iptables -I INPUT -s 192.0.2.2 -p udp --dport 4789
-      query   | inet firewalld filter_IN_public rule reject (verdict drop) | DNS | --zone=trusted --add-interface=wb-+
-      """)
+          query   | inet own in policy drop | FAIL the policy of chain in in table inet own drops the containers' DNS | nft 'add rule inet own in iifname "wb-*" ip daddr
+          connect | inet own fw policy drop meta mark 0x2 | overlay networks | add rule inet own fw oifname
+          connect | inet own fw rule counter packets 1 bytes 60 reject (verdict drop) | the rule 'reject' | insert rule inet own fw iifname
+          connect | ip filter DOCKER-USER rule drop (verdict drop) | WARN | iptables -I DOCKER-USER -i wb-+ -o wb-+
+          query   | ip filter INPUT rule drop (verdict drop) | FAIL | -p tcp -i wb-+ -d 169.254.187.2 -m multiport --dports 0,61053:65535 -j
+              frame   | ip filter INPUT policy drop | from 192.0.2.2 | iptables -I INPUT -s 192.0.2.2 -p udp --dport 4789
+          query   | inet firewalld filter_IN_public rule reject (verdict drop) | DNS | --zone=trusted --add-interface=wb-+
+          """)
   void the_rule_is_named_with_the_one_that_is_missing(
       String packet, String verdict, String text, String remedy) {
     Finding finding = traced(packet, verdict).get(0).finding();

@@ -280,8 +280,9 @@ class ImportPlanTest {
   void a_cluster_volume_comes_before_its_service_which_stays_stopped() throws Exception {
     String volumes =
         """
-    "/volumes":{"Volumes":[{"Name":"own","Status":{"size":1}},{"Name":"disk","Driver":"csi",
-      "ClusterVolume":{"ID":"%s","Spec":{"Group":"g","Secrets":[{"Secret":"%s"}]}}}]},"/secrets":""";
+        "/volumes":{"Volumes":[{"Name":"own","Status":{"size":1}},{"Name":"disk","Driver":"csi",
+          "ClusterVolume":{"ID":"%s","Spec":{"Group":"g","Secrets":[{"Secret":"%s"}]}}}]},"/secrets":\
+        """;
     for (String secret : List.of(docker.secret("token").orElseThrow().key(), "gone")) {
       docker =
           Recorded.docker(

@@ -124,11 +124,9 @@ class NodePinsTest {
 
     assertThat(again.action()).isEqualTo(Step.Action.LATER);
     assertThat(List.of(again, step("pinned", List.of(machine))))
-        .allSatisfy(
-            step ->
-                assertThat(said(step))
-                    .contains(
-                        "names no node here", "--constraint-rm " + pin + " --constraint-add"));
+        .allSatisfy(step ->
+            assertThat(said(step))
+                .contains("names no node here", "--constraint-rm " + pin + " --constraint-add"));
   }
 
   @Test

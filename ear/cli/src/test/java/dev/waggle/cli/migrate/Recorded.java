@@ -29,7 +29,8 @@ final class Recorded {
           .fromJson(
               """
               {"Name":"ingress","Id":"own","Scope":"swarm","Driver":"overlay","Ingress":true,
-               "IPAM":{"Driver":"default","Config":[{"Subnet":"10.0.0.0/24"}]}}""",
+               "IPAM":{"Driver":"default","Config":[{"Subnet":"10.0.0.0/24"}]}}\
+              """,
               NetworkInspect.class);
 
   private Recorded() {}

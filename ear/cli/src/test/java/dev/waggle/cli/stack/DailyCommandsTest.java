@@ -63,10 +63,8 @@ class DailyCommandsTest {
   private static String log(int... times) {
     return "HTTP/1.1 200 OK\r\n\r\n"
         + IntStream.of(times)
-            .mapToObj(
-                time ->
-                    frame(
-                        1, time + " a=b,com.docker.swarm.task.id=" + TASK + " line " + time + "\n"))
+            .mapToObj(time ->
+                frame(1, time + " a=b,com.docker.swarm.task.id=" + TASK + " line " + time + "\n"))
             .collect(Collectors.joining());
   }
 

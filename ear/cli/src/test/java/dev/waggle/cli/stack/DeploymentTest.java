@@ -234,15 +234,14 @@ class DeploymentTest {
             "removed",
             status(2, "progressing", "no suitable node"),
             "no suitable node")
-        .forEach(
-            (status, said) -> {
-              user.answer("status", status);
+        .forEach((status, said) -> {
+          user.answer("status", status);
 
-              assertThat(user.type("deploy --timeout 20ms --rollback-on-failure")).isEqualTo(4);
-              assertThat(user.err).contains(said);
-              assertThat(user.sent("rollback/plan")).isEmpty();
-              assertThat(user.type("deploy --detach")).isZero();
-            });
+          assertThat(user.type("deploy --timeout 20ms --rollback-on-failure")).isEqualTo(4);
+          assertThat(user.err).contains(said);
+          assertThat(user.sent("rollback/plan")).isEmpty();
+          assertThat(user.type("deploy --detach")).isZero();
+        });
   }
 
   @ParameterizedTest
@@ -265,11 +264,11 @@ class DeploymentTest {
       delimiter = '|',
       textBlock =
           """
-      1 of 1 task keeps failing (3 times): it exited with 0 | restart: on-failure
-      waits for shop_db: 0 of 1 tasks run | depends_on: {db: {condition: service_started, required: false}}
-      the health check failed: it exited with 1 | raise its start_period
-      the health check failed: it exited with 1 | no such table
-      """)
+          1 of 1 task keeps failing (3 times): it exited with 0 | restart: on-failure
+          waits for shop_db: 0 of 1 tasks run | depends_on: {db: {condition: service_started, required: false}}
+          the health check failed: it exited with 1 | raise its start_period
+          the health check failed: it exited with 1 | no such table
+          """)
   void a_failure_shows_the_line_that_helps(String text, String line) {
     user.answer("status", status(2, "failed", text));
     user.answer("/tasks/t1", json(200, "{'Status':{'Err':'failed; last output: no such table'}}"));
@@ -292,13 +291,13 @@ class DeploymentTest {
       quoteCharacter = '"',
       textBlock =
           """
-      failed | reworded | ['overtaken'] | 4 | a change of shop_web
-      failed | killed before the rollout ended | [] | 3 | shop_web has failed
-      progressing | reworded | ['new_one','runs_again'] | 0 | has converged
-      failed | reworded | ['exited'] | 3 | restart: on-failure
-      failed | reworded | ['unhealthy'] | 3 | raise its start_period
-      failed | reworded | ['waiting'],'Awaited':'shop_db' | 3 | web waits until db is ready
-      """)
+          failed | reworded | ['overtaken'] | 4 | a change of shop_web
+          failed | killed before the rollout ended | [] | 3 | shop_web has failed
+          progressing | reworded | ['new_one','runs_again'] | 0 | has converged
+          failed | reworded | ['exited'] | 3 | restart: on-failure
+          failed | reworded | ['unhealthy'] | 3 | raise its start_period
+          failed | reworded | ['waiting'],'Awaited':'shop_db' | 3 | web waits until db is ready
+          """)
   void the_reasons_decide_and_not_the_text(
       String state, String text, String reasons, int exit, String line) {
     user.answer("status", status(2, state, text + "','Reasons':" + reasons + ",'Id':'s1"));

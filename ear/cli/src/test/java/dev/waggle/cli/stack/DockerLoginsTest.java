@@ -46,9 +46,8 @@ esac
   private Map<String, String> sent() {
     assertThat(user.type(DEPLOY)).as(() -> user.err).isZero();
     Map<String, String> logins = new TreeMap<>(user.deploys().get(0).registryAuth().orElseThrow());
-    logins.replaceAll(
-        (host, login) ->
-            new String(RegistryAuth.decode(login), StandardCharsets.UTF_8).replace("\"", ""));
+    logins.replaceAll((host, login) ->
+        new String(RegistryAuth.decode(login), StandardCharsets.UTF_8).replace("\"", ""));
     return logins;
   }
 

@@ -109,10 +109,9 @@ class GitCommitTest {
     assertThat(described(Duration.ofMillis(200))).isEmpty();
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                ProcessHandle.current()
-                    .children()
-                    .noneMatch(child -> child.info().command().orElse("").endsWith("/git")));
+        .until(() ->
+            ProcessHandle.current()
+                .children()
+                .noneMatch(child -> child.info().command().orElse("").endsWith("/git")));
   }
 }

@@ -32,35 +32,35 @@ class StackCommandTest {
         json(
             200,
             """
-        {'Stack':{'Stack':'shop','Revision':4,'Dialect':'compose','Check':'c','Unchanged':2,'Changes':[
-          {'Type':'secret','Name':'shop_key','Action':'create'},
-          {'Type':'service','Name':'shop_web','Action':'update','Fields':[
-            {'Name':'Image','Action':'update','From':'a:1','To':'a:2'},
-            {'Name':'Env.A\\u001b[2J\\nB','Action':'remove'}]}]},
-         'Forecast':{'Summary':['It takes 4 s.'],'Services':[{'Name':'shop_web','Start':3,'Stop':2}],
-          'Waiting':[{'Service':'shop_web','Count':1,'Why':'no memory'}]}}
-        """));
+            {'Stack':{'Stack':'shop','Revision':4,'Dialect':'compose','Check':'c','Unchanged':2,'Changes':[
+              {'Type':'secret','Name':'shop_key','Action':'create'},
+              {'Type':'service','Name':'shop_web','Action':'update','Fields':[
+                {'Name':'Image','Action':'update','From':'a:1','To':'a:2'},
+                {'Name':'Env.A\\u001b[2J\\nB','Action':'remove'}]}]},
+             'Forecast':{'Summary':['It takes 4 s.'],'Services':[{'Name':'shop_web','Start':3,'Stop':2}],
+              'Waiting':[{'Service':'shop_web','Count':1,'Why':'no memory'}]}}
+            """));
 
     assertThat(user.type("plan")).isZero();
     assertThat(user.out)
         .isEqualTo(
             """
-        Plan for shop, revision 4:
-          + secret shop_key
-          ~ service shop_web
-              ~ Image: a:1 -> a:2
-              - Env.A [2J B
+            Plan for shop, revision 4:
+              + secret shop_key
+              ~ service shop_web
+                  ~ Image: a:1 -> a:2
+                  - Env.A [2J B
 
-        Tasks:
-          shop_web: 2 to restart, 1 to start
+            Tasks:
+              shop_web: 2 to restart, 1 to start
 
-        Would wait:
-          1 task of shop_web: no memory
+            Would wait:
+              1 task of shop_web: no memory
 
-        1 to create, 1 to update, 2 services unchanged.
-        It takes 4 s.
-        Check: c
-        """);
+            1 to create, 1 to update, 2 services unchanged.
+            It takes 4 s.
+            Check: c
+            """);
     assertThat(user.type("plan --exit-code")).isEqualTo(5);
     assertThat(user.deploys()).isEmpty();
     user.answer("plan", plan("c", ""));
@@ -74,9 +74,9 @@ class StackCommandTest {
         json(
             200,
             """
-        {'Stack':{'Dialect':'compose','Changes':[{'Type':'service','Name':'web','Action':'retry'}]},
-         'Forecast':{'Empty':true,'Summary':['Nothing changes.']}}
-        """));
+            {'Stack':{'Dialect':'compose','Changes':[{'Type':'service','Name':'web','Action':'retry'}]},
+             'Forecast':{'Empty':true,'Summary':['Nothing changes.']}}
+            """));
 
     assertThat(user.type("plan")).isZero();
     assertThat(user.out).contains("1 to retry").doesNotContain("Nothing changes");
@@ -217,18 +217,18 @@ class StackCommandTest {
         json(
             200,
             """
-        [{'Number':3,'CreatedAt':'2026-01-02T03:04:05Z','By':'anna','Origin':'deploy',
-          'Message':'','Dialect':'compose','State':'failed'}]
-        """));
+            [{'Number':3,'CreatedAt':'2026-01-02T03:04:05Z','By':'anna','Origin':'deploy',
+              'Message':'','Dialect':'compose','State':'failed'}]
+            """));
     user.answer("status", json(200, "{'Stack':'shop','Dialect':'compose','State':'converged'}"));
     user.answer(
         "changes/details",
         json(
             200,
             """
-        [{'Number':3,'Since':1,'Changes':[{'Type':'service','Name':'shop_web','Action':'update',
-          'Fields':[{'Name':'Labels.a','Action':'remove'}]}]}]
-        """));
+            [{'Number':3,'Since':1,'Changes':[{'Type':'service','Name':'shop_web','Action':'update',
+              'Fields':[{'Name':'Labels.a','Action':'remove'}]}]}]
+            """));
 
     assertThat(user.type("history shop --changes")).isZero();
     assertThat(user.out)
@@ -248,9 +248,9 @@ class StackCommandTest {
         json(
             200,
             """
-        [{'Number':3,'CreatedAt':'2026-01-02T03:04:05.6Z','By':'anna','Origin':'rollback','Target':1,
-          'Message':'a\\u001bb','Dialect':'compose','State':'converged'}]
-        """));
+            [{'Number':3,'CreatedAt':'2026-01-02T03:04:05.6Z','By':'anna','Origin':'rollback','Target':1,
+              'Message':'a\\u001bb','Dialect':'compose','State':'converged'}]
+            """));
     user.answer("export", json(200, "a: '\033'\n"));
 
     assertThat(user.type("history shop")).isZero();

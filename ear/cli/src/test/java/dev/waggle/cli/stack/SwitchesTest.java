@@ -88,9 +88,9 @@ class SwitchesTest {
 
   private static String row(String name, String service) {
     return """
-        {'Name':'%s','Nodes':{'Total':1,'Names':['n1']},'State':'present',
-         'Services':{'Total':1,'Names':['%s']},'Containers':{'Total':0,'Names':[]}}
-        """
+    {'Name':'%s','Nodes':{'Total':1,'Names':['n1']},'State':'present',
+     'Services':{'Total':1,'Names':['%s']},'Containers':{'Total':0,'Names':[]}}
+    """
         .formatted(name, service);
   }
 

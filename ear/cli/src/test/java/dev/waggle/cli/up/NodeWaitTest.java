@@ -29,13 +29,12 @@ class NodeWaitTest {
   @Test
   void no_answer_is_waited_for_too() throws Exception {
     new NodeWait(STILL, () -> 0, line -> {})
-        .until(
-            () -> {
-              if (missing(2, "x").isEmpty()) {
-                return "";
-              }
-              throw new Failure(1, "no answer in time", true);
-            });
+        .until(() -> {
+          if (missing(2, "x").isEmpty()) {
+            return "";
+          }
+          throw new Failure(1, "no answer in time", true);
+        });
     assertThat(checks).hasValue(2);
   }
 

@@ -22,7 +22,8 @@ class DataCommandTest {
       """
       {"Name":"shop_data","Node":"b","NodeId":"id","NodeIsDown":true,
        "Stopped":[{"Service":"shop_backup","Stack":"shop"},{"Service":"shop_web","Stack":"shop"},{"Service":"own"}],
-       "Servers":[{"Service":"shop_db","Stack":"shop"}],"Jobs":[{"Service":"shop_backup","Stack":"shop"}]}""";
+       "Servers":[{"Service":"shop_db","Stack":"shop"}],"Jobs":[{"Service":"shop_backup","Stack":"shop"}]}\
+      """;
 
   @TempDir Path home;
   private final List<String> posts = new CopyOnWriteArrayList<>();
@@ -97,7 +98,8 @@ class DataCommandTest {
     String files =
         """
         {"Name":"/srv/files","Node":"b","NodeId":"id","Servers":[],"Jobs":[{"Service":"shop_files","Stack":"shop"}],
-         "Stopped":[{"Service":"shop_files","Stack":"shop"},{"Service":"shop_web","Stack":"shop"}]}""";
+         "Stopped":[{"Service":"shop_files","Stack":"shop"},{"Service":"shop_web","Stack":"shop"}]}\
+        """;
     String member = "{\"Name\":\"pg-1\",\"Node\":\"b\",\"NodeId\":\"id\",\"OfMember\":true}";
     String all = "{\"Pins\":\"p\",\"Data\":[%s,%s,%s]}".formatted(RESET, files, member);
 

@@ -100,18 +100,19 @@ class MoveCommandTest {
 
   private static String services(int running) {
     return """
-        [{"Spec":{"Name":"db","UpdateConfig":{"Monitor":1000}},"ServiceStatus":{"RunningTasks":%d,"DesiredTasks":1}}]"""
+    [{"Spec":{"Name":"db","UpdateConfig":{"Monitor":1000}},"ServiceStatus":{"RunningTasks":%d,"DesiredTasks":1}}]\
+    """
         .formatted(running);
   }
 
   private static String tasks(int failed, String wanted) {
     String task =
         """
-        {"ID":"t%d","Slot":1,"DesiredState":"%s","Status":{"State":"%s","Err":"exit 1"}}""";
+        {"ID":"t%d","Slot":1,"DesiredState":"%s","Status":{"State":"%s","Err":"exit 1"}}\
+        """;
     return IntStream.range(wanted.isEmpty() ? 0 : -1, failed)
-        .mapToObj(
-            n ->
-                n < 0 ? task.formatted(n, wanted, wanted) : task.formatted(n, "shutdown", "failed"))
+        .mapToObj(n ->
+            n < 0 ? task.formatted(n, wanted, wanted) : task.formatted(n, "shutdown", "failed"))
         .toList()
         .toString();
   }

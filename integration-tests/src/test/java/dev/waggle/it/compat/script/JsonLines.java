@@ -70,14 +70,12 @@ final class JsonLines {
       }
     }
     return lines.stream()
-        .map(
-            line ->
-                MOUNT
-                    .matcher(line)
-                    .replaceFirst(
-                        mount ->
-                            Matcher.quoteReplacement(
-                                destinations.getOrDefault(mount.group(), mount.group()))))
+        .map(line ->
+            MOUNT
+                .matcher(line)
+                .replaceFirst(mount ->
+                    Matcher.quoteReplacement(
+                        destinations.getOrDefault(mount.group(), mount.group()))))
         .toList();
   }
 

@@ -102,13 +102,10 @@ final class Normaliser {
   private static String inOrder(String text) {
     return USERS
         .matcher(text)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    found.group(1)
-                        + Stream.of(found.group(2).split(", ", -1))
-                            .sorted()
-                            .collect(joining(", "))));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                found.group(1)
+                    + Stream.of(found.group(2).split(", ", -1)).sorted().collect(joining(", "))));
   }
 
   /** Returns the final state of each progress bar, then the other distinct lines. */

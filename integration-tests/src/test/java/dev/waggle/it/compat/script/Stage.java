@@ -67,13 +67,12 @@ final class Stage {
   private String machines(String words) {
     return MACHINE
         .matcher(words)
-        .replaceAll(
-            match -> {
-              int host = Integer.parseInt(match.group(2));
-              boolean name = match.group(1).equals("w");
-              return Matcher.quoteReplacement(
-                  name ? swarm.hosts().name(host) : swarm.hosts().address(host));
-            });
+        .replaceAll(match -> {
+          int host = Integer.parseInt(match.group(2));
+          boolean name = match.group(1).equals("w");
+          return Matcher.quoteReplacement(
+              name ? swarm.hosts().name(host) : swarm.hosts().address(host));
+        });
   }
 
   Normaliser normaliser() {

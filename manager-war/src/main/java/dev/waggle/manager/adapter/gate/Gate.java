@@ -164,14 +164,13 @@ public final class Gate implements AutoCloseable {
         .whenReady(io.next())
         .thenCombine(enginePing.start(), (ready, pinged) -> pinged)
         .thenRunAsync(() -> listener.open(group))
-        .whenComplete(
-            (opened, failure) -> {
-              if (failure == null) {
-                LOG.log(Level.INFO, "listening on {0}", socket);
-              } else {
-                clearLocalListener();
-              }
-            });
+        .whenComplete((opened, failure) -> {
+          if (failure == null) {
+            LOG.log(Level.INFO, "listening on {0}", socket);
+          } else {
+            clearLocalListener();
+          }
+        });
   }
 
   /**
@@ -261,20 +260,16 @@ public final class Gate implements AutoCloseable {
     }
     return serverProbe
         .whenReady(io.next())
-        .thenApply(
-            ready -> {
-              listener.startAccepting();
-              LOG.log(
-                  Level.INFO,
-                  "listening on {0}",
-                  NetUtil.toSocketAddressString(listener.address()));
-              return listener.address();
-            })
-        .exceptionallyCompose(
-            failure -> {
-              closeCluster();
-              throw new CompletionException(failure);
-            });
+        .thenApply(ready -> {
+          listener.startAccepting();
+          LOG.log(
+              Level.INFO, "listening on {0}", NetUtil.toSocketAddressString(listener.address()));
+          return listener.address();
+        })
+        .exceptionallyCompose(failure -> {
+          closeCluster();
+          throw new CompletionException(failure);
+        });
   }
 
   /** The address that the cluster port is bound to; empty while it is closed. */

@@ -59,27 +59,24 @@ final class ServerProbe {
         server.holdsPort()
             ? client.sendAsync(ping, Duration.ofSeconds(30))
             : CompletableFuture.failedFuture(new IOException("it has closed its HTTP port"));
-    sent.whenComplete(
-        (response, failure) -> {
-          if (response != null && isFromManager(response)) {
-            ready.complete(null);
-          } else if (System.nanoTime() - deadline > 0) {
-            ready.completeExceptionally(
-                new GateException(
-                    "the server on "
-                        + address
-                        + " does not serve the API ("
-                        + (response == null ? failure : "it answers " + response.answer().status())
-                        + "): see its log for what failed to deploy"));
-          } else if (timer.isShuttingDown()) {
-            ready.completeExceptionally(new GateException("the gate was closed"));
-          } else {
-            timer.schedule(
-                () -> poll(client, ready, timer, deadline),
-                PERIOD.toMillis(),
-                TimeUnit.MILLISECONDS);
-          }
-        });
+    sent.whenComplete((response, failure) -> {
+      if (response != null && isFromManager(response)) {
+        ready.complete(null);
+      } else if (System.nanoTime() - deadline > 0) {
+        ready.completeExceptionally(
+            new GateException(
+                "the server on "
+                    + address
+                    + " does not serve the API ("
+                    + (response == null ? failure : "it answers " + response.answer().status())
+                    + "): see its log for what failed to deploy"));
+      } else if (timer.isShuttingDown()) {
+        ready.completeExceptionally(new GateException("the gate was closed"));
+      } else {
+        timer.schedule(
+            () -> poll(client, ready, timer, deadline), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+      }
+    });
   }
 
   /** Until the manager is deployed, an application at the server's root may answer every path. */

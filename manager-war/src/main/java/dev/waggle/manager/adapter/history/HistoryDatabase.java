@@ -46,20 +46,23 @@ final class HistoryDatabase implements AutoCloseable {
             image varchar(1000),
             changed varchar(1000),
             message varchar(1000),
-            primary key (swarm_id, epoch, epoch_nonce, entry_index, entry_position))""",
+            primary key (swarm_id, epoch, epoch_nonce, entry_index, entry_position))\
+          """,
           "create index if not exists history_at on history (at_micros)",
           """
           create table if not exists history_progress (
             line varchar(150) not null primary key,
             swarm_id varchar(64) not null,
             through_index bigint not null,
-            written_micros bigint not null)""",
+            written_micros bigint not null)\
+          """,
           // An older database did not record deletions: assume that all before its oldest row is
           // gone.
           """
           create table if not exists history_deleted as
             select swarm_id, epoch_nonce, min(entry_index) - 1 as through_index
-            from history group by swarm_id, epoch_nonce""");
+            from history group by swarm_id, epoch_nonce\
+          """);
 
   /** Records the highest deleted index. A gap row has its last index only in its message. */
   private static final String RECORD_DELETED =
@@ -67,7 +70,8 @@ final class HistoryDatabase implements AutoCloseable {
       insert into history_deleted select swarm_id, epoch_nonce, max(case when object_type <> 'history' then entry_index
           else cast(regexp_replace(regexp_replace(message, '^entries [0-9]+ to ', ''), ' .*', '')
             as bigint) end)
-      from history where %s group by swarm_id, epoch_nonce""";
+      from history where %s group by swarm_id, epoch_nonce\
+      """;
 
   /** Selects the rows that name a caller. Policies do not count: cron can write thousands. */
   private static final String HAS_CALLER =
@@ -76,7 +80,8 @@ final class HistoryDatabase implements AutoCloseable {
   private static final String KEEP_HIGHEST_INDEX =
       """
       delete from history_deleted d where through_index < (select max(through_index)
-        from history_deleted e where e.swarm_id = d.swarm_id and e.epoch_nonce = d.epoch_nonce)""";
+        from history_deleted e where e.swarm_id = d.swarm_id and e.epoch_nonce = d.epoch_nonce)\
+      """;
 
   private final HistoryStore store;
   private final EntityManagerFactory factory;
@@ -120,29 +125,26 @@ final class HistoryDatabase implements AutoCloseable {
 
   /** Returns all logs that have stored entries. */
   List<HistoryLine> lines() {
-    return read(
-        em ->
-            em.createQuery("select p from Progress p order by p.written", ProgressEntity.class)
-                .getResultStream()
-                .map(ProgressEntity::line)
-                .toList());
+    return read(em ->
+        em.createQuery("select p from Progress p order by p.written", ProgressEntity.class)
+            .getResultStream()
+            .map(ProgressEntity::line)
+            .toList());
   }
 
   /** Makes {@link HistorySelect#gaps} quick, at a cost for each row that is written. */
   void indexGaps() {
-    update(
-        em ->
-            em.createNativeQuery("create index if not exists history_type on history (object_type)")
-                .executeUpdate());
+    update(em ->
+        em.createNativeQuery("create index if not exists history_type on history (object_type)")
+            .executeUpdate());
   }
 
   /** Writes the rows and the log's last stored index in one transaction. */
   void write(List<HistoryRow> rows, HistoryLine line, long lastIndex, Instant now) {
-    update(
-        em -> {
-          HistoryInsert.all(em, rows);
-          em.merge(new ProgressEntity(line, lastIndex, HistoryEntity.micros(now)));
-        });
+    update(em -> {
+      HistoryInsert.all(em, rows);
+      em.merge(new ProgressEntity(line, lastIndex, HistoryEntity.micros(now)));
+    });
   }
 
   /** Flushes and fsyncs. H2 also flushes within a second, but then does not report failures. */
@@ -172,13 +174,12 @@ final class HistoryDatabase implements AutoCloseable {
 
   /** Returns the swarm with the most recent write. */
   private Optional<String> newestSwarm() {
-    return read(
-        em ->
-            em.createQuery("select p from Progress p order by p.written desc", ProgressEntity.class)
-                .setMaxResults(1)
-                .getResultStream()
-                .findFirst()
-                .map(ProgressEntity::swarm));
+    return read(em ->
+        em.createQuery("select p from Progress p order by p.written desc", ProgressEntity.class)
+            .setMaxResults(1)
+            .getResultStream()
+            .findFirst()
+            .map(ProgressEntity::swarm));
   }
 
   /**
@@ -194,12 +195,11 @@ final class HistoryDatabase implements AutoCloseable {
     if (rows() < rows) {
       return; // another manager has pruned a shared database meanwhile, so the counts are wrong
     }
-    update(
-        em -> {
-          em.createNativeQuery(RECORD_DELETED.formatted(deleted)).executeUpdate();
-          em.createNativeQuery(KEEP_HIGHEST_INDEX).executeUpdate();
-          em.createNativeQuery("delete from history where " + deleted).executeUpdate();
-        });
+    update(em -> {
+      em.createNativeQuery(RECORD_DELETED.formatted(deleted)).executeUpdate();
+      em.createNativeQuery(KEEP_HIGHEST_INDEX).executeUpdate();
+      em.createNativeQuery("delete from history where " + deleted).executeUpdate();
+    });
   }
 
   /**
@@ -233,12 +233,11 @@ final class HistoryDatabase implements AutoCloseable {
         "select coalesce(max(through_index), 0) from history_deleted"
             + " where swarm_id = ? and epoch_nonce = ?";
     Object index =
-        read(
-            em ->
-                em.createNativeQuery(sql)
-                    .setParameter(1, line.swarm().value())
-                    .setParameter(2, line.epoch().nonce())
-                    .getSingleResult());
+        read(em ->
+            em.createNativeQuery(sql)
+                .setParameter(1, line.swarm().value())
+                .setParameter(2, line.epoch().nonce())
+                .getSingleResult());
     return ((Number) index).longValue();
   }
 
@@ -269,29 +268,27 @@ final class HistoryDatabase implements AutoCloseable {
   }
 
   void update(Consumer<EntityManager> work) {
-    inTransaction(
-        em -> {
-          work.accept(em);
-          return em;
-        });
+    inTransaction(em -> {
+      work.accept(em);
+      return em;
+    });
   }
 
   /** Runs the work in one transaction that excludes other writers, and returns its result. */
   <T> T inTransaction(Function<EntityManager, T> work) {
-    return read(
-        em -> {
-          em.getTransaction().begin();
-          try {
-            store.lock(em);
-            T result = work.apply(em);
-            em.getTransaction().commit();
-            return result;
-          } finally {
-            if (em.getTransaction().isActive()) {
-              em.getTransaction().rollback();
-            }
-          }
-        });
+    return read(em -> {
+      em.getTransaction().begin();
+      try {
+        store.lock(em);
+        T result = work.apply(em);
+        em.getTransaction().commit();
+        return result;
+      } finally {
+        if (em.getTransaction().isActive()) {
+          em.getTransaction().rollback();
+        }
+      }
+    });
   }
 
   <T> T read(Function<EntityManager, T> work) {

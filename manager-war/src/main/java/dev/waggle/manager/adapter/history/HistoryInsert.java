@@ -23,7 +23,8 @@ final class HistoryInsert {
         swarm_id, epoch, epoch_nonce, entry_index, entry_position,
         at_micros, asked_by, object_type, object_action, object_id,
         object_name, service_id, slot, node_id, state, desired_state, image, changed, message)
-      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
+      """;
 
   private final PreparedStatement statement;
   private int column;

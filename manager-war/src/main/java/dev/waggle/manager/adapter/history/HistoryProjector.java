@@ -67,14 +67,13 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     this.shared =
         settings
             .shared()
-            .map(
-                address ->
-                    new SharedHistory(
-                        address,
-                        settings.directory(),
-                        history::database,
-                        new Pruning(settings, clock, nanoTime),
-                        clock));
+            .map(address ->
+                new SharedHistory(
+                    address,
+                    settings.directory(),
+                    history::database,
+                    new Pruning(settings, clock, nanoTime),
+                    clock));
     this.file = new HistoryFile(settings.directory(), scheme, clock);
     this.clock = clock;
     this.firstPause = firstPause;
@@ -138,14 +137,11 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
         local ->
             local
                 .swarmOf(query)
-                .map(
-                    swarm ->
-                        shared
-                            .flatMap(
-                                remote ->
-                                    remote.read(
-                                        db -> reader.apply(new ReverseRows(db, swarm, query))))
-                            .orElseGet(() -> reader.apply(new ReverseRows(local, swarm, query)))));
+                .map(swarm ->
+                    shared
+                        .flatMap(remote ->
+                            remote.read(db -> reader.apply(new ReverseRows(db, swarm, query))))
+                        .orElseGet(() -> reader.apply(new ReverseRows(local, swarm, query)))));
   }
 
   @Override
@@ -160,11 +156,10 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     Supplier<T> noRows = () -> reader.apply(Collections.emptyIterator());
     return isUnused()
         ? Verdict.accepted(noRows.get())
-        : longReads.run(
-            () ->
-                read(
-                    local -> Verdict.accepted(work.apply(local).orElseGet(noRows)),
-                    HistoryProjector::unreadable));
+        : longReads.run(() ->
+            read(
+                local -> Verdict.accepted(work.apply(local).orElseGet(noRows)),
+                HistoryProjector::unreadable));
   }
 
   @Override

@@ -116,11 +116,10 @@ final class HistorySelect {
   }
 
   private void and(String condition, String name, Optional<?> value) {
-    value.ifPresent(
-        bound -> {
-          where.append(" and ").append(condition);
-          parameters.put(name, bound);
-        });
+    value.ifPresent(bound -> {
+      where.append(" and ").append(condition);
+      parameters.put(name, bound);
+    });
   }
 
   private void before(HistoryCursor cursor) {

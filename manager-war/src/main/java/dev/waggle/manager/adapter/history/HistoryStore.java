@@ -123,12 +123,14 @@ sealed interface HistoryStore {
         """
         select 1 from set_config('idle_in_transaction_session_timeout', '30s', true) as idle,
           set_config('lock_timeout', '45s', true) as waiting,
-          pg_advisory_xact_lock(hashtext('waggle history ' || current_schema()))""";
+          pg_advisory_xact_lock(hashtext('waggle history ' || current_schema()))\
+        """;
 
     private static final String LACKS_IDENTITY =
         """
         select 1 from pg_class where oid = to_regclass('history_deleted')
-          and relreplident = 'd' and pg_has_role(relowner, 'usage')""";
+          and relreplident = 'd' and pg_has_role(relowner, 'usage')\
+        """;
 
     @Override
     public Map<String, Object> connection() {

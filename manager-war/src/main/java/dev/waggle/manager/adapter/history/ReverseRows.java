@@ -50,12 +50,8 @@ final class ReverseRows implements Iterator<HistoryRow> {
     this.database = database;
     this.query = query;
     linesOf(database, swarm).stream()
-        .filter(
-            one ->
-                query
-                    .before()
-                    .map(cursor -> compare(one.epoch(), cursor.epoch()) <= 0)
-                    .orElse(true))
+        .filter(one ->
+            query.before().map(cursor -> compare(one.epoch(), cursor.epoch()) <= 0).orElse(true))
         .forEach(lines::addFirst);
   }
 

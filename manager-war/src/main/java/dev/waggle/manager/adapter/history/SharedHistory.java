@@ -84,11 +84,10 @@ final class SharedHistory implements AutoCloseable {
       return Optional.empty();
     }
     Future<Optional<T>> answer =
-        thread.submit(
-            () -> {
-              copy();
-              return upToDate ? database.map(work) : Optional.empty();
-            });
+        thread.submit(() -> {
+          copy();
+          return upToDate ? database.map(work) : Optional.empty();
+        });
     try {
       return answer.get(READ_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
@@ -152,13 +151,12 @@ final class SharedHistory implements AutoCloseable {
   /** Copies the remaining rows for up to two seconds. The rest follows after the next start. */
   @Override
   public void close() {
-    thread.execute(
-        () -> {
-          if (upToDate) {
-            copy();
-          }
-          disconnect();
-        });
+    thread.execute(() -> {
+      if (upToDate) {
+        copy();
+      }
+      disconnect();
+    });
     thread.shutdown();
     try {
       thread.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);

@@ -189,14 +189,13 @@ public final class DataDirectory implements AutoCloseable {
   public Optional<String> identityLoss() {
     return files
         .lossReason()
-        .map(
-            why ->
-                "This node has lost its identity: "
-                    + why
-                    + ". Its containers keep running. Restore "
-                    + nodeDir()
-                    + " from a backup and restart the node, or leave the swarm with \"docker swarm"
-                    + " leave --force\" and join it again.");
+        .map(why ->
+            "This node has lost its identity: "
+                + why
+                + ". Its containers keep running. Restore "
+                + nodeDir()
+                + " from a backup and restart the node, or leave the swarm with \"docker swarm"
+                + " leave --force\" and join it again.");
   }
 
   /**

@@ -185,11 +185,8 @@ final class SealedFiles {
     for (String log : damagedLogs.names()) {
       toSeal.put(log, updates.getOrDefault(log, keys.file(log)).or(() -> damagedLogs.key(log)));
     }
-    updates.replaceAll(
-        (name, bytes) ->
-            toSeal.containsKey(name) || DamagedLogs.isDamagedLogName(name)
-                ? Optional.empty()
-                : bytes);
+    updates.replaceAll((name, bytes) ->
+        toSeal.containsKey(name) || DamagedLogs.isDamagedLogName(name) ? Optional.empty() : bytes);
     if (!held.isEmpty()) {
       toSeal.put(HELD, Optional.of(String.join("\n", held).getBytes(UTF_8)));
     }
@@ -212,12 +209,11 @@ final class SealedFiles {
     agentCredentials.set(
         decrypted
             .file(NodeDirectory.KEY)
-            .map(
-                nodeKey ->
-                    new NodeCredentials(
-                        text(NodeDirectory.CERTIFICATE),
-                        new String(nodeKey, UTF_8),
-                        text(NodeDirectory.ROOT))));
+            .map(nodeKey ->
+                new NodeCredentials(
+                    text(NodeDirectory.CERTIFICATE),
+                    new String(nodeKey, UTF_8),
+                    text(NodeDirectory.ROOT))));
   }
 
   private String text(String name) {

@@ -60,10 +60,8 @@ final class SystemAddress {
     return soleAddress(nic, "IPv4", SystemAddress::isV4)
         .or(() -> soleAddress(nic, "IPv6", ip -> !isV4(ip) && !ip.isLinkLocalAddress()))
         .map(NetUtil::toAddressString)
-        .orElseThrow(
-            () ->
-                Addresses.refused(
-                    "interface " + nic.name() + " has no usable IPv4 or IPv6 address"));
+        .orElseThrow(() ->
+            Addresses.refused("interface " + nic.name() + " has no usable IPv4 or IPv6 address"));
   }
 
   private static Optional<InetAddress> soleAddress(
@@ -125,12 +123,11 @@ final class SystemAddress {
 
   private static List<InetAddress> global(SystemInterface candidate) {
     return candidate.addresses().stream()
-        .filter(
-            ip ->
-                !ip.isAnyLocalAddress()
-                    && !ip.isLoopbackAddress()
-                    && !ip.isLinkLocalAddress()
-                    && !ip.isMulticastAddress())
+        .filter(ip ->
+            !ip.isAnyLocalAddress()
+                && !ip.isLoopbackAddress()
+                && !ip.isLinkLocalAddress()
+                && !ip.isMulticastAddress())
         .toList();
   }
 

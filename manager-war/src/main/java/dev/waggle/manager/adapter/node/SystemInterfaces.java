@@ -37,12 +37,11 @@ public final class SystemInterfaces {
    */
   public static List<SystemInterface> read() {
     TemporaryAddresses temporary = TemporaryAddresses.read();
-    return read(
-        () ->
-            NetworkInterface.networkInterfaces()
-                .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
-                .map(nic -> read(nic, temporary))
-                .toList());
+    return read(() ->
+        NetworkInterface.networkInterfaces()
+            .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
+            .map(nic -> read(nic, temporary))
+            .toList());
   }
 
   /** Retries if a scan fails: interfaces of containers come and go at any time. */

@@ -48,9 +48,8 @@ public final class EntryCodec {
   static CborOutput toOutput(Transaction transaction) {
     Stream<StoredObject> objects =
         transaction.changes().stream()
-            .flatMap(
-                change ->
-                    change instanceof Change.Put put ? Stream.of(put.object()) : Stream.empty());
+            .flatMap(change ->
+                change instanceof Change.Put put ? Stream.of(put.object()) : Stream.empty());
     CborOutput entry = new CborOutput();
     entry.write(formatOf(objects));
     try {

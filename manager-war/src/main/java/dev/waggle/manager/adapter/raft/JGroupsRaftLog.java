@@ -38,20 +38,18 @@ public final class JGroupsRaftLog implements ProposalLog {
     }
     group
         .propose(tx.term(), entry)
-        .whenComplete(
-            (done, failure) ->
-                whenDone.accept(failure == null ? committed(done) : failed(failure)));
+        .whenComplete((done, failure) ->
+            whenDone.accept(failure == null ? committed(done) : failed(failure)));
   }
 
   private void confirmLeadership(long term, Consumer<Outcome> whenDone) {
     group
         .readIndex(term)
-        .whenComplete(
-            (index, failure) ->
-                whenDone.accept(
-                    failure == null
-                        ? new Outcome.Committed(index)
-                        : new Outcome.NotDone(String.valueOf(failure.getMessage()))));
+        .whenComplete((index, failure) ->
+            whenDone.accept(
+                failure == null
+                    ? new Outcome.Committed(index)
+                    : new Outcome.NotDone(String.valueOf(failure.getMessage()))));
   }
 
   private Outcome committed(CommittedEntry done) {

@@ -152,17 +152,16 @@ final class RaftChannel implements AutoCloseable {
 
   /** Sends a message, best effort. */
   void send(String to, RaftMessage message) {
-    stack.ifPresent(
-        s -> {
-          try {
-            s.send(to, message);
-          } catch (RuntimeException e) {
-            LOG.log(
-                System.Logger.Level.DEBUG,
-                "cannot send a message to " + to,
-                e); // as if lost on the way
-          }
-        });
+    stack.ifPresent(s -> {
+      try {
+        s.send(to, message);
+      } catch (RuntimeException e) {
+        LOG.log(
+            System.Logger.Level.DEBUG,
+            "cannot send a message to " + to,
+            e); // as if lost on the way
+      }
+    });
   }
 
   void setManagers(List<InetSocketAddress> addresses) {

@@ -189,16 +189,13 @@ public final class RaftGroup implements AutoCloseable {
   private void inBackground(Runnable work, Runnable then) {
     upkeep
         .run(work)
-        .whenComplete(
-            (done, e) ->
-                raft.submit(
-                    (node, now) -> {
-                      if (e != null) {
-                        throw new IllegalStateException(
-                            "cannot create a snapshot: " + e.getMessage(), e);
-                      }
-                      then.run();
-                    }));
+        .whenComplete((done, e) ->
+            raft.submit((node, now) -> {
+              if (e != null) {
+                throw new IllegalStateException("cannot create a snapshot: " + e.getMessage(), e);
+              }
+              then.run();
+            }));
   }
 
   /** Called on the Raft thread. Closing the channel blocks, so it runs on another thread. */
@@ -261,11 +258,10 @@ public final class RaftGroup implements AutoCloseable {
 
   /** Gives up leadership, if held, so that another member takes it at once. */
   public CompletableFuture<Void> resign() {
-    return submit(
-        (node, now, done) -> {
-          node.resign(now);
-          done.complete(null);
-        });
+    return submit((node, now, done) -> {
+      node.resign(now);
+      done.complete(null);
+    });
   }
 
   /** Makes a snapshot now; done when it is on disk. */

@@ -49,17 +49,16 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
       request.abortWith(EmptyAnswer.ok());
       return;
     }
-    split.ifPresent(
-        versioned -> {
-          URI base = request.getUriInfo().getBaseUri();
-          URI target =
-              request
-                  .getUriInfo()
-                  .getRequestUriBuilder()
-                  .replacePath(resolve(base, versioned.path()))
-                  .build();
-          request.setRequestUri(base, target);
-        });
+    split.ifPresent(versioned -> {
+      URI base = request.getUriInfo().getBaseUri();
+      URI target =
+          request
+              .getUriInfo()
+              .getRequestUriBuilder()
+              .replacePath(resolve(base, versioned.path()))
+              .build();
+      request.setRequestUri(base, target);
+    });
   }
 
   private static String path(ContainerRequestContext request) {

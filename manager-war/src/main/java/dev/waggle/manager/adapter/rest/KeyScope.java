@@ -36,9 +36,8 @@ public record KeyScope(Optional<StackKey> key) {
 
   boolean sees(ClusterState state, Task task) {
     return key.stream()
-        .allMatch(
-            own ->
-                state.specOf(task).filter(it -> own.owns(state, it.serviceLabels())).isPresent());
+        .allMatch(own ->
+            state.specOf(task).filter(it -> own.owns(state, it.serviceLabels())).isPresent());
   }
 
   public Service service(ClusterState state, String reference) {

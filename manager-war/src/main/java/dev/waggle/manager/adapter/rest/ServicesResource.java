@@ -138,11 +138,10 @@ public class ServicesResource {
   private List<String> storedWarnings(ServiceId id, ServiceWrite write) {
     ClusterState state = proposals.stale();
     return state.services().get(id).stream()
-        .flatMap(
-            service ->
-                Stream.concat(
-                    ServiceWarnings.ofStored(state, service, write.sent()).stream(),
-                    Drift.warning(state, service).stream()))
+        .flatMap(service ->
+            Stream.concat(
+                ServiceWarnings.ofStored(state, service, write.sent()).stream(),
+                Drift.warning(state, service).stream()))
         .toList();
   }
 

@@ -16,17 +16,16 @@ public final class VersionParameter {
    */
   public static long parse(String kind, String value) {
     return number(value)
-        .orElseThrow(
-            () ->
-                refused(
-                    "invalid "
-                        + kind
-                        + " version '"
-                        + value
-                        + "': strconv.ParseUint: parsing "
-                        + GoText.quoted(value)
-                        + ": "
-                        + (isNumber(value) ? "value out of range" : "invalid syntax")));
+        .orElseThrow(() ->
+            refused(
+                "invalid "
+                    + kind
+                    + " version '"
+                    + value
+                    + "': strconv.ParseUint: parsing "
+                    + GoText.quoted(value)
+                    + ": "
+                    + (isNumber(value) ? "value out of range" : "invalid syntax")));
   }
 
   /** Like {@link #parse}, with Docker's shorter error message for secrets and configs. */

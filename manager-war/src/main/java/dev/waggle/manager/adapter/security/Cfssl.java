@@ -116,9 +116,8 @@ final class Cfssl {
     String roots = root.pem() + root.currentPem();
     Optional<NodeCertificate> certificate = ownCertificate.get();
     if (cached
-        .filter(
-            previous ->
-                previous.roots().equals(roots) && previous.certificate().equals(certificate))
+        .filter(previous ->
+            previous.roots().equals(roots) && previous.certificate().equals(certificate))
         .isEmpty()) {
       KeyStore store = KeyStore.getInstance("PKCS12");
       store.load(null, null);

@@ -48,20 +48,18 @@ public record ClusterPortTls(
    */
   public SSLContext context(InstantSource clock) throws GeneralSecurityException {
     return new ReloadableTls(withHostNames(), clock)
-        .clusterPortContext(
-            peerCert ->
-                ClientCertificates.isClientCertificate(peerCert)
-                    && ClientCertificates.signer(peerCert, roots).isPresent());
+        .clusterPortContext(peerCert ->
+            ClientCertificates.isClientCertificate(peerCert)
+                && ClientCertificates.signer(peerCert, roots).isPresent());
   }
 
   NodeCertificate withHostNames() throws GeneralSecurityException {
     X509Certificate leaf = own.chain().get(0);
     ClientRules.Root root =
         ClientCertificates.signer(leaf, roots)
-            .orElseThrow(
-                () ->
-                    new GeneralSecurityException(
-                        "this node's certificate was not issued by the swarm's root CA"));
+            .orElseThrow(() ->
+                new GeneralSecurityException(
+                    "this node's certificate was not issued by the swarm's root CA"));
     if (root.key().isEmpty()) {
       return own;
     }

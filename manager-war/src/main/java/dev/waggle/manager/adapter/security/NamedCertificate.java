@@ -64,9 +64,8 @@ public final class NamedCertificate {
             .isEmpty()) {
       ClientCertificates.signer(own.chain().get(0), ClientRules.roots(cluster))
           .filter(root -> root.key().isEmpty())
-          .ifPresent(
-              root ->
-                  start(ExternalRoot.of(root.certificate(), cluster), own, List.copyOf(allHosts)));
+          .ifPresent(root ->
+              start(ExternalRoot.of(root.certificate(), cluster), own, List.copyOf(allHosts)));
     }
     return usable.map(Cached::named).orElse(own);
   }

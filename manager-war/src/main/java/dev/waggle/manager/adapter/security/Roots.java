@@ -203,10 +203,9 @@ public final class Roots implements RootMaker {
     return existing.stream()
         .filter(root -> parseSingle(root.certificate()).equals(certificate))
         .findFirst()
-        .orElseThrow(
-            () ->
-                refused(
-                    "there must be at least one valid, reachable external CA corresponding to the desired CA certificate: without one it needs its key (--ca-key)"));
+        .orElseThrow(() ->
+            refused(
+                "there must be at least one valid, reachable external CA corresponding to the desired CA certificate: without one it needs its key (--ca-key)"));
   }
 
   private static X509Certificate parseSingle(String pem) {

@@ -67,21 +67,19 @@ public final class ExternalCaWatch {
             ? "Joins, renewals and role changes wait for it"
             : "Another one signs meanwhile";
     return root().map(signer::faults).orElse(List.of()).stream()
-        .map(
-            fault ->
-                "WARNING: For this manager %s. %s. Repair it, or replace it with \"docker swarm update --external-ca\"."
-                    .formatted(fault, effect))
+        .map(fault ->
+            "WARNING: For this manager %s. %s. Repair it, or replace it with \"docker swarm update --external-ca\"."
+                .formatted(fault, effect))
         .toList();
   }
 
   public Optional<Metric> metric() {
     return root()
-        .map(
-            root ->
-                Metric.flag(
-                    "waggle_external_ca_up",
-                    "1 while an external CA works for this manager.",
-                    !signer.isUnavailable(root)));
+        .map(root ->
+            Metric.flag(
+                "waggle_external_ca_up",
+                "1 while an external CA works for this manager.",
+                !signer.isUnavailable(root)));
   }
 
   private Optional<ExternalRoot> root() {

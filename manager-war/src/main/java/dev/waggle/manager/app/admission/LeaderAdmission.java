@@ -79,10 +79,8 @@ public final class LeaderAdmission implements Admission {
             .flatMap(ClusterState::cluster)
             .map(cluster -> cluster.bookkeeping().caCertPem())
             .or(() -> runtime.credentials().map(NodeCredentials::root))
-            .orElseThrow(
-                () ->
-                    new RejectedException(
-                        Rejection.unavailable("This node is not part of a swarm"))));
+            .orElseThrow(() ->
+                new RejectedException(Rejection.unavailable("This node is not part of a swarm"))));
   }
 
   @Override
@@ -93,10 +91,9 @@ public final class LeaderAdmission implements Admission {
         JoinToken.roleOf(request.token(), tokens(cluster))
             .orElseThrow(() -> new RejectedException(JoinToken.REFUSED));
     OlderNodes.refusal(state, request, role)
-        .ifPresent(
-            why -> {
-              throw new RejectedException(why);
-            });
+        .ifPresent(why -> {
+          throw new RejectedException(why);
+        });
     Predicate<X509Certificate> sameKey = SameKey.as(request.certificateRequest());
     NodeId id = alreadyAdmitted(state, sameKey, role).orElseGet(LeaderAdmission::newNodeId);
     String certificate = certificates.sign(cluster, request.certificateRequest(), id, role);
@@ -109,10 +106,9 @@ public final class LeaderAdmission implements Admission {
         .filter(text -> role == Role.MANAGER || !text.isEmpty())
         .forEach(LeaderAdmission::requireAddress);
     MixedAddresses.joinRefusal(state, role, peer, addr, request.dataPathAddr())
-        .ifPresent(
-            why -> {
-              throw new RejectedException(why);
-            });
+        .ifPresent(why -> {
+          throw new RejectedException(why);
+        });
     raftAddr.ifPresent(raft -> requireReachable(List.of(addr, raft), request));
     NewNode joining =
         new NewNode(
@@ -242,17 +238,16 @@ public final class LeaderAdmission implements Admission {
     requireAddress(listeners.raftAddr());
     if (runtime.identity().filter(self -> self.nodeId().equals(manager)).isEmpty()) {
       whyUnreachable(manager, listeners.addr())
-          .ifPresent(
-              why -> {
-                throw new RejectedException(
-                    Rejection.badParameter(
-                        "manager "
-                            + manager
-                            + " is not reachable at "
-                            + listeners.addr()
-                            + ": "
-                            + why));
-              });
+          .ifPresent(why -> {
+            throw new RejectedException(
+                Rejection.badParameter(
+                    "manager "
+                        + manager
+                        + " is not reachable at "
+                        + listeners.addr()
+                        + ": "
+                        + why));
+          });
     }
     runtime
         .current()
@@ -300,10 +295,8 @@ public final class LeaderAdmission implements Admission {
   private static Cluster cluster(ClusterState state) {
     return state
         .cluster()
-        .orElseThrow(
-            () ->
-                new RejectedException(
-                    Rejection.unavailable("the swarm is still being initialized")));
+        .orElseThrow(() ->
+            new RejectedException(Rejection.unavailable("the swarm is still being initialized")));
   }
 
   private static JoinTokens tokens(Cluster cluster) {

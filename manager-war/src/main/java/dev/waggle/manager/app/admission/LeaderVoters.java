@@ -108,19 +108,16 @@ final class LeaderVoters {
   private static String raftId(Node node) {
     return node.bookkeeping()
         .raftId()
-        .orElseThrow(
-            () ->
-                new RejectedException(
-                    Rejection.failedPrecondition("node " + node.id() + " is not a manager")));
+        .orElseThrow(() ->
+            new RejectedException(
+                Rejection.failedPrecondition("node " + node.id() + " is not a manager")));
   }
 
   static Node node(ClusterState state, NodeId id) {
     return state
         .nodes()
         .get(id)
-        .orElseThrow(
-            () ->
-                new RejectedException(
-                    new ByStore(StoreCode.NOT_FOUND, "node " + id + " not found")));
+        .orElseThrow(() ->
+            new RejectedException(new ByStore(StoreCode.NOT_FOUND, "node " + id + " not found")));
   }
 }

@@ -79,10 +79,9 @@ public final class RemoteClients implements Clients, ClientIssuer {
   public ClientGrant add(ClientRequest request, Optional<String> stack, Proposals proposals) {
     PublicKey key =
         ClientCertificates.key(request.publicKey())
-            .orElseThrow(
-                () ->
-                    badParameter(
-                        "invalid PublicKey: must be an ECDSA P-256 key in X.509 format, as base64"));
+            .orElseThrow(() ->
+                badParameter(
+                    "invalid PublicKey: must be an ECDSA P-256 key in X.509 format, as base64"));
     if (!request.hosts().stream().allMatch(ClusterPortTls::isHost)) {
       throw badParameter("invalid Hosts: each must be a DNS name or an IP address, without a port");
     }
@@ -155,9 +154,8 @@ public final class RemoteClients implements Clients, ClientIssuer {
     manager
         .localState()
         .filter(state -> state.cluster().filter(RemoteClients::lacksCaKey).isPresent())
-        .ifPresent(
-            state ->
-                ownCert.get().ifPresent(nodeCert -> tlsForClients(state, nodeCert, "localhost")));
+        .ifPresent(state ->
+            ownCert.get().ifPresent(nodeCert -> tlsForClients(state, nodeCert, "localhost")));
   }
 
   private static boolean lacksCaKey(Cluster cluster) {
@@ -174,11 +172,8 @@ public final class RemoteClients implements Clients, ClientIssuer {
     Map<String, String> managers = new TreeMap<>();
     state.nodes().stream()
         .filter(node -> node.role() == Role.MANAGER)
-        .forEach(
-            node ->
-                node.bookkeeping()
-                    .clusterAddr()
-                    .ifPresent(at -> managers.put(node.id().value(), at)));
+        .forEach(node ->
+            node.bookkeeping().clusterAddr().ifPresent(at -> managers.put(node.id().value(), at)));
     return managers;
   }
 

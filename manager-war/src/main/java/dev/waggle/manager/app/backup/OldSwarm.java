@@ -85,58 +85,50 @@ public final class OldSwarm {
         .filter(one -> one.status().hasLeader())
         .map(one -> one.manager().addr())
         .findFirst()
-        .map(
-            addr ->
-                "the swarm of this backup is running: its manager "
-                    + addr
-                    + " has a leader. Use that swarm, or stop all its managers first")
-        .or(
-            () ->
-                managers.stream()
-                    // Older versions do not report their last log index.
-                    .filter(
-                        one -> one.status().lastIndex() > 0 || one.status().knowsLeader().isEmpty())
-                    .findFirst()
-                    .map(
-                        one ->
-                            "manager "
-                                + one.manager().addr()
-                                + " is online, and may have newer data than the backup. Run \"docker swarm init --force-new-cluster\" there, or stop it to give up that data"));
+        .map(addr ->
+            "the swarm of this backup is running: its manager "
+                + addr
+                + " has a leader. Use that swarm, or stop all its managers first")
+        .or(() ->
+            managers.stream()
+                // Older versions do not report their last log index.
+                .filter(one -> one.status().lastIndex() > 0 || one.status().knowsLeader().isEmpty())
+                .findFirst()
+                .map(one ->
+                    "manager "
+                        + one.manager().addr()
+                        + " is online, and may have newer data than the backup. Run \"docker swarm init --force-new-cluster\" there, or stop it to give up that data"));
   }
 
   /** Why the swarm may be running, although no manager says so. The operator can overrule it. */
   public Optional<String> whyMayBeRunning() {
     Stream<String> leaderReports =
         nodes.entrySet().stream()
-            .flatMap(
-                one ->
-                    one
-                        .getValue()
-                        .answer()
-                        .flatMap(Followed::led)
-                        .map(
-                            addr ->
-                                "node "
-                                    + one.getKey().id()
-                                    + " says that its manager "
-                                    + ReportLimits.text(addr)
-                                    + " has a leader")
-                        .stream());
+            .flatMap(one ->
+                one
+                    .getValue()
+                    .answer()
+                    .flatMap(Followed::led)
+                    .map(addr ->
+                        "node "
+                            + one.getKey().id()
+                            + " says that its manager "
+                            + ReportLimits.text(addr)
+                            + " has a leader")
+                    .stream());
     Stream<String> openPorts =
         listening.stream()
             .filter(knownManagers::contains)
-            .map(
-                one ->
-                    "the port of its manager "
-                        + one.addr()
-                        + " is open, but gives no usable answer, as after a CA rotation");
+            .map(one ->
+                "the port of its manager "
+                    + one.addr()
+                    + " is open, but gives no usable answer, as after a CA rotation");
     return Stream.concat(leaderReports, openPorts)
         .findFirst()
-        .map(
-            why ->
-                "the swarm of this backup may be running: "
-                    + why
-                    + ". Stop all its managers, or use --force if you are sure that none runs");
+        .map(why ->
+            "the swarm of this backup may be running: "
+                + why
+                + ". Stop all its managers, or use --force if you are sure that none runs");
   }
 
   /** Returns the nodes that accept connections but did not answer, such as locked managers. */
@@ -162,13 +154,12 @@ public final class OldSwarm {
   /** All queried nodes, by host name. */
   public List<RestoreReport.Found> nodeResults() {
     return nodes.entrySet().stream()
-        .map(
-            one ->
-                new RestoreReport.Found(
-                    one.getKey().id(),
-                    one.getKey().hostname(),
-                    one.getKey().role() == Role.MANAGER,
-                    one.getValue().problem()))
+        .map(one ->
+            new RestoreReport.Found(
+                one.getKey().id(),
+                one.getKey().hostname(),
+                one.getKey().role() == Role.MANAGER,
+                one.getValue().problem()))
         .sorted(Comparator.comparing(RestoreReport.Found::hostname))
         .toList();
   }

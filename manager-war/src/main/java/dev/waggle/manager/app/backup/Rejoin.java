@@ -182,15 +182,14 @@ public final class Rejoin implements AutoCloseable {
     Queries.Result<V> result = Queries.queryAll(List.of(address), query).values().iterator().next();
     return result
         .answer()
-        .orElseThrow(
-            () ->
-                new RejectedException(
-                    Rejection.unavailable(
-                        "no manager of this node's swarm answers at "
-                            + address
-                            + " ("
-                            + result.problem().orElse("")
-                            + "): check the address and the firewall")));
+        .orElseThrow(() ->
+            new RejectedException(
+                Rejection.unavailable(
+                    "no manager of this node's swarm answers at "
+                        + address
+                        + " ("
+                        + result.problem().orElse("")
+                        + "): check the address and the firewall")));
   }
 
   /**
@@ -221,14 +220,13 @@ public final class Rejoin implements AutoCloseable {
   Optional<String> warning() {
     return dataDirectory
         .identity()
-        .flatMap(
-            self ->
-                self.rehearsal()
-                    ? Optional.of("WARNING: " + Rehearsals.NOTICE)
-                    : files
-                        .refusedRestores(self.nodeId())
-                        .remark(Instant.now())
-                        .map(greeting -> RefusedCalls.warning("This node", greeting)));
+        .flatMap(self ->
+            self.rehearsal()
+                ? Optional.of("WARNING: " + Rehearsals.NOTICE)
+                : files
+                    .refusedRestores(self.nodeId())
+                    .remark(Instant.now())
+                    .map(greeting -> RefusedCalls.warning("This node", greeting)));
   }
 
   private NodeIdentity self() {

@@ -147,22 +147,20 @@ public final class RestoreCalls implements AutoCloseable {
               updateList(node, list -> list.onCallStarted(one.id()));
               return Queries.queryNode(one, addr -> client.requestRejoin(one.id(), addr, call));
             })
-        .forEach(
-            (one, result) -> {
-              result
-                  .answer()
-                  .ifPresent(reply -> updateList(node, list -> list.onReply(one.id(), reply)));
-              if (result
-                  .answer()
-                  .filter(reply -> reply.outcome() == CallList.Outcome.REFUSED)
-                  .isPresent()) {
-                refusing.add(one);
-              }
-              result
-                  .problem()
-                  .ifPresent(
-                      why -> LOG.log(Level.DEBUG, "cannot call node {0}: {1}", one.id(), why));
-            });
+        .forEach((one, result) -> {
+          result
+              .answer()
+              .ifPresent(reply -> updateList(node, list -> list.onReply(one.id(), reply)));
+          if (result
+              .answer()
+              .filter(reply -> reply.outcome() == CallList.Outcome.REFUSED)
+              .isPresent()) {
+            refusing.add(one);
+          }
+          result
+              .problem()
+              .ifPresent(why -> LOG.log(Level.DEBUG, "cannot call node {0}: {1}", one.id(), why));
+        });
     return refusing;
   }
 

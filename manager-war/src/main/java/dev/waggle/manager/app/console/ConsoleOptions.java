@@ -32,10 +32,9 @@ public record ConsoleOptions(Optional<String> listen, Optional<PemFiles> own) {
     }
     return new ConsoleOptions(
         listen,
-        certificate.map(
-            file ->
-                new PemFiles(
-                    Path.of(file).toAbsolutePath(), Path.of(key.orElseThrow()).toAbsolutePath())));
+        certificate.map(file ->
+            new PemFiles(
+                Path.of(file).toAbsolutePath(), Path.of(key.orElseThrow()).toAbsolutePath())));
   }
 
   private static boolean isAddress(String text) {

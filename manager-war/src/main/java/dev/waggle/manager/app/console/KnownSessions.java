@@ -74,12 +74,11 @@ public final class KnownSessions implements ConsoleUsers {
   Optional<ConsoleSession> find(ConsoleSessionId id) {
     return state
         .get()
-        .flatMap(
-            snapshot ->
-                snapshot
-                    .consoleSessions()
-                    .get(id)
-                    .or(() -> localIn(snapshot).filter(one -> one.id().equals(id)).findFirst()))
+        .flatMap(snapshot ->
+            snapshot
+                .consoleSessions()
+                .get(id)
+                .or(() -> localIn(snapshot).filter(one -> one.id().equals(id)).findFirst()))
         .filter(session -> session.isValidAt(clock.instant()));
   }
 
@@ -158,11 +157,10 @@ public final class KnownSessions implements ConsoleUsers {
   @Override
   public boolean isValid(Caller.ConsoleUser consoleUser) {
     return find(consoleUser.session())
-        .filter(
-            one ->
-                one.isOpened()
-                    && one.name().equals(consoleUser.name())
-                    && one.role().includes(consoleUser.role()))
+        .filter(one ->
+            one.isOpened()
+                && one.name().equals(consoleUser.name())
+                && one.role().includes(consoleUser.role()))
         .isPresent();
   }
 

@@ -49,11 +49,10 @@ final class SessionEnding {
         .accept(new SessionChange.End(Optional.of(target), caller, Optional.of(keepDerived)));
     awaitEnded(List.of(target));
     if (!keepDerived) {
-      endEach(
-          () ->
-              LinkCreators.madeBy(target, parent, sessions.all()).stream()
-                  .map(ConsoleSession::id)
-                  .toList());
+      endEach(() ->
+          LinkCreators.madeBy(target, parent, sessions.all()).stream()
+              .map(ConsoleSession::id)
+              .toList());
     }
   }
 
@@ -74,11 +73,10 @@ final class SessionEnding {
     Requester authorized = new Requester(caller.actor(), Optional.empty());
     List<ConsoleSessionId> ids = remaining.get();
     for (int round = 0; round < ROUNDS && !ids.isEmpty(); round++) {
-      ids.forEach(
-          id ->
-              parts
-                  .leader()
-                  .accept(new SessionChange.End(Optional.of(id), authorized, Optional.of(true))));
+      ids.forEach(id ->
+          parts
+              .leader()
+              .accept(new SessionChange.End(Optional.of(id), authorized, Optional.of(true))));
       awaitEnded(ids);
       List<ConsoleSessionId> endedIds = ids;
       ids = remaining.get().stream().filter(id -> !endedIds.contains(id)).toList();

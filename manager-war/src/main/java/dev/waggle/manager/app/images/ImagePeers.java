@@ -52,11 +52,10 @@ final class ImagePeers {
         .clusterAddr()
         .map(address -> http.get(address, Paths.IMAGE_COPY + "?name=" + image.key(), SILENCE))
         .orElseGet(() -> CompletableFuture.failedFuture(new IOException("no address")))
-        .thenApply(
-            answer ->
-                answer.isSuccess()
-                    ? EngineJson.api().fromJson(answer.body(), Images.CopyStatus.class)
-                    : UNREACHABLE)
+        .thenApply(answer ->
+            answer.isSuccess()
+                ? EngineJson.api().fromJson(answer.body(), Images.CopyStatus.class)
+                : UNREACHABLE)
         .exceptionally(failure -> UNREACHABLE);
   }
 

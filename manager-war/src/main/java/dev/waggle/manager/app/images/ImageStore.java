@@ -88,13 +88,12 @@ public final class ImageStore implements Images, AutoCloseable {
     Reader fromEngine =
         state ->
             engine
-                .orElseThrow(
-                    () ->
-                        new Refusal(
-                            501,
-                            "this manager has no Docker Engine to read "
-                                + source
-                                + " from: use a manager that has one"))
+                .orElseThrow(() ->
+                    new Refusal(
+                        501,
+                        "this manager has no Docker Engine to read "
+                            + source
+                            + " from: use a manager that has one"))
                 .read(source, state, progress);
     return withRoom(source, name, () -> addOnce(name, fromEngine, actor, progress));
   }
@@ -328,17 +327,16 @@ public final class ImageStore implements Images, AutoCloseable {
   public boolean isLost(Blob manifest) {
     return manager
         .caughtUpState()
-        .filter(
-            state -> {
-              List<StoredImage> names =
-                  state.images().stream()
-                      .filter(image -> image.content().manifest().equals(manifest))
-                      .toList();
-              // Files that were just copied back are served before they count.
-              return !names.isEmpty()
-                  && names.stream().allMatch(image -> ImageCopies.isLost(state, image.key()))
-                  && !names.get(0).content().blobs().stream().allMatch(store::isReadable);
-            })
+        .filter(state -> {
+          List<StoredImage> names =
+              state.images().stream()
+                  .filter(image -> image.content().manifest().equals(manifest))
+                  .toList();
+          // Files that were just copied back are served before they count.
+          return !names.isEmpty()
+              && names.stream().allMatch(image -> ImageCopies.isLost(state, image.key()))
+              && !names.get(0).content().blobs().stream().allMatch(store::isReadable);
+        })
         .isPresent();
   }
 
@@ -348,12 +346,11 @@ public final class ImageStore implements Images, AutoCloseable {
     if (manager.localState().stream()
         .flatMap(state -> state.images().stream())
         .filter(image -> image.content().blobs().contains(blob))
-        .anyMatch(
-            image ->
-                dataDirectory
-                    .identity()
-                    .filter(self -> image.holders().contains(self.nodeId()))
-                    .isPresent())) {
+        .anyMatch(image ->
+            dataDirectory
+                .identity()
+                .filter(self -> image.holders().contains(self.nodeId()))
+                .isPresent())) {
       reconciler.wake();
     }
   }

@@ -32,10 +32,9 @@ final class KeptFiles {
   Optional<Set<String>> onManager(ClusterState recent, long nowMillis) {
     submittedAt.values().removeIf(then -> nowMillis - then >= UNCONFIRMED_MILLIS);
     return ImageCopies.digestsToKeep(recent)
-        .map(
-            listed ->
-                Stream.concat(listed.stream(), digests(submittedAt.keySet().stream()))
-                    .collect(Collectors.toSet()));
+        .map(listed ->
+            Stream.concat(listed.stream(), digests(submittedAt.keySet().stream()))
+                .collect(Collectors.toSet()));
   }
 
   /**

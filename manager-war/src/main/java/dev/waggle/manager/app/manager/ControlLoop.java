@@ -178,20 +178,18 @@ final class ControlLoop implements AutoCloseable {
 
   /** Called for each applied entry, in log order. */
   void onApplied(Applied entry) {
-    post(
-        () -> {
-          clock.advanceTo(entry.state().clusterMillis());
-          leader.onApplied(entry);
-        });
+    post(() -> {
+      clock.advanceTo(entry.state().clusterMillis());
+      leader.onApplied(entry);
+    });
   }
 
   /** Called when the state was replaced by a snapshot. */
   void onRestored(ClusterState state) {
-    post(
-        () -> {
-          clock.advanceTo(state.clusterMillis());
-          leader.onRestored(state);
-        });
+    post(() -> {
+      clock.advanceTo(state.clusterMillis());
+      leader.onRestored(state);
+    });
   }
 
   /** Called when this node leads and has applied an entry of its term. */
@@ -243,11 +241,10 @@ final class ControlLoop implements AutoCloseable {
       queueHeartbeat(node, session, heartbeat, true);
       answer.accept(Dispatcher.HeartbeatResult.ACCEPTED);
     } else {
-      post(
-          () -> {
-            readHeartbeats(); // keep the order of arrival
-            answer.accept(leader.heartbeat(node, session, heartbeat, clock.millis()));
-          });
+      post(() -> {
+        readHeartbeats(); // keep the order of arrival
+        answer.accept(leader.heartbeat(node, session, heartbeat, clock.millis()));
+      });
     }
   }
 

@@ -295,10 +295,9 @@ public final class CurrentManager
   /** Returns whether the Raft port refuses the node despite its manager certificate. */
   public boolean refusesOnRaftPort(NodeId node) {
     return runtime
-        .filter(
-            running ->
-                FormerManagers.isRefusedOnRaftPort(
-                    running.state(), running.log(), running.leader().isPresent(), node))
+        .filter(running ->
+            FormerManagers.isRefusedOnRaftPort(
+                running.state(), running.log(), running.leader().isPresent(), node))
         .isPresent();
   }
 
@@ -323,13 +322,11 @@ public final class CurrentManager
   public Optional<ManagerAddress> remoteLeader() {
     return thisNodeLeads()
         ? Optional.empty()
-        : runtime.flatMap(
-            running ->
-                running
-                    .leader()
-                    .flatMap(
-                        id ->
-                            running.clusterAddress(id).map(addr -> new ManagerAddress(id, addr))));
+        : runtime.flatMap(running ->
+            running
+                .leader()
+                .flatMap(
+                    id -> running.clusterAddress(id).map(addr -> new ManagerAddress(id, addr))));
   }
 
   /** A manager's own agent connects over loopback, so the advertised address is used for it. */

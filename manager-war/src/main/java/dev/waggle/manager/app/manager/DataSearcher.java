@@ -123,14 +123,11 @@ public final class DataSearcher implements AutoCloseable {
     }
     Optional<DataSearch> before = last;
     last = leaderState.get().flatMap(kind.planner);
-    last.filter(
-            latest ->
-                before
-                    .filter(
-                        old ->
-                            old.query().equals(latest.query())
-                                && old.tasks().equals(latest.tasks()))
-                    .isEmpty())
+    last.filter(latest ->
+            before
+                .filter(
+                    old -> old.query().equals(latest.query()) && old.tasks().equals(latest.tasks()))
+                .isEmpty())
         .ifPresent(this::runSearch);
   }
 

@@ -97,9 +97,8 @@ final class LeaderStatusCache {
   }
 
   private Optional<Cached> freshEntry(ManagerAddress leader) {
-    return cached.filter(
-        last ->
-            last.leader().equals(leader) && nanos.getAsLong() - last.atNanos() < MAX_AGE.toNanos());
+    return cached.filter(last ->
+        last.leader().equals(leader) && nanos.getAsLong() - last.atNanos() < MAX_AGE.toNanos());
   }
 
   private synchronized Optional<CompletableFuture<?>> fetchIfDue(ManagerAddress leader) {

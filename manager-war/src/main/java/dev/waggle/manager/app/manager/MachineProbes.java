@@ -104,11 +104,10 @@ public final class MachineProbes implements AutoCloseable {
   private void report(ProbeResult outcome, ProbeRequest request, Consumer<ProbeResult> result) {
     result.accept(outcome);
     if (outcome.answered() && !request.leaderOnly()) {
-      threads.execute(
-          () ->
-              Greetings.bootIdIfStarting(outcome.node(), request.address())
-                  .map(outcome::withStarting)
-                  .ifPresent(result));
+      threads.execute(() ->
+          Greetings.bootIdIfStarting(outcome.node(), request.address())
+              .map(outcome::withStarting)
+              .ifPresent(result));
     }
   }
 
@@ -143,17 +142,16 @@ public final class MachineProbes implements AutoCloseable {
       CompletableFuture.completedFuture(manager.addr())
           .thenCompose(address -> peers.get(address, path, TIMEOUT))
           .whenComplete((answer, failure) -> requests.leave(limit))
-          .thenAccept(
-              answer -> {
-                if (answer.status() == 200) {
-                  ProbeAnswer reply = EngineJson.api().fromJson(answer.body(), ProbeAnswer.class);
-                  results(manager.nodeId(), batch, reply).forEach(result);
-                  // An older manager probes only the first address of a batch.
-                  batch.stream()
-                      .skip(1L + reply.also().size())
-                      .forEach(one -> probeVia(manager, List.of(one), result));
-                }
-              });
+          .thenAccept(answer -> {
+            if (answer.status() == 200) {
+              ProbeAnswer reply = EngineJson.api().fromJson(answer.body(), ProbeAnswer.class);
+              results(manager.nodeId(), batch, reply).forEach(result);
+              // An older manager probes only the first address of a batch.
+              batch.stream()
+                  .skip(1L + reply.also().size())
+                  .forEach(one -> probeVia(manager, List.of(one), result));
+            }
+          });
     }
   }
 
@@ -162,10 +160,9 @@ public final class MachineProbes implements AutoCloseable {
     List<Boolean> answers =
         Stream.concat(Stream.of(reply.answered()), reply.also().stream()).toList();
     return IntStream.range(0, Math.min(batch.size(), answers.size()))
-        .mapToObj(
-            i ->
-                new ProbeResult(
-                    batch.get(i).node(), prober, answers.get(i), batch.get(i).sentAtMillis()));
+        .mapToObj(i ->
+            new ProbeResult(
+                batch.get(i).node(), prober, answers.get(i), batch.get(i).sentAtMillis()));
   }
 
   @Override

@@ -76,38 +76,34 @@ public final class RegistryWatch implements AutoCloseable {
     ticks++;
     Map<Login, Secret> secrets = secrets();
     results.keySet().retainAll(secrets.keySet());
-    secrets.forEach(
-        (login, secret) -> {
-          if (!closed && result(login).dueTick() <= ticks) {
-            Optional<String> refusal =
-                secret
-                    .spec()
-                    .data()
-                    .flatMap(data -> check.apply(login.prefix(), RegistryAccount.of(data)))
-                    // A registry that does not answer leaves the last verdict in place.
-                    .flatMap(
-                        failed ->
-                            failed.error() == RegistryError.DENIED
-                                ? Optional.of(failed.reason())
-                                : result(login).refusal());
-            results.put(login, new Result(ticks + TICKS_BETWEEN_CHECKS, refusal));
-          }
-        });
+    secrets.forEach((login, secret) -> {
+      if (!closed && result(login).dueTick() <= ticks) {
+        Optional<String> refusal =
+            secret
+                .spec()
+                .data()
+                .flatMap(data -> check.apply(login.prefix(), RegistryAccount.of(data)))
+                // A registry that does not answer leaves the last verdict in place.
+                .flatMap(failed ->
+                    failed.error() == RegistryError.DENIED
+                        ? Optional.of(failed.reason())
+                        : result(login).refusal());
+        results.put(login, new Result(ticks + TICKS_BETWEEN_CHECKS, refusal));
+      }
+    });
   }
 
   /** Returns the warnings for {@code docker info}. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     secrets()
-        .forEach(
-            (login, secret) ->
-                result(login)
-                    .refusal()
-                    .ifPresent(
-                        why ->
-                            warnings.add(
-                                "WARNING: The registry refuses the secret %s for %s: %s. Tasks may not start on a node that lacks their image. Replace the secret, or remove it."
-                                    .formatted(secret.name(), login.prefix(), why))));
+        .forEach((login, secret) ->
+            result(login)
+                .refusal()
+                .ifPresent(why ->
+                    warnings.add(
+                        "WARNING: The registry refuses the secret %s for %s: %s. Tasks may not start on a node that lacks their image. Replace the secret, or remove it."
+                            .formatted(secret.name(), login.prefix(), why))));
     return warnings;
   }
 
@@ -116,12 +112,11 @@ public final class RegistryWatch implements AutoCloseable {
         "waggle_registry_secret_refused",
         "1 while the registry refuses this secret's login.",
         secrets().entrySet().stream()
-            .map(
-                one ->
-                    Metric.Sample.of(
-                        "secret",
-                        one.getValue().name(),
-                        result(one.getKey()).refusal().isPresent() ? 1 : 0))
+            .map(one ->
+                Metric.Sample.of(
+                    "secret",
+                    one.getValue().name(),
+                    result(one.getKey()).refusal().isPresent() ? 1 : 0))
             .toList());
   }
 

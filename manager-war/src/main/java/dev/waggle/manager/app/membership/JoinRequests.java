@@ -117,10 +117,9 @@ final class JoinRequests implements AutoCloseable {
   private JoinRequest request(PendingJoin join, String remote, Duration timeout) {
     Optional<String> advertised =
         join.advertise()
-            .or(
-                () ->
-                    SystemInterfaces.stableSourceFor(Addressing.socketAddress(remote))
-                        .map(host -> Addressing.withHost(join.listen(), host)));
+            .or(() ->
+                SystemInterfaces.stableSourceFor(Addressing.socketAddress(remote))
+                    .map(host -> Addressing.withHost(join.listen(), host)));
     return new JoinRequest(
         join.token(),
         join.certificateRequest(),

@@ -37,12 +37,11 @@ final class KeyFetches {
 
   /** Passes on each delivered key and removes it. If the consumer throws, the key is kept. */
   void drainDelivered(Consumer<String> consumer) {
-    dueNanos.forEach(
-        (key, due) -> {
-          if (System.nanoTime() - due >= 0) {
-            consumer.accept(key);
-            dueNanos.remove(key);
-          }
-        });
+    dueNanos.forEach((key, due) -> {
+      if (System.nanoTime() - due >= 0) {
+        consumer.accept(key);
+        dueNanos.remove(key);
+      }
+    });
   }
 }

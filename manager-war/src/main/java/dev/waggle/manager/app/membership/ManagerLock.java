@@ -180,15 +180,14 @@ final class ManagerLock implements AutoCloseable {
   /** Re-encrypts the log in the background. The new unlock key is already in effect. */
   private void reencrypt(RaftGroup log) {
     log.reseal(ManagerStart.cipher(dataDirectory))
-        .exceptionally(
-            failure -> {
-              LOG.log(
-                  Level.ERROR,
-                  "cannot re-encrypt the Raft log; save the unlock key before you restart"
-                      + " this manager: "
-                      + failure.getMessage());
-              return null;
-            });
+        .exceptionally(failure -> {
+          LOG.log(
+              Level.ERROR,
+              "cannot re-encrypt the Raft log; save the unlock key before you restart"
+                  + " this manager: "
+                  + failure.getMessage());
+          return null;
+        });
   }
 
   private void warn(String problem) {

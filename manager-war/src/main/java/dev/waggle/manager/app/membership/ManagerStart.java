@@ -99,11 +99,10 @@ final class ManagerStart implements AutoCloseable {
     return runtime
         .openTls()
         .raftContext(
-            PeerRule.MANAGER.and(
-                peer ->
-                    current.refusesOnRaftPort(peer.nodeId())
-                        ? Optional.of("node " + peer.nodeId() + " is not a manager any more")
-                        : Optional.empty()),
+            PeerRule.MANAGER.and(peer ->
+                current.refusesOnRaftPort(peer.nodeId())
+                    ? Optional.of("node " + peer.nodeId() + " is not a manager any more")
+                    : Optional.empty()),
             peerCert ->
                 !runtime.isOwnCertificate(peerCert)
                     && runtime

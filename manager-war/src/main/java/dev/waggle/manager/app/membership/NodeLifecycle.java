@@ -95,11 +95,8 @@ final class NodeLifecycle implements SwarmMembership {
       @Override
       public RestoreReport restore(RestoredState backup, RestoreRequest request, boolean rehearse) {
         RestoreRequests.Prepared restore =
-            prepare(
-                () ->
-                    rehearse
-                        ? restores.rehearse(backup, request)
-                        : restores.restore(backup, request));
+            prepare(() ->
+                rehearse ? restores.rehearse(backup, request) : restores.restore(backup, request));
         await(restore.request(), RESTORE_WAIT, stillRunning("restore"));
         return restore.report();
       }

@@ -147,11 +147,10 @@ final class NodeLoop implements AutoCloseable {
     Runnable report =
         () -> {
           NodeEvent end = outcome(job, work);
-          onThread(
-              () -> {
-                running.remove(job);
-                step(end);
-              });
+          onThread(() -> {
+            running.remove(job);
+            step(end);
+          });
         };
     try {
       running.put(job, executor.submit(report));

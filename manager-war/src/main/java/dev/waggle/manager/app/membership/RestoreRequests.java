@@ -111,13 +111,12 @@ final class RestoreRequests {
         Rehearsal.mark(copy.withManager(self, epoch.count(), Set.of(), context), id, context);
     List<RestoreReport.Found> nodes =
         real.backup().nodes().stream()
-            .map(
-                node ->
-                    new RestoreReport.Found(
-                        node.id(),
-                        node.hostname(),
-                        node.role() == Role.MANAGER,
-                        Optional.of(Rehearsal.NODE_MESSAGE)))
+            .map(node ->
+                new RestoreReport.Found(
+                    node.id(),
+                    node.hostname(),
+                    node.role() == Role.MANAGER,
+                    Optional.of(Rehearsal.NODE_MESSAGE)))
             .toList();
     return new Prepared(
         createRequest(

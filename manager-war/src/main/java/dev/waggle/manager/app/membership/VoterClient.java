@@ -111,15 +111,14 @@ final class VoterClient {
     try {
       Optional<HttpAnswer> answer =
           peers.send(manager.addr(), path, TIMEOUT, HttpRequest.newBuilder().POST(body));
-      answer.ifPresent(
-          response ->
-              LOG.log(
-                  Level.DEBUG,
-                  "{0}{1}: {2} {3}",
-                  manager.addr(),
-                  path,
-                  response.status(),
-                  new String(response.body(), StandardCharsets.UTF_8)));
+      answer.ifPresent(response ->
+          LOG.log(
+              Level.DEBUG,
+              "{0}{1}: {2} {3}",
+              manager.addr(),
+              path,
+              response.status(),
+              new String(response.body(), StandardCharsets.UTF_8)));
       return answer.filter(response -> response.status() == 200).map(HttpAnswer::body);
     } catch (IOException e) {
       LOG.log(Level.DEBUG, "{0}{1}: {2}", manager.addr(), path, e);

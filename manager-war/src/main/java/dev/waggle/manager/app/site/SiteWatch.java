@@ -92,9 +92,8 @@ public final class SiteWatch implements SiteSource, AutoCloseable {
     Answer answer =
         probe
             .visit()
-            .run(
-                (page, port, cookies) ->
-                    SiteRequest.send(page, port, cookies, SiteRequest.TIMEOUT));
+            .run((page, port, cookies) ->
+                SiteRequest.send(page, port, cookies, SiteRequest.TIMEOUT));
     synchronized (this) {
       update(); // the answer may be that of a revision which was stored meanwhile
       tracker.record(probe, sent, answer);

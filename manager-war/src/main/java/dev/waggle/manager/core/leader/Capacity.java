@@ -78,11 +78,10 @@ record Capacity(long maxObjects, List<NodeId> fullDisks, EntrySizes sizes) {
         && before
             .nodes()
             .get(node.id())
-            .map(
-                was ->
-                    !was.spec().labelsOrEmpty().equals(node.spec().labelsOrEmpty())
-                        && GlobalTasks.countAll(before, List.of(node))
-                            > GlobalTasks.countAll(before, List.of(was)))
+            .map(was ->
+                !was.spec().labelsOrEmpty().equals(node.spec().labelsOrEmpty())
+                    && GlobalTasks.countAll(before, List.of(node))
+                        > GlobalTasks.countAll(before, List.of(was)))
             .orElse(true);
   }
 

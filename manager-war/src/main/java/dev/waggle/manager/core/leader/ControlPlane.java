@@ -110,10 +110,9 @@ public final class ControlPlane {
    */
   public void onElected(long newTerm, long nowMillis) {
     term.filter(old -> old >= newTerm)
-        .ifPresent(
-            old -> {
-              throw new IllegalArgumentException("term " + newTerm + " after " + old);
-            });
+        .ifPresent(old -> {
+          throw new IllegalArgumentException("term " + newTerm + " after " + old);
+        });
     term = Optional.of(newTerm);
     lastRoundMillis = Math.max(nowMillis, state.clusterMillis());
     changed.addEverything();
@@ -237,11 +236,10 @@ public final class ControlPlane {
     }
     return currentRound()
         .filter(round -> round.stepDownAt(limits) <= nowMillis)
-        .map(
-            round ->
-                round.isOutcomeUnknown()
-                    ? "the outcome of the last Raft proposal is unknown"
-                    : "no quorum has confirmed the last Raft proposal")
+        .map(round ->
+            round.isOutcomeUnknown()
+                ? "the outcome of the last Raft proposal is unknown"
+                : "no quorum has confirmed the last Raft proposal")
         .or(softState::reasonToStepDown);
   }
 

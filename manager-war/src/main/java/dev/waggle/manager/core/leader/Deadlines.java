@@ -105,10 +105,9 @@ public final class Deadlines {
     for (ServiceId id : changed) {
       LongStream at =
           state.services().get(id).stream()
-              .flatMapToLong(
-                  s ->
-                      LongStream.concat(
-                          RollingUpdater.deadlines(state, s), ReleaseRules.deadlines(state, s)));
+              .flatMapToLong(s ->
+                  LongStream.concat(
+                      RollingUpdater.deadlines(state, s), ReleaseRules.deadlines(state, s)));
       put(new ObjectRef(ObjectKind.SERVICE, id.value()), at.toArray());
     }
     changed.clear();
@@ -127,9 +126,8 @@ public final class Deadlines {
       byTime
           .subMap(afterMillis, false, untilMillis, true)
           .values()
-          .forEach(
-              subjects ->
-                  subjects.forEach(ref -> draft.state().find(ref).ifPresent(draft::markDirty)));
+          .forEach(subjects ->
+              subjects.forEach(ref -> draft.state().find(ref).ifPresent(draft::markDirty)));
     }
   }
 }

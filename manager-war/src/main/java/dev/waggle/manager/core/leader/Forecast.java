@@ -41,9 +41,8 @@ public final class Forecast {
 
   private static final int MAX_OUTAGES = 20;
   private static final Comparator<Node> RISKIEST_FIRST =
-      Comparator.comparing(
-              (Node node) ->
-                  Labels.pins(node.spec()).isEmpty() && node.bookkeeping().raftId().isEmpty())
+      Comparator.comparing((Node node) ->
+              Labels.pins(node.spec()).isEmpty() && node.bookkeeping().raftId().isEmpty())
           .thenComparing(Node::displayName);
 
   private final ClusterState state;

@@ -59,12 +59,11 @@ final class WaitingCommand<R> {
   private Verdict<R> replay(AnsweredRequest before) {
     return before
         .result()
-        .map(
-            result ->
-                command
-                    .replayResult(result)
-                    .map(Verdict::accepted)
-                    .orElseGet(() -> Verdict.refused(Refusals.DONE_BEFORE)))
+        .map(result ->
+            command
+                .replayResult(result)
+                .map(Verdict::accepted)
+                .orElseGet(() -> Verdict.refused(Refusals.DONE_BEFORE)))
         .orElseGet(() -> Verdict.refused(Refusals.REFUSED_BEFORE));
   }
 

@@ -202,11 +202,10 @@ public final class ClusterState {
   public Optional<RetainedSpec> specWithDefaultsOf(Task task) {
     Optional<Driver> logs = cluster().flatMap(swarm -> swarm.spec().defaultLogDriver());
     return specOf(task)
-        .map(
-            spec ->
-                logs.isEmpty() || spec.taskTemplate().logDriver().filter(Driver::isSet).isPresent()
-                    ? spec
-                    : spec.withTaskTemplate(spec.taskTemplate().withLogDriver(logs)));
+        .map(spec ->
+            logs.isEmpty() || spec.taskTemplate().logDriver().filter(Driver::isSet).isPresent()
+                ? spec
+                : spec.withTaskTemplate(spec.taskTemplate().withLogDriver(logs)));
   }
 
   /** Tasks of the service, in the order of their ids. */

@@ -27,13 +27,10 @@ record RevisionIndex(Index<String, String> byPayload, long bytes) {
     Set<String> ids = new TreeSet<>();
     revision
         .map(StackRevision::content)
-        .ifPresent(
-            content -> {
-              content.payloads().forEach(payload -> ids.add(payload.id()));
-              content
-                  .services()
-                  .forEach(spec -> ids.addAll(PayloadIds.of(spec.taskTemplateOrEmpty())));
-            });
+        .ifPresent(content -> {
+          content.payloads().forEach(payload -> ids.add(payload.id()));
+          content.services().forEach(spec -> ids.addAll(PayloadIds.of(spec.taskTemplateOrEmpty())));
+        });
     return ids;
   }
 }

@@ -61,16 +61,15 @@ public final class ServiceTasks {
     static Optional<TaskFacts> of(Task task) {
       boolean wanted = !task.desiredState().isAfter(TaskState.COMPLETE);
       return task.serviceId()
-          .map(
-              service ->
-                  new TaskFacts(
-                      task.id(),
-                      service,
-                      task.slot(),
-                      task.bookkeeping().specVersion(),
-                      wanted,
-                      !wanted && task.desiredState() != TaskState.REMOVE,
-                      wanted && !task.state().isTerminal() ? task.nodeId() : Optional.empty()));
+          .map(service ->
+              new TaskFacts(
+                  task.id(),
+                  service,
+                  task.slot(),
+                  task.bookkeeping().specVersion(),
+                  wanted,
+                  !wanted && task.desiredState() != TaskState.REMOVE,
+                  wanted && !task.state().isTerminal() ? task.nodeId() : Optional.empty()));
     }
 
     TaskFacts withNode(Optional<NodeId> node) {
@@ -142,15 +141,9 @@ public final class ServiceTasks {
 
   private ServiceTasks adjustNode(TaskFacts task, int delta) {
     return task.activeOn
-        .map(
-            node ->
-                new ServiceTasks(
-                    slots,
-                    occupied,
-                    vacant,
-                    overlapping,
-                    bySpec,
-                    addCount(activeByNode, node, delta)))
+        .map(node ->
+            new ServiceTasks(
+                slots, occupied, vacant, overlapping, bySpec, addCount(activeByNode, node, delta)))
         .orElse(this);
   }
 

@@ -27,15 +27,14 @@ class WritersTest {
   private void getStuck(int threads) {
     int expected = stuck.get() + threads;
     for (int i = 0; i < threads; i++) {
-      writers.execute(
-          () -> {
-            stuck.incrementAndGet();
-            try {
-              never.await();
-            } catch (InterruptedException e) {
-              Thread.currentThread().interrupt();
-            }
-          });
+      writers.execute(() -> {
+        stuck.incrementAndGet();
+        try {
+          never.await();
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+        }
+      });
     }
     await().untilAsserted(() -> assertThat(stuck).hasValue(expected));
   }

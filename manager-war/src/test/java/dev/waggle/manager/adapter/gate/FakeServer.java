@@ -69,10 +69,8 @@ public final class FakeServer implements AutoCloseable {
     text.append(exchange.getRequestMethod()).append(' ').append(exchange.getRequestURI());
     exchange
         .getRequestHeaders()
-        .forEach(
-            (header, values) ->
-                values.forEach(
-                    value -> text.append('\n').append(header).append(": ").append(value)));
+        .forEach((header, values) ->
+            values.forEach(value -> text.append('\n').append(header).append(": ").append(value)));
     return text + "\nbody " + body + "\n";
   }
 

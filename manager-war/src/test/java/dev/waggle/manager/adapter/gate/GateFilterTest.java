@@ -140,11 +140,10 @@ class GateFilterTest {
       Map<String, String> headers =
           Map.of("X-Waggle-Gate", secret.headerValue(), "X-Waggle-Caller", caller);
       for (int i = 0; i < count; i++) {
-        threads.submit(
-            () ->
-                filtered(Optional.of(secret), headers, this::stay).isPresent()
-                    ? 0
-                    : refused.incrementAndGet());
+        threads.submit(() ->
+            filtered(Optional.of(secret), headers, this::stay).isPresent()
+                ? 0
+                : refused.incrementAndGet());
       }
     }
 
@@ -155,10 +154,8 @@ class GateFilterTest {
 
     void awaitCounts(int runs, int refusals) {
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(List.of(running.get(), refused.get()))
-                      .containsExactly(runs, refusals));
+          .untilAsserted(() ->
+              assertThat(List.of(running.get(), refused.get())).containsExactly(runs, refusals));
     }
 
     @Override

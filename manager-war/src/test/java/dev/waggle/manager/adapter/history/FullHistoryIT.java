@@ -38,14 +38,13 @@ class FullHistoryIT {
         Files.delete(left);
         long failures = projector.failures();
         await()
-            .until(
-                () -> {
-                  for (int n = 0; n < 50 && projector.queueSize() < 1_000; n++) {
-                    feed.onApplied(
-                        log.put(service("web").replicas(log.state().appliedIndex()).build()));
-                  }
-                  return projector.failures() > failures + 1;
-                });
+            .until(() -> {
+              for (int n = 0; n < 50 && projector.queueSize() < 1_000; n++) {
+                feed.onApplied(
+                    log.put(service("web").replicas(log.state().appliedIndex()).build()));
+              }
+              return projector.failures() > failures + 1;
+            });
         disk.free();
 
         await().until(() -> projector.isWriting() && rows(projector) == log.state().appliedIndex());

@@ -310,13 +310,12 @@ class HistoryProjectorTest {
     assertThat(rows(later)).as("its clock may be wrong").hasSize(1);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              // Keep advancing the clock, since the first retention check only sets the baseline.
-              running.addAndGet(Duration.ofHours(1).toNanos());
-              later.feed(LINE).onApplied(log.nothing());
-              return rows(later).isEmpty();
-            });
+        .until(() -> {
+          // Keep advancing the clock, since the first retention check only sets the baseline.
+          running.addAndGet(Duration.ofHours(1).toNanos());
+          later.feed(LINE).onApplied(log.nothing());
+          return rows(later).isEmpty();
+        });
   }
 
   @Test
@@ -414,11 +413,10 @@ class HistoryProjectorTest {
     FailingDisk.FULL.set(true);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              feed.onApplied(log.put(web(100 + log.state().appliedIndex())));
-              return projector.failures() > 2;
-            });
+        .until(() -> {
+          feed.onApplied(log.put(web(100 + log.state().appliedIndex())));
+          return projector.failures() > 2;
+        });
     for (int n = 1; n <= 100; n++) {
       feed.onApplied(log.put(web(100 + log.state().appliedIndex())));
     }
@@ -428,11 +426,10 @@ class HistoryProjectorTest {
     FailingDisk.FULL.set(false);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              feed.onApplied(log.put(web(100 + log.state().appliedIndex())));
-              return projector.isWriting();
-            });
+        .until(() -> {
+          feed.onApplied(log.put(web(100 + log.state().appliedIndex())));
+          return projector.isWriting();
+        });
     long last = log.state().appliedIndex();
     List<HistoryRow> rows =
         await()
@@ -493,12 +490,11 @@ class HistoryProjectorTest {
     Service service =
         service("web")
             .registryAuth("HIDDEN-registry")
-            .task(
-                t ->
-                    t.withContainerSpec(
-                        t.containerOrEmpty()
-                            .withEnv(List.of("PASSWORD=HIDDEN-env"))
-                            .withArgs(Optional.of(List.of("HIDDEN-arg")))))
+            .task(t ->
+                t.withContainerSpec(
+                    t.containerOrEmpty()
+                        .withEnv(List.of("PASSWORD=HIDDEN-env"))
+                        .withArgs(Optional.of(List.of("HIDDEN-arg")))))
             .build();
     SecretSpec spec =
         new SecretSpec(
@@ -540,12 +536,11 @@ class HistoryProjectorTest {
     earlier.close();
     try (HistoryDatabase database =
         new HistoryFile(home(), "file:", InstantSource.system()).open()) {
-      database.update(
-          em ->
-              em.createNativeQuery("update history set object_type = ?, message = ?")
-                  .setParameter(1, type)
-                  .setParameter(2, stored)
-                  .executeUpdate());
+      database.update(em ->
+          em.createNativeQuery("update history set object_type = ?, message = ?")
+              .setParameter(1, type)
+              .setParameter(2, stored)
+              .executeUpdate());
     }
     Files.move(home().resolve("cleaned-2"), home().resolve("cleaned"));
     assertThat(Files.readString(file(), StandardCharsets.ISO_8859_1)).contains("HIDDEN");

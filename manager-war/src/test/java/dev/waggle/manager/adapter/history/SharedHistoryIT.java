@@ -131,13 +131,12 @@ class SharedHistoryIT {
   }
 
   private void awaitShared(String... rows) {
-    eventually(
-        () ->
-            assertThat(
-                    postgres.sql(
-                        database,
-                        "select coalesce(object_name, split_part(message, ' are', 1)) from history order by entry_index, object_name"))
-                .containsExactly(rows));
+    eventually(() ->
+        assertThat(
+                postgres.sql(
+                    database,
+                    "select coalesce(object_name, split_part(message, ' are', 1)) from history order by entry_index, object_name"))
+            .containsExactly(rows));
   }
 
   @Test
@@ -180,7 +179,8 @@ class SharedHistoryIT {
         database,
         """
         select pg_advisory_xact_lock(hashtext('waggle history ' || current_schema()));
-        drop table history, history_progress, history_deleted""");
+        drop table history, history_progress, history_deleted\
+        """);
     awaitShared("a", "b");
   }
 
@@ -268,16 +268,16 @@ class SharedHistoryIT {
           object_type, object_action, object_id, message)
         select swarm_id, 0, 'old', n, 0, at_micros - n, 'task', 'update', 't',
           'starting: mount a:/v, data: password=hush: no such device'
-        from history, generate_series(1, 6000) n""");
+        from history, generate_series(1, 6000) n\
+        """);
 
     manager(100_000).onApplied(entry("b"));
 
-    eventually(
-        () ->
-            assertThat(
-                    postgres.sql(
-                        database, "select distinct message from history where epoch_nonce = 'old'"))
-                .containsExactly("starting: mount a:/v, data: …: no such device"));
+    eventually(() ->
+        assertThat(
+                postgres.sql(
+                    database, "select distinct message from history where epoch_nonce = 'old'"))
+            .containsExactly("starting: mount a:/v, data: …: no such device"));
   }
 
   @Test

@@ -23,8 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SecretPluginsTest {
   private static final String PLUGIN =
       """
-     {"Id":".","Enabled":true,
-      "Config":{"Interface":{"Socket":"plugin","Types":["docker.secretprovider/1.0"]}}}""";
+      {"Id":".","Enabled":true,
+       "Config":{"Interface":{"Socket":"plugin","Types":["docker.secretprovider/1.0"]}}}\
+      """;
 
   @TempDir Path directory;
 
@@ -66,14 +67,14 @@ class SecretPluginsTest {
       delimiter = '|',
       textBlock =
           """
-     200 | {"Err":"sealed","Value":"hush"} | an error: sealed
-     500 | {"Err":"sealed"} | an error: sealed
-     500 | {"Value":"hush"} | status 500
-     200 | {"Value":"hush!"} | is not a secret
-     200 | ["hush"] | is not a secret
-     200 | hush | is not a secret
-     200 | null | larger than 0
-     """)
+          200 | {"Err":"sealed","Value":"hush"} | an error: sealed
+          500 | {"Err":"sealed"} | an error: sealed
+          500 | {"Value":"hush"} | status 500
+          200 | {"Value":"hush!"} | is not a secret
+          200 | ["hush"] | is not a secret
+          200 | hush | is not a secret
+          200 | null | larger than 0
+          """)
   void nonsense_fails_the_task_and_is_not_quoted(int status, String body, String reason) {
     SecretValue answer = answered(status, body);
     assertThat(answer).isEqualTo(SecretValue.failed(answer.error()));

@@ -219,11 +219,10 @@ class AddressesTest {
   @Test
   void this_machines_interfaces_can_be_read() {
     assertThat(SystemInterfaces.read())
-        .anySatisfy(
-            i -> {
-              assertThat(i.kind()).isEqualTo(Kind.LOOPBACK);
-              assertThat(i.addresses()).contains(ip("127.0.0.1"));
-            });
+        .anySatisfy(i -> {
+          assertThat(i.kind()).isEqualTo(Kind.LOOPBACK);
+          assertThat(i.addresses()).contains(ip("127.0.0.1"));
+        });
   }
 
   /** A container's interface can disappear while the interfaces are being listed. */
@@ -234,20 +233,18 @@ class AddressesTest {
     SystemInterface card = card("eth0", Kind.DEVICE, "10.0.0.5");
 
     assertThat(
-            SystemInterfaces.read(
-                () -> {
-                  if (gone.hasNext()) {
-                    throw gone.next();
-                  }
-                  return List.of(card);
-                }))
+            SystemInterfaces.read(() -> {
+              if (gone.hasNext()) {
+                throw gone.next();
+              }
+              return List.of(card);
+            }))
         .containsExactly(card);
     refused(
         () ->
-            SystemInterfaces.read(
-                () -> {
-                  throw new IOException("Too many open files");
-                }),
+            SystemInterfaces.read(() -> {
+              throw new IOException("Too many open files");
+            }),
         "cannot read the network interfaces: Too many open files");
   }
 

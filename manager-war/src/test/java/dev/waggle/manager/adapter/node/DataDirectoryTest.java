@@ -40,11 +40,10 @@ class DataDirectoryTest {
             .extracting(path -> directory.relativize(path).toString())
             .contains("lock", "format", "node/key.pem", "node/raft.key", "node/join.json", "raft");
         assertThat(found)
-            .allSatisfy(
-                path ->
-                    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
-                        .as(path.toString())
-                        .isEqualTo(Files.isDirectory(path) ? "rwx------" : "rw-------"));
+            .allSatisfy(path ->
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
+                    .as(path.toString())
+                    .isEqualTo(Files.isDirectory(path) ? "rwx------" : "rw-------"));
       }
     }
   }

@@ -63,10 +63,9 @@ class SealedDataDirectoryTest {
     }
     return Stream.of(OWN.key().getBytes(UTF_8), ofLog, ofAside)
         .map(key -> Arrays.copyOf(key, 12))
-        .filter(
-            key ->
-                all.indexOf(new String(key, ISO_8859_1)) >= 0
-                    || all.indexOf(Base64.getEncoder().encodeToString(key)) >= 0)
+        .filter(key ->
+            all.indexOf(new String(key, ISO_8859_1)) >= 0
+                || all.indexOf(Base64.getEncoder().encodeToString(key)) >= 0)
         .count();
   }
 

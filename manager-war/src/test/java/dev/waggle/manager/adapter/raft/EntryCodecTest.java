@@ -60,14 +60,13 @@ class EntryCodecTest {
     String text = "x".repeat(1_000_000);
     List<StoredObject> configs =
         IntStream.range(0, 5)
-            .<StoredObject>mapToObj(
-                i ->
-                    new Config(
-                        new ConfigId("c".repeat(24) + i),
-                        Version.NONE,
-                        Instant.EPOCH,
-                        Instant.EPOCH,
-                        Payloads.config("c" + i, text)))
+            .<StoredObject>mapToObj(i ->
+                new Config(
+                    new ConfigId("c".repeat(24) + i),
+                    Version.NONE,
+                    Instant.EPOCH,
+                    Instant.EPOCH,
+                    Payloads.config("c" + i, text)))
             .toList();
     Snapshot snapshot = new Snapshot(9, 3, 77, List.of(), configs);
 

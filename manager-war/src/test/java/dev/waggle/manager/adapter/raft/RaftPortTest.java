@@ -155,11 +155,10 @@ class RaftPortTest {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(SocketTimeoutException.class)
-        .until(
-            () -> {
-              a.say("again", place);
-              return open(frozen.accept()).isConnected();
-            });
+        .until(() -> {
+          a.say("again", place);
+          return open(frozen.accept()).isConnected();
+        });
   }
 
   /** A network outage can hide a close, leaving a half-open connection from a's previous run. */
@@ -175,12 +174,11 @@ class RaftPortTest {
     Manager a = new Manager(before.address, elsewhere, limit);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              a.say("again", b.address);
-              b.say("answer", a.address);
-              return a.heard.contains("answer");
-            });
+        .until(() -> {
+          a.say("again", b.address);
+          b.say("answer", a.address);
+          return a.heard.contains("answer");
+        });
   }
 
   /** A closed socket still holds its TLS buffers. */
@@ -190,11 +188,10 @@ class RaftPortTest {
     WeakReference<Socket> gone = greeted(a);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              System.gc();
-              return gone.get() == null;
-            });
+        .until(() -> {
+          System.gc();
+          return gone.get() == null;
+        });
   }
 
   private static WeakReference<Socket> greeted(Manager by) throws Exception {

@@ -86,11 +86,10 @@ class RaftProtocolTest {
     raft.up(ours(raft, new InstallSnapshot(1, new StoredSnapshot(9, 1, THREE, state))));
     election.up(ours(election, new VoteRequest(9, 9, 9, false)));
     Awaitility.await()
-        .untilAsserted(
-            () ->
-                assertThat(rules.asked())
-                    .containsExactly(
-                        "append on raft-a.1-1", "install on raft-a.1-1", "vote on raft-a.1-1"));
+        .untilAsserted(() ->
+            assertThat(rules.asked())
+                .containsExactly(
+                    "append on raft-a.1-1", "install on raft-a.1-1", "vote on raft-a.1-1"));
     assertThat(machine.installs()).isEqualTo(1);
   }
 

@@ -104,11 +104,10 @@ final class RealGroup implements AutoCloseable {
     Awaitility.await()
         .atMost(TIMEOUT)
         .ignoreExceptions()
-        .until(
-            () -> {
-              awaitLeader().group().addVoter(id).get(30, TimeUnit.SECONDS);
-              return true;
-            });
+        .until(() -> {
+          awaitLeader().group().addVoter(id).get(30, TimeUnit.SECONDS);
+          return true;
+        });
   }
 
   Member start(String id) {
@@ -157,9 +156,8 @@ final class RealGroup implements AutoCloseable {
 
   Member awaitLeader() {
     return leader()
-        .orElseGet(
-            () ->
-                Awaitility.await().atMost(TIMEOUT).until(this::leader, Optional::isPresent).get());
+        .orElseGet(() ->
+            Awaitility.await().atMost(TIMEOUT).until(this::leader, Optional::isPresent).get());
   }
 
   Optional<Member> leader() {
@@ -208,18 +206,17 @@ final class RealGroup implements AutoCloseable {
   void awaitAgreement() {
     Awaitility.await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              List<List<String>> states =
-                  members.values().stream()
-                      .filter(m -> m.group.isPresent())
-                      .map(m -> m.machine.applied())
-                      .distinct()
-                      .toList();
-              List<String> known = new ArrayList<>(states.get(0));
-              known.retainAll(acknowledged);
-              return states.size() == 1 && known.equals(acknowledged);
-            });
+        .until(() -> {
+          List<List<String>> states =
+              members.values().stream()
+                  .filter(m -> m.group.isPresent())
+                  .map(m -> m.machine.applied())
+                  .distinct()
+                  .toList();
+          List<String> known = new ArrayList<>(states.get(0));
+          known.retainAll(acknowledged);
+          return states.size() == 1 && known.equals(acknowledged);
+        });
   }
 
   void await(String what, Callable<Boolean> condition) {

@@ -71,12 +71,11 @@ class SendersRaftIT {
       RaftBundler bundler = bundlerOf(group.awaitLeader());
       Hesitant member = new Hesitant();
       FutureTask<Boolean> other =
-          new FutureTask<>(
-              () -> {
-                member.missed.await();
-                bundler.send(new EmptyMessage(member));
-                return true;
-              });
+          new FutureTask<>(() -> {
+            member.missed.await();
+            bundler.send(new EmptyMessage(member));
+            return true;
+          });
       new Thread(other).start();
 
       bundler.send(new EmptyMessage(member));

@@ -31,9 +31,7 @@ class ApiVersionFilterTest {
                     .filter(type -> type.isAnnotationPresent(Path.class))
                     .flatMap(type -> Stream.of(type.getMethods())))
         .isNotEmpty()
-        .noneMatch(
-            method ->
-                Stream.of(method.getParameterTypes())
-                    .anyMatch(ContainerRequestContext.class::equals));
+        .noneMatch(method ->
+            Stream.of(method.getParameterTypes()).anyMatch(ContainerRequestContext.class::equals));
   }
 }

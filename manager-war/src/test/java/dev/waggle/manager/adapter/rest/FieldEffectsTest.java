@@ -90,11 +90,8 @@ class FieldEffectsTest {
   void a_field_without_an_effect_changes_no_decision() {
     Stream.concat(warnings(), shown().filter(row -> row.path().equals("Labels")))
         .filter(row -> row.path().matches("Labels|Raft.Election.*|.*PluginSpec|IPAM.Options"))
-        .forEach(
-            row ->
-                assertThat(with(row).decisions().equals(decisionsWithout(row)))
-                    .as("%s", row)
-                    .isTrue());
+        .forEach(row ->
+            assertThat(with(row).decisions().equals(decisionsWithout(row))).as("%s", row).isTrue());
   }
 
   @Test

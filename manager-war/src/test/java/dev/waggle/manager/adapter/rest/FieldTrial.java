@@ -151,26 +151,25 @@ final class FieldTrial {
 
   private void equip() {
     NodeDescription machine = EngineJson.api().fromJson(MACHINE, NodeDescription.class);
-    swarm.write(
-        draft -> {
-          for (Node node : swarm.state().nodes()) {
-            String rack = node.hostname().equals("n3") ? "b" : "a";
-            draft.put(
-                node.withDescription(machine.withHostname(node.description().hostname()))
-                    .withSpec(node.spec().withLabels(Map.of("rack", rack)))
-                    .withBookkeeping(
-                        node.bookkeeping()
-                            .withTrust(Optional.of("any"))
-                            .withReadsFormat(OptionalLong.of(Cluster.FORMAT))));
-          }
-          draft.put(
-              cluster()
-                  .withBookkeeping(
-                      cluster()
-                          .bookkeeping()
-                          .withCaCertPem(ROOT.root().pem())
-                          .withCaKeyPem(ROOT.keyPem())));
-        });
+    swarm.write(draft -> {
+      for (Node node : swarm.state().nodes()) {
+        String rack = node.hostname().equals("n3") ? "b" : "a";
+        draft.put(
+            node.withDescription(machine.withHostname(node.description().hostname()))
+                .withSpec(node.spec().withLabels(Map.of("rack", rack)))
+                .withBookkeeping(
+                    node.bookkeeping()
+                        .withTrust(Optional.of("any"))
+                        .withReadsFormat(OptionalLong.of(Cluster.FORMAT))));
+      }
+      draft.put(
+          cluster()
+              .withBookkeeping(
+                  cluster()
+                      .bookkeeping()
+                      .withCaCertPem(ROOT.root().pem())
+                      .withCaKeyPem(ROOT.keyPem())));
+    });
   }
 
   private void createNetwork(String json) {

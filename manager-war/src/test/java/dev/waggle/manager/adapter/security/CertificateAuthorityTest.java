@@ -84,10 +84,9 @@ class CertificateAuthorityTest {
 
   @Test
   void another_swarms_signing_key_is_refused() {
-    assertThatThrownBy(
-            () ->
-                CertificateAuthority.of(
-                    swarm.authority.root().pem(), new Swarm().authority.keyPem(), Swarm.CLOCK))
+    assertThatThrownBy(() ->
+            CertificateAuthority.of(
+                swarm.authority.root().pem(), new Swarm().authority.keyPem(), Swarm.CLOCK))
         .hasMessage("the signing key does not match the root certificate");
   }
 
@@ -126,9 +125,8 @@ class CertificateAuthorityTest {
   @Test
   void a_certificate_with_another_key_is_not_a_pair() throws GeneralSecurityException {
     String signed = swarm.authority.sign(NodeKey.generate().request(), manager, Duration.ofDays(1));
-    assertThatThrownBy(
-            () ->
-                NodeCertificate.of(NodeKey.generate().pem(), signed, swarm.authority.root().pem()))
+    assertThatThrownBy(() ->
+            NodeCertificate.of(NodeKey.generate().pem(), signed, swarm.authority.root().pem()))
         .hasMessage("the node's certificate does not match its key");
   }
 

@@ -174,15 +174,14 @@ class ExternalRootsTest {
       NamedCertificate named = new NamedCertificate(RotatingSwarm.SIGNER, dir, Swarm.CLOCK);
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          named
-                              .of(swarm.cluster(), own, List.of("m1.test", "::1"))
-                              .chain()
-                              .get(0)
-                              .getSubjectAlternativeNames())
-                      .contains(List.of(2, "m1.test")));
+          .untilAsserted(() ->
+              assertThat(
+                      named
+                          .of(swarm.cluster(), own, List.of("m1.test", "::1"))
+                          .chain()
+                          .get(0)
+                          .getSubjectAlternativeNames())
+                  .contains(List.of(2, "m1.test")));
       ca.twist = draft -> draft.instead = "away";
     }
   }

@@ -264,18 +264,17 @@ class ReloadableTlsTest {
 
   private static CompletableFuture<SSLSession> serve(SSLServerSocket listener) {
     CompletableFuture<SSLSession> done = new CompletableFuture<>();
-    CompletableFuture.runAsync(
-        () -> {
-          try (SSLSocket socket = (SSLSocket) listener.accept()) {
-            socket.setSoTimeout(30_000);
-            socket.startHandshake();
-            socket.getOutputStream().write('!');
-            // Complete first, since close() waits for the client to close.
-            done.complete(socket.getSession());
-          } catch (IOException e) {
-            done.completeExceptionally(e);
-          }
-        });
+    CompletableFuture.runAsync(() -> {
+      try (SSLSocket socket = (SSLSocket) listener.accept()) {
+        socket.setSoTimeout(30_000);
+        socket.startHandshake();
+        socket.getOutputStream().write('!');
+        // Complete first, since close() waits for the client to close.
+        done.complete(socket.getSession());
+      } catch (IOException e) {
+        done.completeExceptionally(e);
+      }
+    });
     return done;
   }
 

@@ -150,11 +150,10 @@ class RootsTest {
     assertThat(RootRotator.warning(swarm.runner.state(), swarm.cluster().updatedAt()).orElseThrow())
         .contains("waits for " + away.value() + ".");
 
-    swarm.runner.done(
-        (draft, context) -> {
-          draft.remove(draft.state().nodes().get(away).orElseThrow());
-          return Verdict.accepted(away);
-        });
+    swarm.runner.done((draft, context) -> {
+      draft.remove(draft.state().nodes().get(away).orElseThrow());
+      return Verdict.accepted(away);
+    });
     follow();
     assertThat(swarm.cluster().rootRotationInProgress()).isFalse();
   }

@@ -81,11 +81,10 @@ final class RotatingSwarm {
   }
 
   void decide() {
-    runner.done(
-        (draft, context) -> {
-          new RootRotator().decide(draft, context);
-          return Verdict.accepted(true);
-        });
+    runner.done((draft, context) -> {
+      new RootRotator().decide(draft, context);
+      return Verdict.accepted(true);
+    });
   }
 
   /** Returns the credentials that the current CA would issue to the node. */

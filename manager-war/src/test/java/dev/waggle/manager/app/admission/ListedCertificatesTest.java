@@ -70,11 +70,10 @@ class ListedCertificatesTest {
   private X509Certificate renewed(NodeId to, Optional<X509Certificate> held)
       throws GeneralSecurityException {
     String pem = signed(to);
-    write(
-        draft ->
-            LeaderCertificates.recordRenewal(to, pem, held, own -> false, Optional.empty())
-                .decide(draft, at(1))
-                .orThrow());
+    write(draft ->
+        LeaderCertificates.recordRenewal(to, pem, held, own -> false, Optional.empty())
+            .decide(draft, at(1))
+            .orThrow());
     return IssuedCertificates.of(pem).newest().orElseThrow();
   }
 

@@ -205,11 +205,10 @@ class ConsoleGateTest {
     await()
         .ignoreExceptions()
         .pollDelay(Duration.ZERO)
-        .until(
-            () -> {
-              known.set(manager.connect());
-              return known.get().get(VIEW, anna.with()).status() == 200;
-            });
+        .until(() -> {
+          known.set(manager.connect());
+          return known.get().get(VIEW, anna.with()).status() == 200;
+        });
     try (Wire kept = known.get();
         Wire unauthenticated = manager.connect()) {
       assertThat(unauthenticated.in.read()).isEqualTo(-1);

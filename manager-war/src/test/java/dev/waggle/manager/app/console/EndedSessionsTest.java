@@ -173,9 +173,8 @@ class EndedSessionsTest {
   void the_list_says_what_will_end_and_a_request_may_keep_it() {
     annaInvitesBobWhoInvitesCarl();
     assertThat(manager.logins(ROOT).list())
-        .extracting(
-            one ->
-                one.name() + " " + one.made().size() + " " + one.createdBy().replaceAll(" @.*", ""))
+        .extracting(one ->
+            one.name() + " " + one.made().size() + " " + one.createdBy().replaceAll(" @.*", ""))
         .containsExactlyInAnyOrder(
             "anna 3 root",
             "ben 0 root",

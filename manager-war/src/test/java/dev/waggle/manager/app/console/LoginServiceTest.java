@@ -223,10 +223,9 @@ class LoginServiceTest {
         manager.logins(new Requester("anna @ host1", Optional.of(new ConsoleSessionId(anna.id()))));
 
     assertThat(logins.callerSession().role()).isEqualTo(ConsoleRole.ADMINISTRATOR);
-    assertThatThrownBy(
-            () ->
-                logins.createLink(
-                    new LinkRequest(Optional.empty(), Optional.empty(), Optional.empty())))
+    assertThatThrownBy(() ->
+            logins.createLink(
+                new LinkRequest(Optional.empty(), Optional.empty(), Optional.empty())))
         .hasMessageContaining("does not have a leader");
     assertThatThrownBy(() -> logins.end("nobody", false)).hasMessage("session nobody not found");
   }

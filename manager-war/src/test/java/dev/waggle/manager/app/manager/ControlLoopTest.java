@@ -80,14 +80,13 @@ class ControlLoopTest {
     assigned(leader.stream(W1, session));
     growLarge();
 
-    whileBusy(
-        () -> {
-          for (long sequence : List.of(1L, 1L, 1L, 2L)) {
-            Heartbeat heartbeat =
-                new Heartbeat(sequence, Optional.empty(), Optional.empty(), List.of());
-            leader.control().heartbeat(W1, session, heartbeat, heard -> {});
-          }
-        });
+    whileBusy(() -> {
+      for (long sequence : List.of(1L, 1L, 1L, 2L)) {
+        Heartbeat heartbeat =
+            new Heartbeat(sequence, Optional.empty(), Optional.empty(), List.of());
+        leader.control().heartbeat(W1, session, heartbeat, heard -> {});
+      }
+    });
 
     assertThat(leader.streams(W1, session, new RecordingStream())).as("has its session").isTrue();
   }
@@ -100,11 +99,9 @@ class ControlLoopTest {
     Heartbeat sampled =
         plain.withUsage(Optional.of(new UsageReport(Use.of(1, 1), Optional.empty(), Map.of())));
 
-    whileBusy(
-        () ->
-            Stream.of(sampled, plain)
-                .forEach(
-                    heartbeat -> leader.control().heartbeat(W1, session, heartbeat, heard -> {})));
+    whileBusy(() ->
+        Stream.of(sampled, plain)
+            .forEach(heartbeat -> leader.control().heartbeat(W1, session, heartbeat, heard -> {})));
     leader.run((draft, context) -> Verdict.accepted("a turn later"));
 
     assertThat(leader.control().usage().samples().contains(W1)).isTrue();
@@ -125,13 +122,12 @@ class ControlLoopTest {
   }
 
   private void growLarge() {
-    leader.run(
-        (draft, context) -> {
-          Node model = draft.state().nodes().get(LeadingControl.W2).orElseThrow();
-          IntStream.range(0, SwarmThrottle.SMALL_SWARM)
-              .forEach(i -> draft.put(model.withId(Clusters.nodeId("x" + i + "x"))));
-          return Verdict.accepted("");
-        });
+    leader.run((draft, context) -> {
+      Node model = draft.state().nodes().get(LeadingControl.W2).orElseThrow();
+      IntStream.range(0, SwarmThrottle.SMALL_SWARM)
+          .forEach(i -> draft.put(model.withId(Clusters.nodeId("x" + i + "x"))));
+      return Verdict.accepted("");
+    });
     leader.run((draft, context) -> Verdict.accepted("a turn later"));
   }
 
@@ -185,10 +181,9 @@ class ControlLoopTest {
     try (ControlLoop control =
         new ControlLoop(LeadingControl.M1, leader, steppedDown::complete, leader)) {
       control.start();
-      control.post(
-          () -> {
-            throw new StackOverflowError();
-          });
+      control.post(() -> {
+        throw new StackOverflowError();
+      });
       control.post(() -> goesOn.complete(null));
 
       assertThat(steppedDown.get(BUDGET.toSeconds(), TimeUnit.SECONDS))
@@ -298,11 +293,10 @@ class ControlLoopTest {
   void an_agent_learns_of_managers_that_came_after_it() {
     RecordingStream told = leader.stream(W1, leader.session(W1));
     assertThat(told.next()).isInstanceOf(Complete.class);
-    leader.run(
-        (draft, context) -> {
-          draft.put(manager(draft.state().nodes().get(W2).orElseThrow()));
-          return Verdict.accepted(W2);
-        });
+    leader.run((draft, context) -> {
+      draft.put(manager(draft.state().nodes().get(W2).orElseThrow()));
+      return Verdict.accepted(W2);
+    });
 
     assertThat(told.next(ManagersChanged.class).managers())
         .containsExactly(new ManagerAddress(W2, "192.0.2.2:2377"));

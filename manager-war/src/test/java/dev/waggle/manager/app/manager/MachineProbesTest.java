@@ -118,11 +118,10 @@ class MachineProbesTest {
     ProbeResult found = new ProbeResult(ASKED, OTHER, true, 4711);
     await()
         .atMost(Duration.ofMinutes(2))
-        .until(
-            () -> {
-              probes.probe(self, List.of(REQUEST), results::add);
-              return Collections.frequency(results, found) >= 3;
-            });
+        .until(() -> {
+          probes.probe(self, List.of(REQUEST), results::add);
+          return Collections.frequency(results, found) >= 3;
+        });
     assertThat(Set.copyOf(results))
         .containsExactlyInAnyOrder(found, new ProbeResult(ASKED, SELF, false, 4711));
   }
@@ -162,11 +161,10 @@ class MachineProbesTest {
     await()
         .atMost(Duration.ofMinutes(2))
         .pollInterval(Duration.ofSeconds(1))
-        .until(
-            () -> {
-              probes.probe(self, due, ofOther);
-              return opinions.size() == machines;
-            });
+        .until(() -> {
+          probes.probe(self, due, ofOther);
+          return opinions.size() == machines;
+        });
     return Set.copyOf(opinions);
   }
 

@@ -112,9 +112,8 @@ class CopyMarkerTest {
   @Test
   void a_forced_removal_leaves_no_mark() {
     disks.fill("data", "n1");
-    world.change(
-        draft ->
-            draft.put(NodePins.withMark(world.node("n1"), "data", PinNote.NONE.asGivenUp(true))));
+    world.change(draft ->
+        draft.put(NodePins.withMark(world.node("n1"), "data", PinNote.NONE.asGivenUp(true))));
     assertThat(GivenUpCopies.search(world.state())).isEmpty();
   }
 }

@@ -147,10 +147,9 @@ class MoveDriverTest {
         "Comparing",
         () -> {
           Map.of("n1", "data", "n3", "data", "n2", "more")
-              .forEach(
-                  (node, name) ->
-                      assertThatThrownBy(() -> swarm.move(name, node))
-                          .hasMessageStartingWith("n1 is moving volume data to n2"));
+              .forEach((node, name) ->
+                  assertThatThrownBy(() -> swarm.move(name, node))
+                      .hasMessageStartingWith("n1 is moving volume data to n2"));
           swarm.move("data", "n2");
         });
     assertThatThrownBy(() -> swarm.move("data", "n2")).hasMessageContaining("taken it over");

@@ -61,14 +61,13 @@ class MovePlanTest {
   @Test
   void a_restored_pin_does_not_move_until_a_person_has_chosen_its_copy() {
     pinned(service("db"), "data", "log");
-    world.change(
-        draft ->
-            NewerCopy.note(
-                draft,
-                world.now().wallClock(),
-                world.node("n1").id(),
-                "data",
-                Optional.of(world.node("n2").id())));
+    world.change(draft ->
+        NewerCopy.note(
+            draft,
+            world.now().wallClock(),
+            world.node("n1").id(),
+            "data",
+            Optional.of(world.node("n2").id())));
     assertRefused("data", "n2 has a copy that was created since");
     assertRefused("log", "n2 has a copy that was created since");
     assertThatThrownBy(() -> swarm.plan("data", "n1")).hasMessageContaining("created since");
@@ -159,9 +158,8 @@ class MovePlanTest {
     swarm.disks.imagesFromRegistry.put(image, false);
     assertRefused("data", "n2 lacks the image");
     Node old = world.node("n2");
-    world.change(
-        draft ->
-            draft.put(old.withBookkeeping(old.bookkeeping().withReadsFormat(OptionalLong.of(5)))));
+    world.change(draft ->
+        draft.put(old.withBookkeeping(old.bookkeeping().withReadsFormat(OptionalLong.of(5)))));
     assertRefused("data", "n2 cannot move data: upgrade");
   }
 

@@ -81,14 +81,13 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport, Proposals {
   static ServiceFixture using(ServiceFixture service, String... sources) {
     List<Mount> mounts =
         Stream.of(sources)
-            .map(
-                source ->
-                    MountBuilder.builder()
-                        .type(Optional.of(source.startsWith("/") ? "bind" : "volume"))
-                        .source(Optional.of(source))
-                        .target(Optional.of("/mnt/" + source))
-                        .extra(Extra.NONE)
-                        .build())
+            .map(source ->
+                MountBuilder.builder()
+                    .type(Optional.of(source.startsWith("/") ? "bind" : "volume"))
+                    .source(Optional.of(source))
+                    .target(Optional.of("/mnt/" + source))
+                    .extra(Extra.NONE)
+                    .build())
             .toList();
     return service.task(
         task -> task.withContainerSpec(task.containerOrEmpty().withMounts(Optional.of(mounts))));
@@ -208,10 +207,9 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport, Proposals {
   public void pause() {
     assertThat(nowMillis()).as("an endless wait").isLessThan(3_600_000);
     orders()
-        .forEach(
-            (node, all) ->
-                pulls.onReports(
-                    node, all.stream().map(this::report).toList(), world.now().clusterMillis()));
+        .forEach((node, all) ->
+            pulls.onReports(
+                node, all.stream().map(this::report).toList(), world.now().clusterMillis()));
     if (isStuck) {
       stuckMinutes++;
     } else {
@@ -237,10 +235,9 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport, Proposals {
   public StagedCopy copy(
       Node from, Node to, List<LocalData> items, DataTransport.Progress progress) {
     assertThat(state().tasksOn(from.id()))
-        .noneMatch(
-            task ->
-                task.state() == TaskState.RUNNING
-                    && items.stream().anyMatch(new TaskData(state(), task)::mounts));
+        .noneMatch(task ->
+            task.state() == TaskState.RUNNING
+                && items.stream().anyMatch(new TaskData(state(), task)::mounts));
     for (int second = 0; second < 70; second++) {
       progress.report(Phase.COPY, 1);
       pause();

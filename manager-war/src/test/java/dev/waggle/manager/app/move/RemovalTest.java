@@ -123,14 +123,13 @@ class RemovalTest implements Proposals, DataCleaner {
   @Test
   void a_person_prefers_the_pinned_copy_to_a_newer_one() {
     start("data");
-    world.change(
-        draft ->
-            NewerCopy.note(
-                draft,
-                world.now().wallClock(),
-                world.node("n1").id(),
-                "data",
-                Optional.of(world.node("n2").id())));
+    world.change(draft ->
+        NewerCopy.note(
+            draft,
+            world.now().wallClock(),
+            world.node("n1").id(),
+            "data",
+            Optional.of(world.node("n2").id())));
     assertThat(NewerCopy.of(world.state(), world.node("n1"), "data")).isPresent();
     commands.reuse("data");
     assertThat(NewerCopy.of(world.state(), world.node("n1"), "data")).isEmpty();
@@ -259,11 +258,10 @@ class RemovalTest implements Proposals, DataCleaner {
     world.scale("db", 1);
     swarm.run();
     String gone = FrozenText.PINNED.text("volume data") + FrozenText.DATA_GONE.text();
-    world.change(
-        draft ->
-            world.tasks("db").stream()
-                .filter(task -> !task.state().isTerminal())
-                .forEach(task -> draft.put(task.withStatus(task.status().withErr(gone)))));
+    world.change(draft ->
+        world.tasks("db").stream()
+            .filter(task -> !task.state().isTerminal())
+            .forEach(task -> draft.put(task.withStatus(task.status().withErr(gone)))));
     world.submit(DataReset.command("data", world.node("n2").key()));
     assertThat(swarm.pinsOf("n2")).containsExactly("data");
     assertThat(NodePins.isWritten(world.node("n2"), "data")).isFalse();
@@ -286,11 +284,10 @@ class RemovalTest implements Proposals, DataCleaner {
     VolumeListing listing = scan.listing(disks.ask(scan.nodes(), scan.query()));
     assertThat(listing.rows()).allMatch(row -> row.copies() == 1);
     return listing.rows().stream()
-        .map(
-            row ->
-                row.nodes().names()
-                    + (row.old() ? " old" : "")
-                    + row.command().map(" "::concat).orElse(""))
+        .map(row ->
+            row.nodes().names()
+                + (row.old() ? " old" : "")
+                + row.command().map(" "::concat).orElse(""))
         .toList();
   }
 

@@ -159,10 +159,9 @@ class SuccessorTest {
   void two_services_may_swap_their_ports() {
     ServiceFixture other = using(service("other"), "more");
     swarm.run(pinned(db().port("host", 1)), pinned(other.port("host", 2)));
-    world.change(
-        draft ->
-            List.of(pinned(db().port("host", 2)), pinned(other.port("host", 1)))
-                .forEach(spec -> world.write(spec).decide(draft, world.now()).orThrow()));
+    world.change(draft ->
+        List.of(pinned(db().port("host", 2)), pinned(other.port("host", 1)))
+            .forEach(spec -> world.write(spec).decide(draft, world.now()).orThrow()));
     assertCompletesOn("n1");
   }
 

@@ -50,11 +50,10 @@ class ControlPlaneTest {
   void waiting_commands_are_decided_in_order_and_each_sees_those_before_it() {
     List<Boolean> seen = new ArrayList<>();
     world.submit(create("a"));
-    world.submit(
-        (draft, context) -> {
-          seen.add(holds(draft.state(), "a"));
-          return create("b").decide(draft, context);
-        });
+    world.submit((draft, context) -> {
+      seen.add(holds(draft.state(), "a"));
+      return create("b").decide(draft, context);
+    });
 
     Proposal proposal = world.proposal();
 
@@ -197,11 +196,10 @@ class ControlPlaneTest {
   @Test
   void a_command_may_refuse_by_throwing() {
     Answer<String> answer =
-        world.submit(
-            (draft, context) -> {
-              draft.put(PlaneHarness.secret("half"));
-              throw new RejectedException(Rejection.conflict("the name is taken"));
-            });
+        world.submit((draft, context) -> {
+          draft.put(PlaneHarness.secret("half"));
+          throw new RejectedException(Rejection.conflict("the name is taken"));
+        });
     world.settle();
 
     assertThat(answer.refusal()).isEqualTo("the name is taken");
@@ -211,11 +209,10 @@ class ControlPlaneTest {
   @Test
   void a_command_that_breaks_harms_no_other() {
     Answer<String> broken =
-        world.submit(
-            (draft, context) -> {
-              draft.put(PlaneHarness.secret("half"));
-              throw new IllegalStateException("bug");
-            });
+        world.submit((draft, context) -> {
+          draft.put(PlaneHarness.secret("half"));
+          throw new IllegalStateException("bug");
+        });
     Answer<String> sound = world.submit(create("a"));
     world.settle();
 
@@ -226,10 +223,9 @@ class ControlPlaneTest {
 
   @Test
   void the_clients_of_a_round_that_breaks_are_answered() {
-    world.deciders.add(
-        (draft, context) -> {
-          throw new IllegalStateException("bug");
-        });
+    world.deciders.add((draft, context) -> {
+      throw new IllegalStateException("bug");
+    });
     Answer<String> answer = world.submit(create("a"));
 
     assertThatThrownBy(world::step).isInstanceOf(IllegalStateException.class);
@@ -433,12 +429,11 @@ class ControlPlaneTest {
   void each_term_begins_with_empty_soft_state_and_a_check_of_everything() {
     world.settle();
     List<Integer> dirty = new ArrayList<>();
-    world.submit(
-        (draft, context) -> {
-          draft.put(Fixtures.node("n1"));
-          draft.put(Fixtures.node("n2"));
-          return Verdict.accepted("");
-        });
+    world.submit((draft, context) -> {
+      draft.put(Fixtures.node("n1"));
+      draft.put(Fixtures.node("n2"));
+      return Verdict.accepted("");
+    });
     world.settle();
     world.deciders.add((draft, context) -> dirty.add(draft.dirtyNodes().size()));
     world.submit(create("a"));
@@ -453,11 +448,10 @@ class ControlPlaneTest {
   @Test
   void what_an_entry_of_another_leader_changed_is_checked_after_a_snapshot_too() {
     world.settle();
-    world.submit(
-        (draft, context) -> {
-          draft.put(Fixtures.node("n1"));
-          return Verdict.accepted("");
-        });
+    world.submit((draft, context) -> {
+      draft.put(Fixtures.node("n1"));
+      return Verdict.accepted("");
+    });
     world.settle();
     List<Integer> dirty = new ArrayList<>();
     world.deciders.add((draft, context) -> dirty.add(draft.dirtyNodes().size()));
@@ -471,11 +465,10 @@ class ControlPlaneTest {
   void a_deadline_in_the_state_is_waited_for_once() {
     world.settle();
     long down = world.now;
-    world.submit(
-        (draft, context) -> {
-          draft.put(Fixtures.downNode("n1", down));
-          return Verdict.accepted("");
-        });
+    world.submit((draft, context) -> {
+      draft.put(Fixtures.downNode("n1", down));
+      return Verdict.accepted("");
+    });
     world.settle();
     List<Long> rounds = new ArrayList<>();
     world.deciders.add((draft, context) -> rounds.add(context.clusterMillis()));

@@ -32,9 +32,8 @@ final class Binds {
         stack.root.get("services").entries().values().stream()
             .flatMap(service -> service.get("volumes").items().stream())
             .filter(mount -> mount.text("type").equals("bind") && !mount.get("read_only").is(true))
-            .filter(
-                mount ->
-                    priorBinds.contains(pathOf(mount)) || (stack.hasNewRules() && isData(mount)))
+            .filter(mount ->
+                priorBinds.contains(pathOf(mount)) || (stack.hasNewRules() && isData(mount)))
             .map(Binds::pathOf)
             .collect(Collectors.toSet());
   }
@@ -61,15 +60,14 @@ final class Binds {
   List<WrittenBind> all(Payloads payloads) {
     DirectoryUses uses = new DirectoryUses(stack, payloads);
     return all.stream()
-        .map(
-            bind ->
-                new WrittenBind(
-                    bind.service(),
-                    bind.mount().text("target"),
-                    bind.relative(),
-                    bind.mount().node().isScalar(),
-                    bind.mount().node().note(Note.Level.INFO, ""),
-                    bind.relative().flatMap(path -> uses.of(path, bind.mount()))))
+        .map(bind ->
+            new WrittenBind(
+                bind.service(),
+                bind.mount().text("target"),
+                bind.relative(),
+                bind.mount().node().isScalar(),
+                bind.mount().node().note(Note.Level.INFO, ""),
+                bind.relative().flatMap(path -> uses.of(path, bind.mount()))))
         .toList();
   }
 }

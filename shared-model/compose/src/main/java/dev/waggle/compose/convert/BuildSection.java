@@ -28,13 +28,12 @@ record BuildSection(Conversion stack, Value service, Value build) {
     build
         .get("args")
         .entries()
-        .forEach(
-            (name, value) ->
-                args.put(
-                    name,
-                    value.isPresent()
-                        ? new Build.Setting(Optional.empty(), Optional.of(value.text()))
-                        : variable(service, name)));
+        .forEach((name, value) ->
+            args.put(
+                name,
+                value.isPresent()
+                    ? new Build.Setting(Optional.empty(), Optional.of(value.text()))
+                    : variable(service, name)));
     Map<String, Build.Setting> secrets = new TreeMap<>();
     Map<String, String> secretFiles = new TreeMap<>();
     for (Value use : build.get("secrets").items()) {
@@ -87,14 +86,13 @@ record BuildSection(Conversion stack, Value service, Value build) {
     build
         .get("ulimits")
         .entries()
-        .forEach(
-            (name, limit) ->
-                options.add(
-                    "--ulimit=%s=%s:%s"
-                        .formatted(
-                            name,
-                            limit.get("soft").or(limit).text(),
-                            limit.get("hard").or(limit).text())));
+        .forEach((name, limit) ->
+            options.add(
+                "--ulimit=%s=%s:%s"
+                    .formatted(
+                        name,
+                        limit.get("soft").or(limit).text(),
+                        limit.get("hard").or(limit).text())));
     platforms().forEach(platform -> options.add("--platform=" + platform));
     return List.copyOf(options);
   }

@@ -145,25 +145,24 @@ final class Builds {
     }
     images
         .of(stack.scoped(key), !written.isEmpty())
-        .ifPresent(
-            stored -> {
-              storedByService.put(key, stored);
-              builtNames(service.node()).forEach(name -> builderByImage.putIfAbsent(name, key));
-              String before =
-                  images
-                      .deployed(stack.scoped(key))
-                      .map(spec -> spec.labelsOrEmpty().get(Labels.STACK_IMAGE))
-                      .orElse(written);
-              if (images.isKept() && !written.isEmpty() && !written.equals(before)) {
-                stack.error(
-                    service.get("image"),
-                    "has changed since the service was built: use waggle stack deploy with --build, or with --from-registry to pull it");
-              } else if (images.isKept()) {
-                stack.warning(
-                    service.get("build"),
-                    "is not built now, so the service keeps the image that it runs: waggle stack deploy builds it");
-              }
-            });
+        .ifPresent(stored -> {
+          storedByService.put(key, stored);
+          builtNames(service.node()).forEach(name -> builderByImage.putIfAbsent(name, key));
+          String before =
+              images
+                  .deployed(stack.scoped(key))
+                  .map(spec -> spec.labelsOrEmpty().get(Labels.STACK_IMAGE))
+                  .orElse(written);
+          if (images.isKept() && !written.isEmpty() && !written.equals(before)) {
+            stack.error(
+                service.get("image"),
+                "has changed since the service was built: use waggle stack deploy with --build, or with --from-registry to pull it");
+          } else if (images.isKept()) {
+            stack.warning(
+                service.get("build"),
+                "is not built now, so the service keeps the image that it runs: waggle stack deploy builds it");
+          }
+        });
   }
 
   private void read(String key) {

@@ -56,11 +56,10 @@ public record BuiltImages(
     // A shared build is named after its first service. Another name must not restart the others.
     return built
         .map(all -> all.get(service))
-        .map(
-            image ->
-                current
-                    .filter(old -> ImageReference.tag(old).equals(ImageReference.tag(image)))
-                    .orElse(image));
+        .map(image ->
+            current
+                .filter(old -> ImageReference.tag(old).equals(ImageReference.tag(image)))
+                .orElse(image));
   }
 
   /** A repository's name allows fewer characters than a service's. */

@@ -82,10 +82,9 @@ public final class Converter {
         .filter(Conversion::isExternal)
         .flatMap(definition -> definition.entries().values().stream())
         .filter(value -> !List.of("name", "external").contains(value.node().name()))
-        .forEach(
-            value ->
-                stack.warnNoEffect(
-                    value, "on what is external: remove it, and set it where that is created"));
+        .forEach(value ->
+            stack.warnNoEffect(
+                value, "on what is external: remove it, and set it where that is created"));
     return new Converted(
         new StackSpecs(services, networks.used(), payloads.secrets(), payloads.configs()),
         payloads.supplies(),

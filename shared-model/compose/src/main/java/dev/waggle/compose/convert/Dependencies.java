@@ -55,12 +55,11 @@ final class Dependencies {
 
   private void addJobs(Value all) {
     all.entries()
-        .forEach(
-            (name, use) -> {
-              if (use.get("condition").is("service_completed_successfully")) {
-                jobs.add(name);
-              }
-            });
+        .forEach((name, use) -> {
+          if (use.get("condition").is("service_completed_successfully")) {
+            jobs.add(name);
+          }
+        });
   }
 
   private Set<String> read(Value all) {

@@ -57,10 +57,9 @@ final class DirectoryUses {
     // A service of an inactive profile, such as certbot, writes when it is run.
     ValueReader quiet = stack.quietReader();
     stack.project.inactive().forEach(service -> services.add(quiet.read(service, Section.SERVICE)));
-    services.forEach(
-        service ->
-            contextOf(service)
-                .ifPresent(context -> contextsByImage.put(service.text("image"), context)));
+    services.forEach(service ->
+        contextOf(service)
+            .ifPresent(context -> contextsByImage.put(service.text("image"), context)));
     contextsByImage.remove("");
     Map<String, Value> volumes = stack.root.get("volumes").entries();
     for (Value service : services) {
@@ -99,14 +98,13 @@ final class DirectoryUses {
     return uses.stream()
         .filter(use -> uses.size() <= MAX_BINDS && use.mount().equals(mount))
         .findFirst()
-        .map(
-            use -> {
-              DirectoryUse judged = byPath.computeIfAbsent(path, any -> judge(path, use.source()));
-              return judged
-                  .withIsRelease(isRelease(use, judged.role()))
-                  .withCode(isOutput(use) ? Code.NONE : use.code())
-                  .withContext(builtFrom(use.service()).orElse(""));
-            });
+        .map(use -> {
+          DirectoryUse judged = byPath.computeIfAbsent(path, any -> judge(path, use.source()));
+          return judged
+              .withIsRelease(isRelease(use, judged.role()))
+              .withCode(isOutput(use) ? Code.NONE : use.code())
+              .withContext(builtFrom(use.service()).orElse(""));
+        });
   }
 
   /** An image that is not built may run the project's code too, as with {@code .:/app}. */
@@ -117,10 +115,9 @@ final class DirectoryUses {
             || readsSettings(use)
             || uses.stream()
                 .filter(other -> other.source().equals(use.source()))
-                .allMatch(
-                    other ->
-                        mayBeCode(other.source(), other.target(), other.mount())
-                            && isNamed(CODE, project, other.target())));
+                .allMatch(other ->
+                    mayBeCode(other.source(), other.target(), other.mount())
+                        && isNamed(CODE, project, other.target())));
   }
 
   private boolean mayBeCode(String source, String target, Value mount) {
@@ -191,10 +188,8 @@ final class DirectoryUses {
   private boolean isCovered(Use use, String below) {
     String target = use.target() + "/" + below;
     return uses.stream()
-        .anyMatch(
-            other ->
-                other.target().equals(target)
-                    && other.service().node().equals(use.service().node()));
+        .anyMatch(other ->
+            other.target().equals(target) && other.service().node().equals(use.service().node()));
   }
 
   /** The role of a directory that the writer reaches. */

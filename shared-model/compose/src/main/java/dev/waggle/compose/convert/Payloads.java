@@ -146,11 +146,10 @@ final class Payloads {
     } else {
       stack.warnNoEffect(definition.get("driver_opts"), "without driver: add one, or remove it");
       bytes(setOrigins.get(0).node(), secret, name)
-          .ifPresent(
-              bytes -> {
-                stack.countSize(definition.node(), bytes.size());
-                add(definition, body.put("Data", bytes), secret);
-              });
+          .ifPresent(bytes -> {
+            stack.countSize(definition.node(), bytes.size());
+            add(definition, body.put("Data", bytes), secret);
+          });
     }
   }
 

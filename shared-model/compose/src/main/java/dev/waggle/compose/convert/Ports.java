@@ -43,17 +43,15 @@ final class Ports {
   Ports(Conversion stack) {
     this.stack = stack;
     Map<String, Value> services = stack.root.get("services").entries();
-    services.forEach(
-        (key, service) ->
-            items(service)
-                .filter(this::isPublic)
-                .flatMap(this::expandRange)
-                .forEach(port -> add(key, port)));
-    services.forEach(
-        (key, service) ->
-            items(service)
-                .filter(port -> !isPublic(port))
-                .forEach(port -> addLoopback(key, service, port)));
+    services.forEach((key, service) ->
+        items(service)
+            .filter(this::isPublic)
+            .flatMap(this::expandRange)
+            .forEach(port -> add(key, port)));
+    services.forEach((key, service) ->
+        items(service)
+            .filter(port -> !isPublic(port))
+            .forEach(port -> addLoopback(key, service, port)));
   }
 
   List<Body> of(String service) {
@@ -137,14 +135,13 @@ final class Ports {
     stack.countSize(port.node(), BYTES_PER_PORT * published.size());
     stack.countSize(port.node(), port.text("name").length() * published.size());
     return LongStream.range(0, published.size())
-        .mapToObj(
-            i ->
-                new Port(
-                    published.first() == 0 ? 0 : published.first() + i,
-                    target.first() + i % target.size(),
-                    port.text("protocol"),
-                    port.text("mode"),
-                    port.text("name")))
+        .mapToObj(i ->
+            new Port(
+                published.first() == 0 ? 0 : published.first() + i,
+                target.first() + i % target.size(),
+                port.text("protocol"),
+                port.text("mode"),
+                port.text("name")))
         .sorted(Comparator.comparing(one -> Long.toString(one.target())));
   }
 }

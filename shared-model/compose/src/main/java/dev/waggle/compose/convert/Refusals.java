@@ -63,10 +63,9 @@ record Refusals(Conversion stack) {
                     .toList())
             .withConfigs(
                 container.configsOrEmpty().stream()
-                    .map(
-                        one ->
-                            new ConfigReference(
-                                one.file(), one.runtime(), id, one.configName(), Extra.NONE))
+                    .map(one ->
+                        new ConfigReference(
+                            one.file(), one.runtime(), id, one.configName(), Extra.NONE))
                     .toList());
     TaskSpec task = spec.taskTemplateOrEmpty().withContainerSpec(withIds);
     SpecValidator.service(spec.withTaskTemplate(task)).ifPresent(fault -> report(service, fault));

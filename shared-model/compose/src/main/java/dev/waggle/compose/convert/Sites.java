@@ -81,12 +81,11 @@ final class Sites {
         .filter(link -> !written.containsKey(link) && !added.containsKey(link))
         .forEach(link -> link(link, key, all, ownServices, added));
     added.keySet().removeIf(written::containsKey);
-    added.forEach(
-        (label, value) -> {
-          stack.countSize(value.node(), label + value.text());
-          labels.put(label, value.text());
-          note(key, label, value);
-        });
+    added.forEach((label, value) -> {
+      stack.countSize(value.node(), label + value.text());
+      labels.put(label, value.text());
+      note(key, label, value);
+    });
   }
 
   private static void addProtocol(Value site, String balancer, Map<String, Value> added) {

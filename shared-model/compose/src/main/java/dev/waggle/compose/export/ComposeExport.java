@@ -123,11 +123,10 @@ public final class ComposeExport {
   private static Stream<String> lostFields(StackSpecs running, LoadedStack reloaded) {
     Map<String, Object> loaded = trees(reloaded.specs());
     return trees(running).entrySet().stream()
-        .flatMap(
-            live ->
-                loaded.containsKey(live.getKey())
-                    ? ApiTree.differences(live.getKey(), live.getValue(), loaded.get(live.getKey()))
-                    : reloaded.isRefused() ? Stream.empty() : Stream.of(live.getKey() + ".Name"))
+        .flatMap(live ->
+            loaded.containsKey(live.getKey())
+                ? ApiTree.differences(live.getKey(), live.getValue(), loaded.get(live.getKey()))
+                : reloaded.isRefused() ? Stream.empty() : Stream.of(live.getKey() + ".Name"))
         .filter(SET_BY_MANAGER.asMatchPredicate().negate());
   }
 
@@ -142,10 +141,8 @@ public final class ComposeExport {
     }
     specs.networks().stream()
         .filter(network -> used.contains(network.name()))
-        .forEach(
-            network ->
-                trees.put(
-                    "network " + network.name().orElse(""), ApiTree.prune(ApiTree.of(network))));
+        .forEach(network ->
+            trees.put("network " + network.name().orElse(""), ApiTree.prune(ApiTree.of(network))));
     return trees;
   }
 

@@ -53,12 +53,11 @@ final class ComposeWriter {
     // Services with the stack's prefix go first, so that they get their usual keys.
     specs.services().stream()
         .sorted(Comparator.comparing(spec -> !spec.nameOrEmpty().startsWith(writer.prefix)))
-        .forEach(
-            spec ->
-                writer.add(
-                    "services",
-                    spec.nameOrEmpty(),
-                    key -> writer.keys(Section.SERVICE, ApiTree.of(spec))));
+        .forEach(spec ->
+            writer.add(
+                "services",
+                spec.nameOrEmpty(),
+                key -> writer.keys(Section.SERVICE, ApiTree.of(spec))));
     return escapeDollars(writer.sections);
   }
 

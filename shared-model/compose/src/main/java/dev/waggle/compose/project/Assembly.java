@@ -64,10 +64,8 @@ final class Assembly {
       earlier
           .flatMap(old -> old.get(entry.name()))
           .filter(old -> fromYaml(old) && !fromYaml(entry) && !old.text().equals(entry.text()))
-          .ifPresent(
-              old ->
-                  context.warnDialectsDiffer(
-                      old, "this is replaced by a later env_file", "keeps it"));
+          .ifPresent(old ->
+              context.warnDialectsDiffer(old, "this is replaced by a later env_file", "keeps it"));
     }
   }
 

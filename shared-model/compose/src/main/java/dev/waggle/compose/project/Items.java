@@ -64,10 +64,9 @@ final class Items {
     }
     budget.spend(item, span, 0);
     return IntStream.rangeClosed(0, span)
-        .mapToObj(
-            i ->
-                item.withText(
-                    range.replaceFirst("$1\\" + (bounds[0] + i) + ":" + (bounds[2] + i) + "$6")))
+        .mapToObj(i ->
+            item.withText(
+                range.replaceFirst("$1\\" + (bounds[0] + i) + ":" + (bounds[2] + i) + "$6")))
         .toList();
   }
 

@@ -68,23 +68,20 @@ final class LoadContext {
   Optional<EnvFile> envFile(Node at, String path, Need need, boolean raw) {
     return inputs
         .file(at, path, MAX_FILE_BYTES, need)
-        .map(
-            bytes ->
-                usage
-                    .envFiles
-                    .computeIfAbsent(path, unused -> new HashMap<>())
-                    .computeIfAbsent(
-                        raw, unused -> new EnvFile(path, text(path, bytes, need), raw, budget)));
+        .map(bytes ->
+            usage
+                .envFiles
+                .computeIfAbsent(path, unused -> new HashMap<>())
+                .computeIfAbsent(
+                    raw, unused -> new EnvFile(path, text(path, bytes, need), raw, budget)));
   }
 
   /** Returns an env file's entries, and charges them to the budget. */
   List<EnvFile.Entry> entries(EnvFile file, Need need) {
     if (need != Need.PROBE) {
       file.firstError()
-          .ifPresent(
-              at ->
-                  notes.error(
-                      at, "write NAME=VALUE, with no space in the name and all quotes closed"));
+          .ifPresent(at ->
+              notes.error(at, "write NAME=VALUE, with no space in the name and all quotes closed"));
     }
     for (EnvFile.Entry entry : file.entries) {
       budget.spend(entry.value(), 1, entry.end() - entry.start());

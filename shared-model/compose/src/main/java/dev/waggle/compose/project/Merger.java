@@ -153,12 +153,9 @@ final class Merger {
         && !changesLogDriver(base, override, path)) {
       override
           .remove("options")
-          .ifPresent(
-              lost ->
-                  context.warnDialectsDiffer(
-                      lost,
-                      "these are dropped, because the earlier file has none",
-                      "applies them"));
+          .ifPresent(lost ->
+              context.warnDialectsDiffer(
+                  lost, "these are dropped, because the earlier file has none", "applies them"));
     } else if (path.matches("/(networks|volumes|secrets|configs)/\\*")) {
       if (base.entries().stream().anyMatch(old -> !old.isScalar() || !override.has(old.name()))) {
         context.warnDialectsDiffer(override, "the earlier definition is replaced", "merges both");

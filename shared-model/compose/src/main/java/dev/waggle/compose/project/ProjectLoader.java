@@ -203,12 +203,11 @@ public final class ProjectLoader implements Project.Reader {
 
   private Optional<String> firstExisting(List<String> names) {
     return names.stream()
-        .filter(
-            name ->
-                context
-                    .inputs
-                    .file(NO_POSITION, name, LoadContext.MAX_FILE_BYTES, Need.OPTIONAL)
-                    .isPresent())
+        .filter(name ->
+            context
+                .inputs
+                .file(NO_POSITION, name, LoadContext.MAX_FILE_BYTES, Need.OPTIONAL)
+                .isPresent())
         .findFirst();
   }
 
@@ -217,11 +216,10 @@ public final class ProjectLoader implements Project.Reader {
     Pattern.compile(separator, Pattern.LITERAL)
         .splitAsStream(variables.get(variable).orElse(""))
         .filter(word -> !word.isBlank())
-        .forEach(
-            word -> {
-              context.budget.spend(NO_POSITION, 1, 0);
-              words.add(word.strip());
-            });
+        .forEach(word -> {
+          context.budget.spend(NO_POSITION, 1, 0);
+          words.add(word.strip());
+        });
     return words;
   }
 

@@ -65,21 +65,20 @@ final class Usage {
     Map<String, Payload> files = new TreeMap<>();
     source
         .files()
-        .forEach(
-            (path, bytes) -> {
-              boolean needed = !restored.contains(new Input(Input.Kind.FILE, path));
-              boolean keepAll = serviceFiles.contains(path);
-              if (composeFiles.contains(path)) {
-                files.put(path, bytes);
-              } else if (needed && (keepAll || variableFiles.contains(path))) {
-                files.put(
-                    path,
-                    encode(
-                        EnvFile.filter(
-                            envFiles.getOrDefault(path, Map.of()).values(),
-                            name -> keepAll || used.contains(name))));
-              }
-            });
+        .forEach((path, bytes) -> {
+          boolean needed = !restored.contains(new Input(Input.Kind.FILE, path));
+          boolean keepAll = serviceFiles.contains(path);
+          if (composeFiles.contains(path)) {
+            files.put(path, bytes);
+          } else if (needed && (keepAll || variableFiles.contains(path))) {
+            files.put(
+                path,
+                encode(
+                    EnvFile.filter(
+                        envFiles.getOrDefault(path, Map.of()).values(),
+                        name -> keepAll || used.contains(name))));
+          }
+        });
     return new KeptSource(
         source.withFiles(files).withVariables(variables),
         List.copyOf(composeFiles),

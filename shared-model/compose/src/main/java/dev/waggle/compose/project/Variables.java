@@ -60,12 +60,11 @@ final class Variables {
   Optional<String> secret(String name) {
 
     return peek(name)
-        .or(
-            () ->
-                context
-                    .inputs
-                    .secret(Input.Kind.VARIABLE, name)
-                    .map(bytes -> new String(bytes.bytes(), StandardCharsets.UTF_8)));
+        .or(() ->
+            context
+                .inputs
+                .secret(Input.Kind.VARIABLE, name)
+                .map(bytes -> new String(bytes.bytes(), StandardCharsets.UTF_8)));
   }
 
   /** Looks up a variable of an {@code x-} extension, where it only matters whether it is set. */

@@ -34,17 +34,17 @@ class ComposeMeaningTest {
       delimiter = '|',
       textBlock =
           """
-      ports: ["127.0.0.2:53-54:63-64/udp"] | host-ip=127.0.0.2,Protocol:udp,TargetPort:64,PublishedPort:54
-      ports: ["127.0.0.1::1", "127.0.0.1::2"] | host-ip=127.0.0.1,Protocol:tcp,TargetPort:2
-      ports: [{target: 1, host_ip: 127.0.0.1, mode: host}] | TargetPort:1,PublishMode:ingress
-      links: ["db:database"] | Aliases:[database,db]
-      entrypoint: [] | Command:[]
-      links: [db, web] | depends-on:db,dev
-      container_name: site + networks: {default: {aliases: [www, db]}} | own-names:web,site,www}
-      scale: 2 + container_name: site + healthcheck: {test: wget http://site:80/} | own-names:site}
-      healthcheck: {test: a, interval: 10s, retries: 5} | StartPeriod:60000000000
-      healthcheck: {test: a, interval: 2s} | StartInterval:2000000000
-      """)
+          ports: ["127.0.0.2:53-54:63-64/udp"] | host-ip=127.0.0.2,Protocol:udp,TargetPort:64,PublishedPort:54
+          ports: ["127.0.0.1::1", "127.0.0.1::2"] | host-ip=127.0.0.1,Protocol:tcp,TargetPort:2
+          ports: [{target: 1, host_ip: 127.0.0.1, mode: host}] | TargetPort:1,PublishMode:ingress
+          links: ["db:database"] | Aliases:[database,db]
+          entrypoint: [] | Command:[]
+          links: [db, web] | depends-on:db,dev
+          container_name: site + networks: {default: {aliases: [www, db]}} | own-names:web,site,www}
+          scale: 2 + container_name: site + healthcheck: {test: wget http://site:80/} | own-names:site}
+          healthcheck: {test: a, interval: 10s, retries: 5} | StartPeriod:60000000000
+          healthcheck: {test: a, interval: 2s} | StartInterval:2000000000
+          """)
   void only_the_rules_2_add(String entry, String json) {
     LoadedStack loaded = load(Stacks.with(entry), 2);
     assertThat(Stacks.json(loaded)).contains(json);
@@ -57,14 +57,14 @@ class ComposeMeaningTest {
       delimiter = '|',
       textBlock =
           """
-      ports: ["10.0.0.1:80:80", "[::1]:81:80", "127.0.0.256:82:80"] | TargetPort
-      scale: 2 | own-names:web
-      deploy: {endpoint_mode: dnsrr} | own-names:web
-      healthcheck: {test: a} | StartPeriod
-      healthcheck: {interval: 1s} | StartPeriod
-      healthcheck: {test: a, interval: 1s} + deploy: {update_config: {}} | StartPeriod
-      links: [db] + depends_on: {db: {condition: service_started, required: false}} | depends-on
-      """)
+          ports: ["10.0.0.1:80:80", "[::1]:81:80", "127.0.0.256:82:80"] | TargetPort
+          scale: 2 | own-names:web
+          deploy: {endpoint_mode: dnsrr} | own-names:web
+          healthcheck: {test: a} | StartPeriod
+          healthcheck: {interval: 1s} | StartPeriod
+          healthcheck: {test: a, interval: 1s} + deploy: {update_config: {}} | StartPeriod
+          links: [db] + depends_on: {db: {condition: service_started, required: false}} | depends-on
+          """)
   void the_rules_2_leave_out(String entry, String json) {
     assertThat(Stacks.json(load(Stacks.with(entry), 2))).doesNotContain(json);
   }
@@ -106,18 +106,18 @@ class ComposeMeaningTest {
       delimiter = '|',
       textBlock =
           """
-      curl localhost/web/1 | false
-      web members | false
-      pg_isready -U web | false
-      psql web://web:123@localhost/web | false
-      psql sql://me@web/db | true
-      [CMD, pg_isready, -h, web] | true
-      mysqladmin ping --host="web" | true
-      nc -z web 80 | true
-      probe -addr=web:80 | true
-      curl -f web/health | true
-      echo >/dev/tcp/web/80 | true
-      """)
+          curl localhost/web/1 | false
+          web members | false
+          pg_isready -U web | false
+          psql web://web:123@localhost/web | false
+          psql sql://me@web/db | true
+          [CMD, pg_isready, -h, web] | true
+          mysqladmin ping --host="web" | true
+          nc -z web 80 | true
+          probe -addr=web:80 | true
+          curl -f web/health | true
+          echo >/dev/tcp/web/80 | true
+          """)
   void replicas_get_a_name_only_if_their_check_calls_it_as_a_host(String test, boolean calls) {
     String json = Stacks.json(load(Stacks.with("scale: 2 + healthcheck: +   test: " + test), 2));
     assertThat(json.contains("own-names:web")).isEqualTo(calls);

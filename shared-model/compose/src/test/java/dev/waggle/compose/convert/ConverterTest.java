@@ -52,23 +52,23 @@ class ConverterTest {
       delimiter = '|',
       textBlock =
           """
-      mem_limit: 8m + cpus: 2 + deploy: {resources: {limits: {cpus: 1}}} | NanoCPUs:1000000000,MemoryBytes:8388608
-      mem_reservation: 4m + pids_limit: 7 | Limits:{Pids:7},Reservations:{MemoryBytes:4194304}
-      scale: 3 | Replicas:3
-      tty: "yes" | TTY:true
-      group_add: [10, video] | Groups:[10,video]
-      dns_opt: [use-vc] | DNSConfig:{Options:[use-vc]}
-      deploy: {restart_policy: {condition: always}} | Condition:any
-      depends_on: {db: {condition: service_healthy}} | depends-on:db
-      depends_on: {db: {condition: service_completed_successfully}} | ReplicatedJob
-      depends_on: {db: {condition: service_started}} + deploy: {labels: {dev.waggle.depends-on: /x}} | depends-on:/x,db
-      device_cgroup_rules: ["c 1:* rw"] | run:--device-cgroup-rule 'c 1:* rw'
-      gpus: all + deploy: {labels: ['dev.waggle.run="--pid host"']} | run:--gpus all --pid host
-      deploy: {resources: {reservations: {devices: [{device_ids: ["1"]}]}}} | --device nvidia.com/gpu=1
-      secrets: [{source: a, mode: "0440"}] + /secrets: {a: {external: true}} | Mode:288
-      /configs: {a: {content: abc}} | Data:YWJj
-      /networks: {default: {ipam: {config: [{subnet: 10.1.0.0/16, ip_range: 10.1.1.0/24}]}}} | IPRange:10.1.1.0/24
-      """)
+          mem_limit: 8m + cpus: 2 + deploy: {resources: {limits: {cpus: 1}}} | NanoCPUs:1000000000,MemoryBytes:8388608
+          mem_reservation: 4m + pids_limit: 7 | Limits:{Pids:7},Reservations:{MemoryBytes:4194304}
+          scale: 3 | Replicas:3
+          tty: "yes" | TTY:true
+          group_add: [10, video] | Groups:[10,video]
+          dns_opt: [use-vc] | DNSConfig:{Options:[use-vc]}
+          deploy: {restart_policy: {condition: always}} | Condition:any
+          depends_on: {db: {condition: service_healthy}} | depends-on:db
+          depends_on: {db: {condition: service_completed_successfully}} | ReplicatedJob
+          depends_on: {db: {condition: service_started}} + deploy: {labels: {dev.waggle.depends-on: /x}} | depends-on:/x,db
+          device_cgroup_rules: ["c 1:* rw"] | run:--device-cgroup-rule 'c 1:* rw'
+          gpus: all + deploy: {labels: ['dev.waggle.run="--pid host"']} | run:--gpus all --pid host
+          deploy: {resources: {reservations: {devices: [{device_ids: ["1"]}]}}} | --device nvidia.com/gpu=1
+          secrets: [{source: a, mode: "0440"}] + /secrets: {a: {external: true}} | Mode:288
+          /configs: {a: {content: abc}} | Data:YWJj
+          /networks: {default: {ipam: {config: [{subnet: 10.1.0.0/16, ip_range: 10.1.1.0/24}]}}} | IPRange:10.1.1.0/24
+          """)
   void what_docker_refuses_works_in_both_dialects(String entry, String part) {
     for (Dialect dialect : Dialect.values()) {
       LoadedStack loaded = load(dialect, source(with(entry)));
@@ -83,24 +83,24 @@ class ConverterTest {
       delimiter = '|',
       textBlock =
           """
-      restart: "no" | Condition:none
-      command: a && b | Args:[a]
-      command: a 2>b | Args:[a]
-      command: "a #b" | Args:[a,#b]
-      command: a $$(b c) | Args:[a,$(b c)]
-      tmpfs: /run:size=1k,mode=700,exec | SizeBytes:1024,Mode:448,Options:[[exec]]
-      command: a b\\tc | Args:[a,b\\tc]
-      oom_score_adj: -5 | OomScoreAdj:-5
-      depends_on: [db] | depends-on:db
-      container_name: www | Aliases:[web,www]
-      network_mode: host | Networks:[{Target:host}]
-      privileged: true + shm_size: 1gb + devices: [/dev/a:/dev/b] | --privileged --shm-size 1gb --device /dev/a:/dev/b
-      ports: ["127.0.0.1:80:80"] | host-ip=127.0.0.1
-      volumes: [./data:/data] | Source:/project/data,Target:/data,BindOptions:{CreateMountpoint:true}
-      volumes: [{type: bind, source: /a, target: /a, bind: {recursive: disabled}}] | NonRecursive:true
-      secrets: [{source: a, mode: $MODE}] + /secrets: {a: {external: true}} | Mode:288
-      /networks: {default: {driver: bridge}} | Driver:overlay
-      """)
+          restart: "no" | Condition:none
+          command: a && b | Args:[a]
+          command: a 2>b | Args:[a]
+          command: "a #b" | Args:[a,#b]
+          command: a $$(b c) | Args:[a,$(b c)]
+          tmpfs: /run:size=1k,mode=700,exec | SizeBytes:1024,Mode:448,Options:[[exec]]
+          command: a b\\tc | Args:[a,b\\tc]
+          oom_score_adj: -5 | OomScoreAdj:-5
+          depends_on: [db] | depends-on:db
+          container_name: www | Aliases:[web,www]
+          network_mode: host | Networks:[{Target:host}]
+          privileged: true + shm_size: 1gb + devices: [/dev/a:/dev/b] | --privileged --shm-size 1gb --device /dev/a:/dev/b
+          ports: ["127.0.0.1:80:80"] | host-ip=127.0.0.1
+          volumes: [./data:/data] | Source:/project/data,Target:/data,BindOptions:{CreateMountpoint:true}
+          volumes: [{type: bind, source: /a, target: /a, bind: {recursive: disabled}}] | NonRecursive:true
+          secrets: [{source: a, mode: $MODE}] + /secrets: {a: {external: true}} | Mode:288
+          /networks: {default: {driver: bridge}} | Driver:overlay
+          """)
   void dialect_docker_warns_where_compose_differs(String entry, String part) {
     LoadedStack docker = load(DOCKER, source(with(entry)));
     LoadedStack compose = load(COMPOSE, source(with(entry)));

@@ -17,11 +17,10 @@ final class AllKeys {
 
   private static void add(String prefix, KeyType type, Map<String, Key> keys) {
     if (type instanceof Section section) {
-      section.byName.forEach(
-          (name, key) -> {
-            keys.put(prefix + name, key);
-            add(prefix + name + ".", key.type(), keys);
-          });
+      section.byName.forEach((name, key) -> {
+        keys.put(prefix + name, key);
+        add(prefix + name + ".", key.type(), keys);
+      });
     } else if (type instanceof KeyType.ListOf list) {
       add(prefix, list.item(), keys);
     } else if (type instanceof KeyType.ByName byName) {

@@ -93,10 +93,9 @@ class ComposeKeysPageTest {
         : OWNER
             .matcher(cell)
             .results()
-            .flatMap(
-                owner ->
-                    (paths.isEmpty() ? List.of("") : paths)
-                        .stream().map(path -> owner.group(1) + "s." + path))
+            .flatMap(owner ->
+                (paths.isEmpty() ? List.of("") : paths)
+                    .stream().map(path -> owner.group(1) + "s." + path))
             .toList();
   }
 

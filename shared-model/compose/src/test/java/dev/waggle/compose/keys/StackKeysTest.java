@@ -38,10 +38,9 @@ class StackKeysTest {
 
     assertThat(StackKeys.byOption().values())
         .isNotEmpty()
-        .filteredOn(
-            path ->
-                !table.containsKey("services." + path)
-                    || !worksWithoutLabel(table.get("services." + path)))
+        .filteredOn(path ->
+            !table.containsKey("services." + path)
+                || !worksWithoutLabel(table.get("services." + path)))
         .as("in StackKeys, but not so in Section")
         .isEmpty();
   }

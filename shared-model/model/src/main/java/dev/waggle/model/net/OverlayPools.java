@@ -39,10 +39,8 @@ public record OverlayPools(List<IpamConfig> configs) {
       config
           .subnet()
           .flatMap(Subnet::parse)
-          .ifPresent(
-              subnet ->
-                  pools.add(
-                      new Pool(subnet, config.range().flatMap(Subnet::parse).orElse(subnet))));
+          .ifPresent(subnet ->
+              pools.add(new Pool(subnet, config.range().flatMap(Subnet::parse).orElse(subnet))));
     }
     return pools;
   }

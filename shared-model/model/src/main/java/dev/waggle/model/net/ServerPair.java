@@ -54,10 +54,9 @@ public record ServerPair(String second, String third) {
   /** Whether the server is an IPv4 address that is neither on loopback nor in these subnets. */
   public static boolean isOutside(String server, List<String> subnets) {
     return Ipv4.parse(server).stream()
-        .anyMatch(
-            ip ->
-                Stream.concat(Stream.of("127.0.0.0/8", "0.0.0.0/8"), subnets.stream())
-                    .flatMap(cidr -> Subnet.parse(cidr).stream())
-                    .noneMatch(subnet -> subnet.contains(ip)));
+        .anyMatch(ip ->
+            Stream.concat(Stream.of("127.0.0.0/8", "0.0.0.0/8"), subnets.stream())
+                .flatMap(cidr -> Subnet.parse(cidr).stream())
+                .noneMatch(subnet -> subnet.contains(ip)));
   }
 }

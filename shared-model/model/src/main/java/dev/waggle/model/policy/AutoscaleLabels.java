@@ -22,12 +22,10 @@ record AutoscaleLabels(ServiceSpec spec, LabelReader reader) {
   Optional<Autoscale> read() {
     if (!reader.has(Label.AUTOSCALE)) {
       Stream.of(Label.AUTOSCALE_CPU, Label.AUTOSCALE_MEMORY, Label.AUTOSCALE_DOWN_AFTER)
-          .forEach(
-              label ->
-                  reader.forbid(
-                      label,
-                      "remove it too, or put a range beside it, such as "
-                          + Label.AUTOSCALE.example()));
+          .forEach(label ->
+              reader.forbid(
+                  label,
+                  "remove it too, or put a range beside it, such as " + Label.AUTOSCALE.example()));
       return Optional.empty();
     }
     int faults = reader.faults().size();

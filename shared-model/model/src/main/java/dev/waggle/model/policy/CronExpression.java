@@ -75,10 +75,9 @@ record CronExpression(
   private boolean matchesAnyDate() {
     return eitherDay
         || Arrays.stream(Month.values())
-            .anyMatch(
-                month ->
-                    has(months, month.getValue())
-                        && Long.numberOfTrailingZeros(days) <= month.maxLength());
+            .anyMatch(month ->
+                has(months, month.getValue())
+                    && Long.numberOfTrailingZeros(days) <= month.maxLength());
   }
 
   /** Returns the first match after {@code after}. Searches one UTC offset period at a time. */

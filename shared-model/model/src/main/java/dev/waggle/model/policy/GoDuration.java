@@ -17,10 +17,9 @@ public final class GoDuration {
     String lower = text.toLowerCase(Locale.ROOT);
     return PART.matcher(WHOLE.matcher(lower).matches() ? lower : "")
         .results()
-        .map(
-            part ->
-                Duration.ofMillis(
-                    Math.round(Double.parseDouble(part.group(1)) * unitMillis(part.group(2)))))
+        .map(part ->
+            Duration.ofMillis(
+                Math.round(Double.parseDouble(part.group(1)) * unitMillis(part.group(2)))))
         .reduce(Duration::plus);
   }
 

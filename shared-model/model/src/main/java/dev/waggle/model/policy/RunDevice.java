@@ -38,11 +38,10 @@ public sealed interface RunDevice {
   static List<String> names(String kind, List<GenericResource> resources) {
     return resources.stream()
         .filter(one -> one.resourceKind().equals(kind))
-        .flatMap(
-            one ->
-                one instanceof GenericResource.NamedResourceSpec named
-                    ? named.value().stream()
-                    : Stream.empty())
+        .flatMap(one ->
+            one instanceof GenericResource.NamedResourceSpec named
+                ? named.value().stream()
+                : Stream.empty())
         .toList();
   }
 

@@ -142,21 +142,19 @@ final class RunParser {
     Optional<String> kind = RunDevice.kind(text);
     String sample = text.startsWith("{") ? "/dev/x" : "x";
     RunDevice.of(text, List.of(new GenericResource.NamedResourceSpec(kind, Optional.of(sample))));
-    kind.ifPresent(
-        name ->
-            BadValue.unless(
-                isReserved(name),
-                "{%1$s} needs a reservation of that kind: use deploy.resources.reservations.generic_resources, or --generic-resource %1$s=1"
-                    .formatted(name)));
+    kind.ifPresent(name ->
+        BadValue.unless(
+            isReserved(name),
+            "{%1$s} needs a reservation of that kind: use deploy.resources.reservations.generic_resources, or --generic-resource %1$s=1"
+                .formatted(name)));
     return text;
   }
 
   private boolean isReserved(String kind) {
     return reserved.genericOrEmpty().stream()
-        .anyMatch(
-            one ->
-                one instanceof GenericResource.DiscreteResourceSpec count
-                    && count.resourceKind().equals(kind)
-                    && count.value().orElse(0L) > 0);
+        .anyMatch(one ->
+            one instanceof GenericResource.DiscreteResourceSpec count
+                && count.resourceKind().equals(kind)
+                && count.value().orElse(0L) > 0);
   }
 }

@@ -129,10 +129,9 @@ final class ServiceLabels {
   private Optional<Schedule> cron() {
     if (!reader.has(Label.CRON)) {
       Stream.of(Label.CRON_ZONE, Label.CRON_OVERLAP, Label.CRON_LATE, Label.CRON_VERIFY)
-          .forEach(
-              label ->
-                  reader.forbid(
-                      label, "it needs a schedule beside it, such as " + Label.CRON.example()));
+          .forEach(label ->
+              reader.forbid(
+                  label, "it needs a schedule beside it, such as " + Label.CRON.example()));
       return Optional.empty();
     }
     int faults = reader.faults().size();

@@ -45,23 +45,21 @@ public record Site(
     }
     Stream<Site> routed =
         labels.rules().entrySet().stream()
-            .flatMap(
-                rule ->
-                    of(
-                        spec,
-                        rule.getKey(),
-                        lacksEntryPoint.test(rule.getKey())
-                            ? List.of(SECURE)
-                            : labels.entryPoints(rule.getKey()),
-                        rule.getValue()));
+            .flatMap(rule ->
+                of(
+                    spec,
+                    rule.getKey(),
+                    lacksEntryPoint.test(rule.getKey())
+                        ? List.of(SECURE)
+                        : labels.entryPoints(rule.getKey()),
+                    rule.getValue()));
     Stream<Site> meant =
         labels.strayRules().values().stream().flatMap(rule -> of(spec, "", List.of(SECURE), rule));
     List<Site> all = Stream.concat(routed, meant).distinct().limit(MAX_PER_SERVICE).toList();
     Map<String, Site> byAddress = new TreeMap<>();
     // A router on port 80 beside one on 443 only redirects.
-    all.forEach(
-        site ->
-            byAddress.merge(site.host + site.path, site, (one, other) -> one.secure ? one : other));
+    all.forEach(site ->
+        byAddress.merge(site.host + site.path, site, (one, other) -> one.secure ? one : other));
     return List.copyOf(byAddress.values());
   }
 
@@ -74,22 +72,14 @@ public record Site(
     Rule rule = new Rule(text);
     SiteLabels settings = SiteLabels.of(spec);
     return rule.hosts().stream()
-        .flatMap(
-            host ->
-                settings
-                    .path(host)
-                    .filter(path -> rule.matches(host, withoutQuery(path)))
-                    .or(() -> rule.path(host))
-                    .map(
-                        path ->
-                            new Site(
-                                spec.nameOrEmpty(),
-                                secure,
-                                host,
-                                path,
-                                router,
-                                !settings.isOff(host)))
-                    .stream());
+        .flatMap(host ->
+            settings
+                .path(host)
+                .filter(path -> rule.matches(host, withoutQuery(path)))
+                .or(() -> rule.path(host))
+                .map(path ->
+                    new Site(spec.nameOrEmpty(), secure, host, path, router, !settings.isOff(host)))
+                .stream());
   }
 
   private static String withoutQuery(String path) {

@@ -31,13 +31,12 @@ public record TraefikLabels(SortedMap<String, String> labels) {
   public static TraefikLabels of(ServiceSpec spec) {
     SortedMap<String, String> labels = new TreeMap<>();
     spec.labelsOrEmpty()
-        .forEach(
-            (key, value) -> {
-              String lower = key.toLowerCase(Locale.ROOT);
-              if (isForTraefik(lower)) {
-                labels.put(lower, value);
-              }
-            });
+        .forEach((key, value) -> {
+          String lower = key.toLowerCase(Locale.ROOT);
+          if (isForTraefik(lower)) {
+            labels.put(lower, value);
+          }
+        });
     return new TraefikLabels(Collections.unmodifiableSortedMap(labels));
   }
 
@@ -73,13 +72,12 @@ public record TraefikLabels(SortedMap<String, String> labels) {
   /** Returns the rule of each HTTP router, by the router's name. */
   public SortedMap<String, String> rules() {
     SortedMap<String, String> rules = new TreeMap<>();
-    labels.forEach(
-        (key, value) -> {
-          Matcher rule = RULE.matcher(key);
-          if (rule.matches()) {
-            rules.put(rule.group(1), value);
-          }
-        });
+    labels.forEach((key, value) -> {
+      Matcher rule = RULE.matcher(key);
+      if (rule.matches()) {
+        rules.put(rule.group(1), value);
+      }
+    });
     return rules;
   }
 
@@ -103,12 +101,11 @@ public record TraefikLabels(SortedMap<String, String> labels) {
   public String service(String router) {
     String prefix = "traefik.http.services.";
     return ofRouter(router, "service")
-        .or(
-            () ->
-                labels.tailMap(prefix).keySet().stream()
-                    .findFirst()
-                    .filter(key -> key.startsWith(prefix))
-                    .map(key -> key.split("\\.", -1)[3]))
+        .or(() ->
+            labels.tailMap(prefix).keySet().stream()
+                .findFirst()
+                .filter(key -> key.startsWith(prefix))
+                .map(key -> key.split("\\.", -1)[3]))
         .orElse("")
         .toLowerCase(Locale.ROOT);
   }

@@ -166,11 +166,10 @@ public record DataHistory(
       BiPredicate<Write, Write> replaces) {
     List<Write> gained = without(to, from, stays).toList();
     return without(from, to, stays)
-        .flatMap(
-            lost ->
-                gained.stream()
-                    .filter(one -> replaces.test(one, lost))
-                    .map(one -> new Swap(service, lost.data, one.data)))
+        .flatMap(lost ->
+            gained.stream()
+                .filter(one -> replaces.test(one, lost))
+                .map(one -> new Swap(service, lost.data, one.data)))
         .toList();
   }
 

@@ -109,13 +109,12 @@ public final class SpecTemplates {
 
   private Map<String, String> map(Map<String, String> map, String context) {
     Map<String, String> expanded = new TreeMap<>();
-    map.forEach(
-        (key, value) ->
-            expanded.put(
-                key,
-                text(
-                    value,
-                    context + "expanding map entry " + quoted(key) + "=" + quoted(value) + ": ")));
+    map.forEach((key, value) ->
+        expanded.put(
+            key,
+            text(
+                value,
+                context + "expanding map entry " + quoted(key) + "=" + quoted(value) + ": ")));
     return expanded;
   }
 

@@ -110,17 +110,16 @@ final class ContainerRules {
           invalid("malformed file " + kind + " reference, invalid target file name provided"));
     }
     return Optional.ofNullable(targets.put(fileName, name))
-        .map(
-            before ->
-                invalid(
-                    kind
-                        + " references '"
-                        + before
-                        + "' and '"
-                        + name
-                        + "' have a conflicting target: '"
-                        + fileName
-                        + "'"));
+        .map(before ->
+            invalid(
+                kind
+                    + " references '"
+                    + before
+                    + "' and '"
+                    + name
+                    + "' have a conflicting target: '"
+                    + fileName
+                    + "'"));
   }
 
   private static Optional<Violation> credentials(ContainerSpec container) {

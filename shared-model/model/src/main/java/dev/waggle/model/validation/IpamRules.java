@@ -36,14 +36,13 @@ final class IpamRules {
             config.auxiliaryOrEmpty().values().stream()
                 .filter(ip -> !subnet.get().has(ip))
                 .findFirst()
-                .map(
-                    ip ->
-                        invalid(
-                            PREFIX
-                                + "subnet "
-                                + subnetText
-                                + " does not contain auxiliary address "
-                                + ip)));
+                .map(ip ->
+                    invalid(
+                        PREFIX
+                            + "subnet "
+                            + subnetText
+                            + " does not contain auxiliary address "
+                            + ip)));
   }
 
   private static Optional<Violation> range(IpPrefix subnet, String text) {

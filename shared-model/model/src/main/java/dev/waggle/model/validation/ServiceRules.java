@@ -153,9 +153,8 @@ final class ServiceRules {
                 "EndpointSpec: port published with ingress mode can't be used with dnsrr mode"));
       }
       if (port.hostIp()
-          .filter(
-              ip ->
-                  !PortConfig.isLoopback(ip) || port.publishModeOrDefault() != PublishMode.INGRESS)
+          .filter(ip ->
+              !PortConfig.isLoopback(ip) || port.publishModeOrDefault() != PublishMode.INGRESS)
           .isPresent()) {
         return Optional.of(
             invalid(

@@ -24,20 +24,20 @@ class ReasonTest {
       delimiter = '|',
       textBlock =
           """
-      no suitable node | [] |
-      it was removed before the rollout ended | [OVERTAKEN] |
-      another client changed it before the rollout ended | [OVERTAKEN] |
-      1 of 1 task keeps failing (3 times): it exited with 0; it runs again | [RUNS_AGAIN, EXITED] |
-      task a1: it exited with 0, but its restart condition is any | [EXITED] |
-      task a1: it exited with 0 in place of a task that was running | [] |
-      task a1: the health check failed: it exited with 1 | [UNHEALTHY] |
-      waits for the first new task to pass a regular health check | [WAITING] |
-      waits for db: its run is not complete | [WAITING] |
-      waits for db: 0 of 1 tasks run | [WAITING] | db
-      waits for db: no task of its new spec runs | [WAITING] | db
-      waits for db: its new task has yet to pass a regular health check | [WAITING] | db
-      waits for db: update paused: the health check failed | [WAITING, UNHEALTHY] | db
-      """)
+          no suitable node | [] |
+          it was removed before the rollout ended | [OVERTAKEN] |
+          another client changed it before the rollout ended | [OVERTAKEN] |
+          1 of 1 task keeps failing (3 times): it exited with 0; it runs again | [RUNS_AGAIN, EXITED] |
+          task a1: it exited with 0, but its restart condition is any | [EXITED] |
+          task a1: it exited with 0 in place of a task that was running | [] |
+          task a1: the health check failed: it exited with 1 | [UNHEALTHY] |
+          waits for the first new task to pass a regular health check | [WAITING] |
+          waits for db: its run is not complete | [WAITING] |
+          waits for db: 0 of 1 tasks run | [WAITING] | db
+          waits for db: no task of its new spec runs | [WAITING] | db
+          waits for db: its new task has yet to pass a regular health check | [WAITING] | db
+          waits for db: update paused: the health check failed | [WAITING, UNHEALTHY] | db
+          """)
   void the_text_of_an_older_manager_gives_the_reasons(String text, String reasons, String awaited) {
     Part part = read("{'Text':'" + text + "'}");
 

@@ -90,16 +90,15 @@ class RecordedSpecsTest {
     Set<String> compared = new HashSet<>();
     requests()
         .filter(b -> b.type() == ServiceSpec.class && b.status() == 201)
-        .forEach(
-            b -> {
-              String id = b.answer().path("ID").asText();
-              ServiceSpec sent = OlderApi.request(decode(b, ServiceSpec.class), minor(b));
-              for (Service stored : first.getOrDefault(id, List.of())) {
-                ServiceSpec ours = SpecNormalizer.service(sent, stored::name);
-                assertThat(comparable(ours)).as(b.toString()).isEqualTo(comparable(stored.spec()));
-                compared.add(id);
-              }
-            });
+        .forEach(b -> {
+          String id = b.answer().path("ID").asText();
+          ServiceSpec sent = OlderApi.request(decode(b, ServiceSpec.class), minor(b));
+          for (Service stored : first.getOrDefault(id, List.of())) {
+            ServiceSpec ours = SpecNormalizer.service(sent, stored::name);
+            assertThat(comparable(ours)).as(b.toString()).isEqualTo(comparable(stored.spec()));
+            compared.add(id);
+          }
+        });
     assertThat(compared).hasSizeGreaterThan(30);
   }
 
@@ -109,14 +108,12 @@ class RecordedSpecsTest {
         services(false).collect(Collectors.toMap(this::key, Service::spec, (a, b) -> a));
     Set<String> compared = new HashSet<>();
     services(true)
-        .forEach(
-            filled ->
-                Optional.ofNullable(bare.get(key(filled)))
-                    .ifPresent(
-                        spec -> {
-                          assertThat(SpecDefaults.service(spec)).isEqualTo(filled.spec());
-                          compared.add(key(filled));
-                        }));
+        .forEach(filled ->
+            Optional.ofNullable(bare.get(key(filled)))
+                .ifPresent(spec -> {
+                  assertThat(SpecDefaults.service(spec)).isEqualTo(filled.spec());
+                  compared.add(key(filled));
+                }));
     assertThat(compared).hasSizeGreaterThan(5);
   }
 
@@ -152,10 +149,9 @@ class RecordedSpecsTest {
     var task = spec.taskTemplateOrEmpty();
     var anonymous =
         task.networksOrEmpty().stream()
-            .map(
-                n ->
-                    new NetworkAttachmentConfig(
-                        Optional.empty(), n.aliases(), n.driverOpts(), n.extra()))
+            .map(n ->
+                new NetworkAttachmentConfig(
+                    Optional.empty(), n.aliases(), n.driverOpts(), n.extra()))
             .toList();
     ServiceSpec same = task.networks().isEmpty() ? spec : withNetworks(spec, anonymous);
     return new ServiceSpec(

@@ -18,12 +18,11 @@ class SpecFieldsTest {
   void each_field_has_an_effect_a_warning_or_a_refusal() {
     List<String> open =
         SpecFields.ROOTS.keySet().stream()
-            .flatMap(
-                root ->
-                    new FieldPaths(root)
-                        .leaves().stream()
-                            .filter(leaf -> ROWS.stream().noneMatch(row -> covers(row, root, leaf)))
-                            .map(leaf -> root.getSimpleName() + " " + leaf))
+            .flatMap(root ->
+                new FieldPaths(root)
+                    .leaves().stream()
+                        .filter(leaf -> ROWS.stream().noneMatch(row -> covers(row, root, leaf)))
+                        .map(leaf -> root.getSimpleName() + " " + leaf))
             .toList();
 
     // Names are always checked, and the gate leaves a config-only network to the engine.
@@ -34,10 +33,9 @@ class SpecFieldsTest {
   @Test
   void each_row_names_a_field() {
     assertThat(ROWS)
-        .allMatch(
-            row ->
-                new FieldPaths(row.root())
-                    .leaves().stream().anyMatch(leaf -> covers(row, row.root(), leaf)));
+        .allMatch(row ->
+            new FieldPaths(row.root())
+                .leaves().stream().anyMatch(leaf -> covers(row, row.root(), leaf)));
   }
 
   @Test

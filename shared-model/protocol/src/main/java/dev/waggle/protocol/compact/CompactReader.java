@@ -117,18 +117,17 @@ public final class CompactReader {
       }
     }
     Map<Address, MemberRow> found = tasksAt(byAddress.keySet(), base);
-    byAddress.forEach(
-        (address, patch) -> {
-          MemberRow old = found.get(address);
-          if (old == null) {
-            throw new IllegalArgumentException("it changes an unknown row at " + address.ip());
-          }
-          List<String> names = new ArrayList<>(old.names());
-          if (patch.addsShortId()) {
-            names.add(ids.read(PackedIds.SHORT_ID));
-          }
-          members.add(old.withTrafficState(patch.trafficState()).withNames(names));
-        });
+    byAddress.forEach((address, patch) -> {
+      MemberRow old = found.get(address);
+      if (old == null) {
+        throw new IllegalArgumentException("it changes an unknown row at " + address.ip());
+      }
+      List<String> names = new ArrayList<>(old.names());
+      if (patch.addsShortId()) {
+        names.add(ids.read(PackedIds.SHORT_ID));
+      }
+      members.add(old.withTrafficState(patch.trafficState()).withNames(names));
+    });
   }
 
   /** No two tasks share an address. If they did, the checksum would detect a wrong match. */

@@ -46,11 +46,10 @@ public enum ContainerOperation {
     }
     String action = String.join("/", path.subList(2, path.size()));
     return Stream.of(values())
-        .filter(
-            it ->
-                it.method.equals(method)
-                    && it.collection.equals(path.get(0))
-                    && it.action.equals(action))
+        .filter(it ->
+            it.method.equals(method)
+                && it.collection.equals(path.get(0))
+                && it.action.equals(action))
         .findFirst();
   }
 

@@ -20,17 +20,16 @@ class NetworkTableTest {
   private List<MemberRow> rows(int max) {
     return random
         .ints(random.nextInt(max), 0, 20)
-        .mapToObj(
-            id ->
-                new MemberRow(
-                    "m" + id,
-                    Optional.empty(),
-                    new NodeId("n".repeat(25)),
-                    MemberRow.TrafficState.SERVING,
-                    List.of(),
-                    List.of("name" + random.nextInt()),
-                    List.of(),
-                    List.of()))
+        .mapToObj(id ->
+            new MemberRow(
+                "m" + id,
+                Optional.empty(),
+                new NodeId("n".repeat(25)),
+                MemberRow.TrafficState.SERVING,
+                List.of(),
+                List.of("name" + random.nextInt()),
+                List.of(),
+                List.of()))
         .toList();
   }
 

@@ -52,16 +52,15 @@ record BridgeSpec(DesiredNetworks desired, NetworkRow row, NetworkMode mode, boo
     List<Map<String, String>> pools = new ArrayList<>(List.of(pool));
     // The engine assigns the lowest free address of each range, so IPv4 and IPv6 stay paired.
     row.ipv6()
-        .ifPresent(
-            ipv6 ->
-                pools.add(
-                    Map.of(
-                        "Subnet",
-                        ipv6.subnet(),
-                        "Gateway",
-                        ipv6.gateway(),
-                        "IPRange",
-                        ipv6.addresses(Subnet.of(range())))));
+        .ifPresent(ipv6 ->
+            pools.add(
+                Map.of(
+                    "Subnet",
+                    ipv6.subnet(),
+                    "Gateway",
+                    ipv6.gateway(),
+                    "IPRange",
+                    ipv6.addresses(Subnet.of(range())))));
     return Map.of(
         "Driver",
         "bridge",

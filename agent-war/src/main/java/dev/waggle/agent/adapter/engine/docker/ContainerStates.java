@@ -45,13 +45,12 @@ final class ContainerStates {
     for (JsonNode check : container.at("/State/Health/Log")) {
       last = check.path("ExitCode").asInt() == 0 ? last : Optional.of(check);
     }
-    return last.map(
-        check -> {
-          int code = check.path("ExitCode").asInt();
-          return CheckOutput.append(
-              code < 0 ? "the health check did not finish" : "the health check exited with " + code,
-              tail(check.path("Output").asText("")));
-        });
+    return last.map(check -> {
+      int code = check.path("ExitCode").asInt();
+      return CheckOutput.append(
+          code < 0 ? "the health check did not finish" : "the health check exited with " + code,
+          tail(check.path("Output").asText("")));
+    });
   }
 
   /** Keeps the end of a long output, because programs print the reason last. */

@@ -199,9 +199,8 @@ public final class DockerEngine
 
   /** Returns what the task's container listens on; empty if this node cannot tell. */
   public Optional<List<Listener>> listeners(LocalTask task) {
-    return cachedInfo.flatMap(
-        info ->
-            new ContainerListeners(Proc.ROOT).read(task, info.path("DefaultRuntime").asText("")));
+    return cachedInfo.flatMap(info ->
+        new ContainerListeners(Proc.ROOT).read(task, info.path("DefaultRuntime").asText("")));
   }
 
   /** Reports local volumes and paths. Throws an {@link EngineFailure} rather than omit any. */
@@ -381,24 +380,20 @@ public final class DockerEngine
       throw EngineFailure.temporary("container " + found.get().id() + " does not stop");
     }
     networks.ifPresent(TaskNetworks::removeUnused);
-    return after.map(
-        view ->
-            rule.hasKilled(view, took)
-                ? view.withKill(Optional.of(new Kill(ignoresSignal)))
-                : view);
+    return after.map(view ->
+        rule.hasKilled(view, took) ? view.withKill(Optional.of(new Kill(ignoresSignal))) : view);
   }
 
   @Override
   public void remove(TaskRef task, StopRule rule) {
     Optional<ContainerView> stopped = stop(task, rule);
-    stopped.ifPresent(
-        view ->
-            translateFailures(
-                "",
-                () -> {
-                  removeContainer(view.id());
-                  return view;
-                }));
+    stopped.ifPresent(view ->
+        translateFailures(
+            "",
+            () -> {
+              removeContainer(view.id());
+              return view;
+            }));
     files.remove(task);
     networks.ifPresent(TaskNetworks::removeUnused);
     networks.ifPresent(own -> own.removeDnsFiles(task.task()));
@@ -434,14 +429,12 @@ public final class DockerEngine
     disks.noteData(); // only a member of a swarm polls, so the note ends with its node
     Map<TaskId, Boolean> tasks = new TreeMap<>();
     containers(node)
-        .forEach(
-            (ref, summary) -> {
-              if (EngineAnswers.isRunning(summary)) {
-                tasks.put(
-                    ref.task(),
-                    EngineAnswers.isHealthy(summary) && socketDefect(summary).isEmpty());
-              }
-            });
+        .forEach((ref, summary) -> {
+          if (EngineAnswers.isRunning(summary)) {
+            tasks.put(
+                ref.task(), EngineAnswers.isHealthy(summary) && socketDefect(summary).isEmpty());
+          }
+        });
     return tasks;
   }
 
@@ -528,14 +521,12 @@ public final class DockerEngine
       // The engine reserves the name before the container can be inspected.
       Optional<JsonNode> inspection = queries.container(ContainerName.of(task));
       return inspect(ref)
-          .or(
-              () ->
-                  inspection.filter(it -> owners.adoptSuccessor(ref, it)).map(it -> view(ref, it)))
-          .orElseThrow(
-              () ->
-                  inspection.isPresent()
-                      ? EngineAnswers.failure("", e)
-                      : EngineFailure.unclear("the engine is still creating the container", e));
+          .or(() ->
+              inspection.filter(it -> owners.adoptSuccessor(ref, it)).map(it -> view(ref, it)))
+          .orElseThrow(() ->
+              inspection.isPresent()
+                  ? EngineAnswers.failure("", e)
+                  : EngineFailure.unclear("the engine is still creating the container", e));
     }
   }
 

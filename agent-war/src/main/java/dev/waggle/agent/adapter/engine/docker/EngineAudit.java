@@ -87,9 +87,8 @@ final class EngineAudit {
         .path("Ports")
         .valueStream()
         .filter(port -> port.path("PublicPort").asInt() > 0 && Ipv4.parse(ip).isPresent())
-        .map(
-            port ->
-                new Audit.Proxied(ip, port.path("Type").asText(), port.path("PrivatePort").asInt()))
+        .map(port ->
+            new Audit.Proxied(ip, port.path("Type").asText(), port.path("PrivatePort").asInt()))
         .filter(one -> PROTOCOLS.contains(one.protocol()))
         .toList();
   }

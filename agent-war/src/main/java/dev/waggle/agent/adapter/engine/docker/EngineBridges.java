@@ -162,10 +162,9 @@ final class EngineBridges implements Bridges {
       boolean unwanted =
           network.label(OverlayLabels.SWARM).equals(wanted.swarm().value())
               && desired.stream()
-                  .noneMatch(
-                      spec ->
-                          (spec.isMetBy(network) && !hasExpired(spec))
-                              || isNeededByStandalone(spec, network));
+                  .noneMatch(spec ->
+                      (spec.isMetBy(network) && !hasExpired(spec))
+                          || isNeededByStandalone(spec, network));
       if (!unwanted || isInGracePeriod(network) || !requests.remove(network)) {
         remaining.add(network);
       } else {
@@ -227,9 +226,8 @@ final class EngineBridges implements Bridges {
   private static List<String> blockedWarning(List<BridgeSpec> desired, List<EngineNetwork> all) {
     String names =
         desired.stream()
-            .filter(
-                spec ->
-                    EngineNetwork.find(spec.row().id(), all).filter(spec::isBlockedOn).isPresent())
+            .filter(spec ->
+                EngineNetwork.find(spec.row().id(), all).filter(spec::isBlockedOn).isPresent())
             .map(spec -> spec.row().name())
             .collect(Collectors.joining(", "));
     return names.isEmpty()

@@ -104,17 +104,16 @@ final class EngineDisks implements VolumeEngine {
   public Optional<VolumeEngine.LocalVolume> volume(String name) {
     return queries
         .volume(name)
-        .map(
-            volume -> {
-              Map<String, String> labels = new TreeMap<>();
-              volume.path("Labels").forEachEntry((key, value) -> labels.put(key, value.asText("")));
-              boolean isLocal = volume.path("Driver").asText("").equals("local");
-              return new VolumeEngine.LocalVolume(
-                  isLocal ? directoryOf(volume) : Optional.empty(),
-                  volume.path("Options").has("device"),
-                  labels,
-                  !volume.path("Options").isEmpty());
-            });
+        .map(volume -> {
+          Map<String, String> labels = new TreeMap<>();
+          volume.path("Labels").forEachEntry((key, value) -> labels.put(key, value.asText("")));
+          boolean isLocal = volume.path("Driver").asText("").equals("local");
+          return new VolumeEngine.LocalVolume(
+              isLocal ? directoryOf(volume) : Optional.empty(),
+              volume.path("Options").has("device"),
+              labels,
+              !volume.path("Options").isEmpty());
+        });
   }
 
   @Override
@@ -348,12 +347,11 @@ final class EngineDisks implements VolumeEngine {
     boolean mountsScratch =
         requested.findValuesAsText("Target").stream().anyMatch(AnonymousVolumes::isScratch);
     return mounts(container).stream()
-        .filter(
-            mount ->
-                mount.anonymous()
-                    ? !sources.contains(mount.source())
-                        && (mountsScratch || !AnonymousVolumes.isScratch(mount.target()))
-                    : AnonymousVolumes.serviceOf(mount.source()).equals(service))
+        .filter(mount ->
+            mount.anonymous()
+                ? !sources.contains(mount.source())
+                    && (mountsScratch || !AnonymousVolumes.isScratch(mount.target()))
+                : AnonymousVolumes.serviceOf(mount.source()).equals(service))
         .map(UsedMount::source)
         .toList();
   }

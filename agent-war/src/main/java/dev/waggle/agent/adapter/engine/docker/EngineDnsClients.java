@@ -77,17 +77,16 @@ final class EngineDnsClients {
       List<String> otherNetworks =
           networks(listed).filter(name -> !overlays.containsKey(name)).toList();
       details(listed)
-          .map(
-              own ->
-                  new Client(
-                      task.map(ref -> ref.task().value()).orElse(EngineAnswers.id(listed)),
-                      task.isPresent(),
-                      own.pid(),
-                      places,
-                      own.dns(),
-                      otherNetworks.stream().anyMatch(nonInternal::contains),
-                      neighbours(otherNetworks, all),
-                      own.links()))
+          .map(own ->
+              new Client(
+                  task.map(ref -> ref.task().value()).orElse(EngineAnswers.id(listed)),
+                  task.isPresent(),
+                  own.pid(),
+                  places,
+                  own.dns(),
+                  otherNetworks.stream().anyMatch(nonInternal::contains),
+                  neighbours(otherNetworks, all),
+                  own.links()))
           .ifPresent(clients::add);
     }
     clients.sort(Comparator.comparing(Client::id));

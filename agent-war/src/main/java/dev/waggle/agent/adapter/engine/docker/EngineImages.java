@@ -140,10 +140,8 @@ final class EngineImages implements ImageStore {
             .toList();
     return keys.stream()
         .findFirst()
-        .map(
-            key ->
-                new PullResult(
-                    EngineAnswers.id(image), key, keys, image.path("Size").asLong(), true));
+        .map(key ->
+            new PullResult(EngineAnswers.id(image), key, keys, image.path("Size").asLong(), true));
   }
 
   @Override

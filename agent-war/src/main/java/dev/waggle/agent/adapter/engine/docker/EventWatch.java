@@ -74,17 +74,15 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
           .filter(Ids::isWellFormed)
           .map(TaskId::new)
           .filter(task -> !starting.remove(task) || !START.equals(event.getAction()))
-          .ifPresent(
-              task -> {
-                if (KILL.equals(event.getAction())) {
-                  changes.signalled(task);
-                } else {
-                  exitOf(event)
-                      .filter(exit -> isKnown.test(exit.id()))
-                      .ifPresentOrElse(
-                          exit -> changes.exited(task, exit), () -> changes.accept(task));
-                }
-              });
+          .ifPresent(task -> {
+            if (KILL.equals(event.getAction())) {
+              changes.signalled(task);
+            } else {
+              exitOf(event)
+                  .filter(exit -> isKnown.test(exit.id()))
+                  .ifPresentOrElse(exit -> changes.exited(task, exit), () -> changes.accept(task));
+            }
+          });
     }
   }
 

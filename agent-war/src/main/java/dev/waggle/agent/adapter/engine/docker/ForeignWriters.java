@@ -72,11 +72,10 @@ record ForeignWriters(
   private static Optional<UsedMount> mountOf(DataUser user, LocalData data, boolean nested) {
     return user.mounts().stream()
         .filter(UsedMount::writable)
-        .filter(
-            mount ->
-                mount.source().equals(data.source())
-                    || mount.source().equals(data.location())
-                    || (nested && LocalData.overlap(data.location(), mount.source())))
+        .filter(mount ->
+            mount.source().equals(data.source())
+                || mount.source().equals(data.location())
+                || (nested && LocalData.overlap(data.location(), mount.source())))
         .findFirst();
   }
 

@@ -31,27 +31,27 @@ final class FormerGateways {
   /** The rules stop matching when the container reconnects: the gateway is then the next hop. */
   private static final String RULES =
       """
-    add table ip waggle_left
-    delete table ip waggle_left
-    table ip waggle_left {
-      chain out {
-        type filter hook output priority 0;
-        ip daddr { %1$s } rt ip nexthop != %2$s udp dport 53 drop
-        ip daddr { %1$s } rt ip nexthop != %2$s tcp dport 53 reject with tcp reset
+      add table ip waggle_left
+      delete table ip waggle_left
+      table ip waggle_left {
+        chain out {
+          type filter hook output priority 0;
+          ip daddr { %1$s } rt ip nexthop != %2$s udp dport 53 drop
+          ip daddr { %1$s } rt ip nexthop != %2$s tcp dport 53 reject with tcp reset
+        }
       }
-    }
-    """;
+      """;
 
   /** Redirects queries for a removed DNS relay to the second server of its {@link ServerPair}. */
   private static final String WITHOUT_RELAY =
       """
-    table ip waggle_left {
-      chain second {
-        type nat hook output priority -120;
-        ip daddr %s rt ip nexthop != %s meta l4proto { tcp, udp } th dport 53 dnat to %s
+      table ip waggle_left {
+        chain second {
+          type nat hook output priority -120;
+          ip daddr %s rt ip nexthop != %s meta l4proto { tcp, udp } th dport 53 dnat to %s
+        }
       }
-    }
-    """;
+      """;
 
   private final EngineQueries queries;
   private Set<Blocked> blocked = Set.of();

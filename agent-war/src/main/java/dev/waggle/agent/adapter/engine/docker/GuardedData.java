@@ -70,10 +70,9 @@ final class GuardedData {
                 mounted.stream()
                     .filter(data -> data.writable() && guard.pinned().contains(data.key())),
                 guard.pinned().stream()
-                    .filter(
-                        key ->
-                            AnonymousVolumes.serviceOf(key).isPresent()
-                                && mounted.stream().noneMatch(data -> data.key().equals(key)))
+                    .filter(key ->
+                        AnonymousVolumes.serviceOf(key).isPresent()
+                            && mounted.stream().noneMatch(data -> data.key().equals(key)))
                     .map(LocalData::volume))
             .toList();
     if (!written.isEmpty()) {

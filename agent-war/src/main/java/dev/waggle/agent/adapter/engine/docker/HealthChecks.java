@@ -70,11 +70,10 @@ final class HealthChecks {
     return Stream.of(EarlyChecks.values())
         .filter(mode -> mode.name().equals(label))
         .findFirst()
-        .flatMap(
-            mode ->
-                configOf(container)
-                    .map(CheckSchedule.DEFAULT::overriddenBy)
-                    .map(early -> early.judge(verdict, mode, log(container))))
+        .flatMap(mode ->
+            configOf(container)
+                .map(CheckSchedule.DEFAULT::overriddenBy)
+                .map(early -> early.judge(verdict, mode, log(container))))
         .orElse(verdict);
   }
 
@@ -83,12 +82,11 @@ final class HealthChecks {
     return container
         .at("/State/Health/Log")
         .valueStream()
-        .map(
-            check ->
-                new CheckSchedule.Result(
-                    Duration.between(
-                        started, ContainerStates.time(check.path("Start")).orElse(started)),
-                    check.path("ExitCode").asInt() == 0))
+        .map(check ->
+            new CheckSchedule.Result(
+                Duration.between(
+                    started, ContainerStates.time(check.path("Start")).orElse(started)),
+                check.path("ExitCode").asInt() == 0))
         .toList();
   }
 

@@ -92,12 +92,11 @@ final class ImagePuller implements AutoCloseable {
         task.task()
             .bookkeeping()
             .monitorPeriod()
-            .filter(
-                monitorPeriod ->
-                    task.task()
-                        .serviceId()
-                        .map(pulledAhead::get)
-                        .equals(Optional.of(new PulledAhead(monitorPeriod.run(), image))))
+            .filter(monitorPeriod ->
+                task.task()
+                    .serviceId()
+                    .map(pulledAhead::get)
+                    .equals(Optional.of(new PulledAhead(monitorPeriod.run(), image))))
             .isPresent();
     if (!isPulled || StoredImageName.isReserved(image.name()) || !queries.hasImage(image.name())) {
       pull(image, task.logins(), progress);

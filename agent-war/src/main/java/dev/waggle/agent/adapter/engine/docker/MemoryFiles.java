@@ -199,12 +199,11 @@ final class MemoryFiles {
   private Path createBase() {
     Path base =
         findBase()
-            .orElseThrow(
-                () ->
-                    EngineFailure.fatal(
-                        "this node has no in-memory file system for secrets and configs: none of "
-                            + parents
-                            + " is a writable tmpfs"));
+            .orElseThrow(() ->
+                EngineFailure.fatal(
+                    "this node has no in-memory file system for secrets and configs: none of "
+                        + parents
+                        + " is a writable tmpfs"));
     try {
       createDirectory(base);
     } catch (IOException e) {

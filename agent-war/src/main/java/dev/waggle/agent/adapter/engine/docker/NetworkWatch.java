@@ -46,10 +46,9 @@ final class NetworkWatch {
   void setNetworks(List<EngineNetwork> all) {
     attachable =
         all.stream()
-            .filter(
-                network ->
-                    network.label(OverlayLabels.ATTACHABLE).equals("true")
-                        || network.mark().isPresent())
+            .filter(network ->
+                network.label(OverlayLabels.ATTACHABLE).equals("true")
+                    || network.mark().isPresent())
             .map(EngineNetwork::id)
             .collect(Collectors.toSet());
   }

@@ -116,10 +116,8 @@ final class OnDemandNetworks {
       boolean inUse =
           containers.stream()
               .filter(summary -> ContainerEndpoint.needs(summary, network))
-              .anyMatch(
-                  summary ->
-                      !ContainerName.isTaskContainer(summary)
-                          || (!afterTask && !hasExited(summary)));
+              .anyMatch(summary ->
+                  !ContainerName.isTaskContainer(summary) || (!afterTask && !hasExited(summary)));
       anyRemains |= reserved || inUse || !requests.remove(network);
     }
     mayExist = anyRemains;

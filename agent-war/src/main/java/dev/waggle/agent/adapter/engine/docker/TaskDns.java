@@ -110,9 +110,8 @@ final class TaskDns {
               overlays.size() < attachments.size());
       boolean onlyBridges =
           attachments.stream()
-              .allMatch(
-                  attachment ->
-                      TaskNetworks.driver(attachment.network()).matches("overlay|bridge"));
+              .allMatch(attachment ->
+                  TaskNetworks.driver(attachment.network()).matches("overlay|bridge"));
       host.withDns(onlyBridges ? dns.relayedServers(overlays) : dns.servers());
       if (!dns.options().isEmpty()) {
         host.withDnsOptions(dns.options());
@@ -175,11 +174,10 @@ final class TaskDns {
   private void mount(AssignedTask task, HostConfig host, Map<String, String> files) {
     boolean readOnly = spec(task).readOnly().orElse(false);
     List<Mount> mounts = new ArrayList<>(Optional.ofNullable(host.getMounts()).orElse(List.of()));
-    files.forEach(
-        (name, text) -> {
-          Path file = create(dirOf(task.task().id()).resolve(name), text);
-          mounts.add(MountTranslator.file(file, "/etc/" + name).withReadOnly(readOnly));
-        });
+    files.forEach((name, text) -> {
+      Path file = create(dirOf(task.task().id()).resolve(name), text);
+      mounts.add(MountTranslator.file(file, "/etc/" + name).withReadOnly(readOnly));
+    });
     host.withMounts(mounts);
   }
 

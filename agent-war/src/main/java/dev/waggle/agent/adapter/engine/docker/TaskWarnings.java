@@ -96,11 +96,10 @@ final class TaskWarnings {
       return;
     }
     volume(name)
-        .ifPresent(
-            volume -> {
-              warnOfMismatch(name, "options", changedOptions(options, volume));
-              warnOfMismatch(name, "labels", unmetKeys(labels, volume.path("Labels")));
-            });
+        .ifPresent(volume -> {
+          warnOfMismatch(name, "options", changedOptions(options, volume));
+          warnOfMismatch(name, "labels", unmetKeys(labels, volume.path("Labels")));
+        });
   }
 
   /** Ignores a failure: the container create will report a broken volume. */

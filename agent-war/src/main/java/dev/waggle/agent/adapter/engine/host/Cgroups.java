@@ -37,26 +37,24 @@ public final class Cgroups {
             .lines()
             .map(MOUNT::matcher)
             .filter(Matcher::matches)
-            .map(
-                mount ->
-                    new Hierarchy(
-                        mount.group(3).isEmpty()
-                            ? List.of(mount.group(4).split(","))
-                            : List.of(UNIFIED),
-                        Path.of(mount.group(1)),
-                        host.root().resolve(mount.group(2))))
+            .map(mount ->
+                new Hierarchy(
+                    mount.group(3).isEmpty()
+                        ? List.of(mount.group(4).split(","))
+                        : List.of(UNIFIED),
+                    Path.of(mount.group(1)),
+                    host.root().resolve(mount.group(2))))
             .toList();
   }
 
   /** Leaves out a container whose cgroup this process cannot see. */
   public Map<TaskId, Counters> read(Map<TaskId, ContainerStatus> running) {
     Map<TaskId, Counters> result = new HashMap<>();
-    running.forEach(
-        (task, container) ->
-            Optional.ofNullable(groups.computeIfAbsent(task, any -> find(container).orElse(null)))
-                .map(Cgroups::counters)
-                .filter(counters -> counters.cpuNanos().isPresent())
-                .ifPresent(counters -> result.put(task, counters)));
+    running.forEach((task, container) ->
+        Optional.ofNullable(groups.computeIfAbsent(task, any -> find(container).orElse(null)))
+            .map(Cgroups::counters)
+            .filter(counters -> counters.cpuNanos().isPresent())
+            .ifPresent(counters -> result.put(task, counters)));
     groups.keySet().retainAll(result.keySet());
     return result;
   }
@@ -96,14 +94,11 @@ public final class Cgroups {
         .map(line -> line.split(":", 3))
         .filter(fields -> fields.length == 3 && List.of(fields[1].split(",")).contains(controller))
         .flatMap(fields -> containerCgroup(fields[2], id).stream())
-        .flatMap(
-            cgroup ->
-                hierarchies.stream()
-                    .filter(
-                        mount ->
-                            mount.controllers().contains(controller)
-                                && cgroup.startsWith(mount.top()))
-                    .map(mount -> mount.point().resolve(mount.top().relativize(cgroup))))
+        .flatMap(cgroup ->
+            hierarchies.stream()
+                .filter(mount ->
+                    mount.controllers().contains(controller) && cgroup.startsWith(mount.top()))
+                .map(mount -> mount.point().resolve(mount.top().relativize(cgroup))))
         .filter(Files::isDirectory)
         .findFirst();
   }

@@ -43,10 +43,8 @@ public record ContainerMounts(long pid, List<MountEntry> mounts) {
     String bytes =
         ESCAPE
             .matcher(field)
-            .replaceAll(
-                octal ->
-                    Matcher.quoteReplacement(
-                        Character.toString(Integer.parseInt(octal.group(1), 8))));
+            .replaceAll(octal ->
+                Matcher.quoteReplacement(Character.toString(Integer.parseInt(octal.group(1), 8))));
     return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
   }
 

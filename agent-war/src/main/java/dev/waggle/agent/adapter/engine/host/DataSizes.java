@@ -60,11 +60,10 @@ public final class DataSizes {
     askedNanos = nanoTime.getAsLong();
     results.keySet().retainAll(Set.copyOf(wanted));
     Map<String, DataSize> sizes = new HashMap<>();
-    pathsByName.forEach(
-        (name, path) -> {
-          DataSize last = results.getOrDefault(path, new Result(DataSize.UNKNOWN, 0)).size();
-          sizes.put(name, isDue(path) ? last.whileMeasuring() : last);
-        });
+    pathsByName.forEach((name, path) -> {
+      DataSize last = results.getOrDefault(path, new Result(DataSize.UNKNOWN, 0)).size();
+      sizes.put(name, isDue(path) ? last.whileMeasuring() : last);
+    });
     if (!isWorking && wanted.stream().anyMatch(this::isDue)) {
       background.execute(this::work);
       isWorking = true;

@@ -113,20 +113,19 @@ public final class HostPaths {
   /** Digests files by their directories, until the deadline of {@link System#nanoTime}. */
   Map<String, Map<String, String>> digests(Map<String, List<String>> files, long end) {
     Map<String, Map<String, String>> all = new HashMap<>();
-    files.forEach(
-        (directory, names) -> {
-          Map<String, String> digests = all.computeIfAbsent(directory, any -> new HashMap<>());
-          try {
-            // If this fails, a sandbox may be hiding what the engine sees: no file is "missing".
-            Path real = resolveAll(TOP, directory, new AtomicInteger());
-            for (int i = 0; i < names.size() && System.nanoTime() - end < 0; i++) {
-              String name = names.get(i);
-              digest(real, name).ifPresent(digest -> digests.put(name, digest));
-            }
-          } catch (IOException | InvalidPathException unknown) {
-            all.remove(directory);
-          }
-        });
+    files.forEach((directory, names) -> {
+      Map<String, String> digests = all.computeIfAbsent(directory, any -> new HashMap<>());
+      try {
+        // If this fails, a sandbox may be hiding what the engine sees: no file is "missing".
+        Path real = resolveAll(TOP, directory, new AtomicInteger());
+        for (int i = 0; i < names.size() && System.nanoTime() - end < 0; i++) {
+          String name = names.get(i);
+          digest(real, name).ifPresent(digest -> digests.put(name, digest));
+        }
+      } catch (IOException | InvalidPathException unknown) {
+        all.remove(directory);
+      }
+    });
     return all;
   }
 

@@ -28,14 +28,13 @@ final class HostLinks {
   List<Link> links() {
     return LINK.matcher(run(List.of("link show")))
         .results()
-        .map(
-            line ->
-                new Link(
-                    line.group(1),
-                    List.of(line.group(2).split(",")).contains("UP"),
-                    Integer.parseInt(line.group(3)),
-                    Objects.toString(line.group(4), ""),
-                    Objects.toString(line.group(5), "")))
+        .map(line ->
+            new Link(
+                line.group(1),
+                List.of(line.group(2).split(",")).contains("UP"),
+                Integer.parseInt(line.group(3)),
+                Objects.toString(line.group(4), ""),
+                Objects.toString(line.group(5), "")))
         .toList();
   }
 

@@ -248,12 +248,11 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
     try (Stream<Path> entries = Files.list(tasks)) {
       for (Path entry : entries.filter(Files::isDirectory).toList()) {
         TaskDirectory.taskOf(entry)
-            .ifPresent(
-                task ->
-                    TaskDirectory.of(tasks, task)
-                        .node()
-                        .map(owner -> found.computeIfAbsent(owner, id -> new TreeSet<>()))
-                        .ifPresent(of -> of.add(task)));
+            .ifPresent(task ->
+                TaskDirectory.of(tasks, task)
+                    .node()
+                    .map(owner -> found.computeIfAbsent(owner, id -> new TreeSet<>()))
+                    .ifPresent(of -> of.add(task)));
       }
     } catch (IOException e) {
       throw EngineFailure.temporary("listing " + tasks + ": " + e.getMessage(), e);

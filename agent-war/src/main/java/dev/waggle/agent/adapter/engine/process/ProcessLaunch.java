@@ -58,14 +58,8 @@ final class ProcessLaunch {
   String environmentScript() {
     StringBuilder script = new StringBuilder();
     variables()
-        .forEach(
-            (k, v) ->
-                script
-                    .append("export ")
-                    .append(k)
-                    .append('=')
-                    .append(alwaysQuoted(v))
-                    .append('\n'));
+        .forEach((k, v) ->
+            script.append("export ").append(k).append('=').append(alwaysQuoted(v)).append('\n'));
     return script.toString();
   }
 

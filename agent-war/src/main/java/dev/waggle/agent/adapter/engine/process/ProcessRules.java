@@ -135,11 +135,10 @@ final class ProcessRules {
   private static boolean hasLimits(ResourceRequirements resources) {
     Optional<Limit> limits = resources.limits();
     return limits
-        .filter(
-            l ->
-                l.nanoCpus().orElse(0L) > 0
-                    || l.memoryBytes().orElse(0L) > 0
-                    || l.pids().orElse(0L) > 0)
+        .filter(l ->
+            l.nanoCpus().orElse(0L) > 0
+                || l.memoryBytes().orElse(0L) > 0
+                || l.pids().orElse(0L) > 0)
         .isPresent();
   }
 

@@ -119,17 +119,16 @@ final class TaskDirectory {
   List<PortConfig> ports() {
     return PORT.matcher(read(path.resolve(PORTS)).orElse(""))
         .results()
-        .map(
-            port -> {
-              Optional<Long> number = Optional.of(Long.valueOf(port.group(1)));
-              return new PortConfig(
-                  Optional.empty(),
-                  Optional.of(port.group(2)),
-                  number,
-                  number,
-                  Optional.of(PublishMode.HOST.apiName()),
-                  Extra.NONE);
-            })
+        .map(port -> {
+          Optional<Long> number = Optional.of(Long.valueOf(port.group(1)));
+          return new PortConfig(
+              Optional.empty(),
+              Optional.of(port.group(2)),
+              number,
+              number,
+              Optional.of(PublishMode.HOST.apiName()),
+              Extra.NONE);
+        })
         .toList();
   }
 

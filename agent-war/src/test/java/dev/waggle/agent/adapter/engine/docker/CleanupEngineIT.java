@@ -61,12 +61,10 @@ class CleanupEngineIT {
       store = engine.imageStore();
       credentials = registry.credentials(PrivateRegistry.PASSWORD);
       await()
-          .untilAsserted(
-              () ->
-                  sh(
-                      "docker login -u %s -p %s %s"
-                          .formatted(
-                              PrivateRegistry.USER, PrivateRegistry.PASSWORD, registry.name())));
+          .untilAsserted(() ->
+              sh(
+                  "docker login -u %s -p %s %s"
+                      .formatted(PrivateRegistry.USER, PrivateRegistry.PASSWORD, registry.name())));
       play();
     } finally {
       dockerd.close();

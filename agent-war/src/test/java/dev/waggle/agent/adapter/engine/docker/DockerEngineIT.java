@@ -129,17 +129,11 @@ class DockerEngineIT extends MountScenes {
     AssignedTask task = started(task(spec));
     await()
         .atMost(BUDGET)
-        .until(
-            () ->
-                ProcessHandle.of(view(task).pid()).stream()
-                    .flatMap(ProcessHandle::descendants)
-                    .anyMatch(
-                        child ->
-                            child
-                                .info()
-                                .commandLine()
-                                .orElse("")
-                                .matches("\\S*(sleep|busybox) 100")));
+        .until(() ->
+            ProcessHandle.of(view(task).pid()).stream()
+                .flatMap(ProcessHandle::descendants)
+                .anyMatch(child ->
+                    child.info().commandLine().orElse("").matches("\\S*(sleep|busybox) 100")));
     return engine
         .stop(TaskRef.of(task), new StopRule(Optional.of(Duration.ofSeconds(1))))
         .flatMap(ContainerView::kill);
@@ -279,13 +273,12 @@ class DockerEngineIT extends MountScenes {
     started(task);
     assertThat(view(task).ports())
         .isNotEmpty()
-        .allSatisfy(
-            bound -> {
-              assertThat(bound.targetPort()).contains(80L);
-              assertThat(bound.publishedPort()).contains(18080L);
-              assertThat(bound.protocol()).contains("tcp");
-              assertThat(bound.publishMode()).contains("host");
-            });
+        .allSatisfy(bound -> {
+          assertThat(bound.targetPort()).contains(80L);
+          assertThat(bound.publishedPort()).contains(18080L);
+          assertThat(bound.protocol()).contains("tcp");
+          assertThat(bound.publishMode()).contains("host");
+        });
   }
 
   @Test

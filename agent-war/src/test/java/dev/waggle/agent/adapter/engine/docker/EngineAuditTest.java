@@ -113,13 +113,12 @@ class EngineAuditTest {
     keep(desired);
     for (int pass = 0; pass < 2; pass++) {
       answering.asked.clear();
-      bridges.withCachedLists(
-          () -> {
-            Bridges.Reconciled kept = keep(desired);
-            bridges.dnsClients(kept);
-            bridges.standaloneContainers(desired);
-            assertThat(bridges.audit(desired, kept).strangeMacs()).containsValue(RANDOM_MAC);
-          });
+      bridges.withCachedLists(() -> {
+        Bridges.Reconciled kept = keep(desired);
+        bridges.dnsClients(kept);
+        bridges.standaloneContainers(desired);
+        assertThat(bridges.audit(desired, kept).strangeMacs()).containsValue(RANDOM_MAC);
+      });
       assertThat(answering.asked).containsOnlyOnce("GET /networks", "GET /containers/json");
     }
   }
@@ -178,13 +177,15 @@ class EngineAuditTest {
         """
         [%s,{'Id':'0123456789abcdef','Driver':'bridge'},{'Id':'h','Driver':'host'},
          {'Id':'n','Driver':'bridge','Options':{'com.docker.network.bridge.name':'shop0'}},
-         {'Id':'o','Driver':'bridge','Options':{'com.docker.network.bridge.name':'a;b{'}}]"""
+         {'Id':'o','Driver':'bridge','Options':{'com.docker.network.bridge.name':'a;b{'}}]\
+        """
             .formatted(bridge(APP, true)));
     answers(
         "GET /containers/json",
         """
         [{'Id':'g','NetworkSettings':{'Networks':{'app':{'IPAddress':'10.9.1.9'}}},
-          'Ports':[{'PrivatePort':80,'PublicPort':8080,'Type':'tcp'},{'PrivatePort':22,'Type':'tcp'}]}]""");
+          'Ports':[{'PrivatePort':80,'PublicPort':8080,'Type':'tcp'},{'PrivatePort':22,'Type':'tcp'}]}]\
+        """);
 
     Audit audit = audit(desired(APP));
 

@@ -71,7 +71,8 @@ class EngineDisksTest {
             200,
             """
             [{"Id":"c1","State":"running","Mounts":[{"Type":"bind","Source":"/srv/db"}]},
-             {"Id":"hangs","State":"running"}]""")
+             {"Id":"hangs","State":"running"}]\
+            """)
         .answers("GET /containers/c1/json", status, "{\"State\":{\"Status\":\"" + state + "\"}}")
         .answers("GET /containers/hangs/json", 500, "{}");
     assertThat(disks.report(QUERY).containers()).filteredOn(DataUser::running).hasSize(count);

@@ -26,7 +26,8 @@ class EngineImagesTest {
         """
         [{"Id":"c1","ImageID":"old","Mounts":[{"Type":"volume","Name":"%s"}]},
          {"Id":"c2","ImageID":"old","Mounts":[{"Type":"bind","Source":"/a"}]},
-         {"Id":"c3","ImageID":"new","Mounts":[{"Type":"volume","Name":"%s"}]}]"""
+         {"Id":"c3","ImageID":"new","Mounts":[{"Type":"volume","Name":"%s"}]}]\
+        """
             .formatted(volume, ANONYMOUS));
     try (DockerEngine engine =
         new DockerEngine(

@@ -114,7 +114,8 @@ class GuardedDataTest {
   void an_images_tmp_is_not_reported_as_data() throws IOException {
     String container =
         """
-        {"HostConfig":{"Mounts":[%s]},"Mounts":[{"Type":"volume","Name":"%s","Destination":"/tmp"}]}""";
+        {"HostConfig":{"Mounts":[%s]},"Mounts":[{"Type":"volume","Name":"%s","Destination":"/tmp"}]}\
+        """;
     String name = "a".repeat(64);
     ObjectMapper json = new ObjectMapper();
 

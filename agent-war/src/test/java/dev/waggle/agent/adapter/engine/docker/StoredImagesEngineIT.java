@@ -144,11 +144,10 @@ class StoredImagesEngineIT {
         List.of(engine, engine, agent(Forwarded::new), agent(Forwarded::new))) {
       AssignedTask task = task(image);
       creates.add(
-          threads.submit(
-              () -> {
-                agent.pull(task, reports::add);
-                return agent.create(task);
-              }));
+          threads.submit(() -> {
+            agent.pull(task, reports::add);
+            return agent.create(task);
+          }));
     }
 
     assertThat(await().until(() -> reports.take().trouble(), Optional::isPresent).orElseThrow())

@@ -81,13 +81,12 @@ class SwarmParityIT {
     }
     await()
         .atMost(BUDGET)
-        .untilAsserted(
-            () -> {
-              for (JsonNode container : socket.get("/containers/json?all=1")) {
-                socket.delete("/containers/" + container.get("Id").asText() + "?force=1&v=1");
-              }
-              assertThat(socket.get("/tasks")).isEmpty();
-            });
+        .untilAsserted(() -> {
+          for (JsonNode container : socket.get("/containers/json?all=1")) {
+            socket.delete("/containers/" + container.get("Id").asText() + "?force=1&v=1");
+          }
+          assertThat(socket.get("/tasks")).isEmpty();
+        });
   }
 
   static Stream<String> specs() {
@@ -203,11 +202,10 @@ class SwarmParityIT {
     socket.post("/services/create", sent);
     await()
         .atMost(BUDGET)
-        .untilAsserted(
-            () ->
-                assertThat(socket.get("/tasks").path(0).path("Status").path("State").asText())
-                    .as("%s", socket.get("/tasks"))
-                    .isEqualTo("running"));
+        .untilAsserted(() ->
+            assertThat(socket.get("/tasks").path(0).path("Status").path("State").asText())
+                .as("%s", socket.get("/tasks"))
+                .isEqualTo("running"));
     JsonNode status = socket.get("/tasks").get(0).get("Status");
     return socket.get(
         "/containers/" + status.get("ContainerStatus").get("ContainerID").asText() + "/json");

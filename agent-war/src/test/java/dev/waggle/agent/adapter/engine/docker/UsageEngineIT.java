@@ -63,16 +63,15 @@ class UsageEngineIT {
     // The intervals differ, so on a busy machine the rates may, too.
     await()
         .atMost(BUDGET)
-        .untilAsserted(
-            () -> {
-              String[] shown =
-                  docker(dockerd, "stats", "--no-stream", "--format={{.CPUPerc}}{{.MemUsage}}")
-                      .split("%|MiB", -1);
-              assertAgrees(
-                  sample(gauges, container),
-                  Double.parseDouble(shown[0]),
-                  Double.parseDouble(shown[1]));
-            });
+        .untilAsserted(() -> {
+          String[] shown =
+              docker(dockerd, "stats", "--no-stream", "--format={{.CPUPerc}}{{.MemUsage}}")
+                  .split("%|MiB", -1);
+          assertAgrees(
+              sample(gauges, container),
+              Double.parseDouble(shown[0]),
+              Double.parseDouble(shown[1]));
+        });
 
     ContainerStatus mistaken = new ContainerStatus("f".repeat(64), pid, 0);
     assertThat(gauges.read(Map.of(BY_ENGINE, mistaken))).isEmpty();

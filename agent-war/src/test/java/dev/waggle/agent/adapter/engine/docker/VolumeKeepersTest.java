@@ -42,7 +42,8 @@ class VolumeKeepersTest {
         "GET /containers/json",
         200,
         """
-        [{"State":"running","Labels":{"dev.waggle.keeps":"%1$s"},"Mounts":[{"Type":"volume","Name":"%1$s"}]}]"""
+        [{"State":"running","Labels":{"dev.waggle.keeps":"%1$s"},"Mounts":[{"Type":"volume","Name":"%1$s"}]}]\
+        """
             .formatted(VOLUME));
     assertThat(disks.containersWith(VOLUME)).isEmpty();
     assertThat(changesFor(Optional.of(List.of(VOLUME)))).isEmpty();

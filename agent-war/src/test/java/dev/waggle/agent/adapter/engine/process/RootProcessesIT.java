@@ -90,7 +90,8 @@ class RootProcessesIT {
         """
         cd %s; step() { touch $1.reached; until [ -e $1 ]; do sleep 0.05; done; }
         echo before; step fill; head -c 1000000 /dev/zero; step free
-        until [ -e end ]; do echo after; sleep 0.05; done"""
+        until [ -e end ]; do echo after; sleep 0.05; done\
+        """
             .formatted(steps);
     try (SmallDisk disk = SmallDisk.mount(data.resolve("small"), 256)) {
       Engine engine = new ProcessEngine(disk.path().resolve("tasks"), "boot");

@@ -86,10 +86,9 @@ public final class ConsoleUserGuard {
     }
     return headers.getAll(HttpHeaderNames.COOKIE).stream()
         .flatMap(line -> ServerCookieDecoder.LAX.decodeAll(line).stream())
-        .filter(
-            cookie ->
-                cookie.name().startsWith(ConsoleUsers.COOKIE)
-                    || cookie.name().startsWith(ConsoleUsers.SECURE_COOKIE))
+        .filter(cookie ->
+            cookie.name().startsWith(ConsoleUsers.COOKIE)
+                || cookie.name().startsWith(ConsoleUsers.SECURE_COOKIE))
         .limit(MAX_COOKIES)
         .flatMap(cookie -> consoleUsers.identify(cookie.value(), key).stream())
         .findFirst();

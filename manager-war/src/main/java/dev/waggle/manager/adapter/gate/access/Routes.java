@@ -341,11 +341,10 @@ public final class Routes {
         new Route.Refused(
             403,
             needed
-                .map(
-                    role ->
-                        "this needs the role %s, and %s has the role %s: ask an administrator for a link with that role"
-                            .formatted(
-                                role.apiName(), consoleUser.name(), consoleUser.role().apiName()))
+                .map(role ->
+                    "this needs the role %s, and %s has the role %s: ask an administrator for a link with that role"
+                        .formatted(
+                            role.apiName(), consoleUser.name(), consoleUser.role().apiName()))
                 .orElse(
                     "this route is not served through the console: use the API socket on a manager")));
   }

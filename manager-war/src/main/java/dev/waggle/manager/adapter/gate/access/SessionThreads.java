@@ -39,12 +39,11 @@ public final class SessionThreads {
       leave(consoleUser);
       return Optional.empty();
     }
-    return limiter.map(
-        permits ->
-            () -> {
-              permits.release();
-              leave(consoleUser);
-            });
+    return limiter.map(permits ->
+        () -> {
+          permits.release();
+          leave(consoleUser);
+        });
   }
 
   private synchronized Optional<WorkLimiter> enter(Caller.ConsoleUser consoleUser) {

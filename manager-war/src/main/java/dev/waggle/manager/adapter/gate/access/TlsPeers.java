@@ -28,17 +28,16 @@ public final class TlsPeers {
   /** Returns the node behind an incoming connection, whose certificate may have expired. */
   public static Optional<Caller> caller(SSLEngine engine, Certificates certificates) {
     return peer(engine)
-        .map(
-            node ->
-                status(engine, certificates) == Certificates.CertificateStatus.VALID
-                    ? node
-                    : new Caller.Expired(
-                        node.id(),
-                        node.cluster(),
-                        // The node's key may be replaced while the connection is open.
-                        () ->
-                            status(engine, certificates)
-                                != Certificates.CertificateStatus.NOT_RENEWABLE));
+        .map(node ->
+            status(engine, certificates) == Certificates.CertificateStatus.VALID
+                ? node
+                : new Caller.Expired(
+                    node.id(),
+                    node.cluster(),
+                    // The node's key may be replaced while the connection is open.
+                    () ->
+                        status(engine, certificates)
+                            != Certificates.CertificateStatus.NOT_RENEWABLE));
   }
 
   private static Certificates.CertificateStatus status(

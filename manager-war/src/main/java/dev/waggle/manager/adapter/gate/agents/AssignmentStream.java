@@ -168,15 +168,14 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
     lastWriteNanos = System.nanoTime();
     client
         .write(part.readRetainedSlice(Math.min(MAX_WRITE, part.readableBytes())))
-        .addListener(
-            written -> {
-              writing = !written.isSuccess();
-              if (writing) {
-                client.close();
-              } else if (part.isReadable() || parts.hasNext() || !queue.isEmpty()) {
-                onLoop(this::write);
-              }
-            });
+        .addListener(written -> {
+          writing = !written.isSuccess();
+          if (writing) {
+            client.close();
+          } else if (part.isReadable() || parts.hasNext() || !queue.isEmpty()) {
+            onLoop(this::write);
+          }
+        });
     client.flush();
   }
 

@@ -50,13 +50,12 @@ public final class AssignmentStreams implements Handler, AutoCloseable {
     }
     Packing.Format format = Packing.Format.fromQuery(request.value(Packing.PARAMETER));
     SessionId session = new SessionId(request.name());
-    return NextHop.takenOver(
-        client ->
-            new AssignmentStream(
-                client,
-                format,
-                this::event,
-                stream -> source.stream(node.get(), session, stream, stream::onSessionChecked)));
+    return NextHop.takenOver(client ->
+        new AssignmentStream(
+            client,
+            format,
+            this::event,
+            stream -> source.stream(node.get(), session, stream, stream::onSessionChecked)));
   }
 
   private synchronized AssignmentEvent event(ManagerMessage message, TableBase base) {

@@ -93,16 +93,15 @@ final class ContainerDial {
   private void setUpPipeline(Channel call) {
     BackendHandler backend = new BackendHandler(target);
     Promise<BackendHandler> opened = client.eventLoop().newPromise();
-    opened.addListener(
-        done -> {
-          if (done.isSuccess()) {
-            ready.trySuccess(backend);
-          } else if (done.cause() instanceof Refusal) {
-            ready.tryFailure(done.cause());
-          } else {
-            onClosed();
-          }
-        });
+    opened.addListener(done -> {
+      if (done.isSuccess()) {
+        ready.trySuccess(backend);
+      } else if (done.cause() instanceof Refusal) {
+        ready.tryFailure(done.cause());
+      } else {
+        onClosed();
+      }
+    });
     ContainerStream stream = new ContainerStream(target, client, backend, opened);
     ContainerOperation operation = target.operation();
     call.pipeline()

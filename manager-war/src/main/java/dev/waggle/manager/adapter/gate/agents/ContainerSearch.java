@@ -61,21 +61,14 @@ public final class ContainerSearch implements Handler {
   private NextHop routeExec(
       ApiRequest request, ClusterState state, ContainerOperation operation, String id) {
     return ExecId.parse(id)
-        .map(
-            exec ->
-                state
-                    .tasks()
-                    .get(exec.task())
-                    .filter(task -> task.nodeId().isPresent())
-                    .map(
-                        task ->
-                            toNode(
-                                request.origin(),
-                                state,
-                                task,
-                                operation,
-                                Optional.of(exec.engineId())))
-                    .orElseGet(() -> refused(404, "No such exec instance: " + id)))
+        .map(exec ->
+            state
+                .tasks()
+                .get(exec.task())
+                .filter(task -> task.nodeId().isPresent())
+                .map(task ->
+                    toNode(request.origin(), state, task, operation, Optional.of(exec.engineId())))
+                .orElseGet(() -> refused(404, "No such exec instance: " + id)))
         .orElseGet(NextHop.Unchanged::new);
   }
 

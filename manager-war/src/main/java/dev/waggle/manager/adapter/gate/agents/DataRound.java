@@ -91,11 +91,10 @@ final class DataRound {
 
   private boolean call(NodeId node) {
     Optional<Calls.Call> call = calls.call(node, new Answer(node));
-    call.ifPresent(
-        opened -> {
-          openCalls.put(node, opened);
-          opened.send(queryFrame);
-        });
+    call.ifPresent(opened -> {
+      openCalls.put(node, opened);
+      opened.send(queryFrame);
+    });
     return call.isPresent();
   }
 

@@ -133,15 +133,14 @@ final class LogAnswer implements Responder, LogMerge.Output {
       writing = true;
       client
           .write(pending)
-          .addListener(
-              written -> {
-                if (written.isSuccess()) {
-                  writing = false;
-                  schedulePoll();
-                } else {
-                  client.close();
-                }
-              });
+          .addListener(written -> {
+            if (written.isSuccess()) {
+              writing = false;
+              schedulePoll();
+            } else {
+              client.close();
+            }
+          });
       client.flush();
     }
   }

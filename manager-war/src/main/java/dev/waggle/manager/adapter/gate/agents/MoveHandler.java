@@ -36,15 +36,13 @@ public final class MoveHandler implements Handler {
       throw new Refusal(400, "a move needs the parameters name and node");
     }
     boolean planOnly = !request.head().method().equals(HttpMethod.POST);
-    return NextHop.takenOver(
-        client ->
-            new ProgressAnswer(
-                client,
-                request,
-                work -> Threads.daemon("gate-volume-move", work).start(),
-                "move the data",
-                progress ->
-                    ready.move(
-                        name, node, planOnly, request.caller().actor().orElse(""), progress)));
+    return NextHop.takenOver(client ->
+        new ProgressAnswer(
+            client,
+            request,
+            work -> Threads.daemon("gate-volume-move", work).start(),
+            "move the data",
+            progress ->
+                ready.move(name, node, planOnly, request.caller().actor().orElse(""), progress)));
   }
 }

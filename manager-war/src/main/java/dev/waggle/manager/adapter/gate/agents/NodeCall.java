@@ -87,12 +87,11 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
 
   private void notifyOn(Executor loop, Runnable callback) {
     try {
-      loop.execute(
-          () -> {
-            if (!hungUp) {
-              callback.run();
-            }
-          });
+      loop.execute(() -> {
+        if (!hungUp) {
+          callback.run();
+        }
+      });
     } catch (RejectedExecutionException e) {
       // The gate has stopped, which closed the client's connection.
     }

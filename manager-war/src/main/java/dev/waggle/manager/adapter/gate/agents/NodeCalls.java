@@ -69,11 +69,10 @@ public final class NodeCalls {
     return new RelayedTransport(
         (node, loop, listener) ->
             takeForBulk(node, THIS_MANAGER)
-                .map(
-                    call -> {
-                      call.begin(loop, listener);
-                      return call;
-                    }),
+                .map(call -> {
+                  call.begin(loop, listener);
+                  return call;
+                }),
         Duration.ofSeconds(1));
   }
 
@@ -123,11 +122,10 @@ public final class NodeCalls {
       @Override
       public Optional<Calls.Call> call(NodeId node, Calls.Listener listener) {
         return take(node, caller)
-            .map(
-                call -> {
-                  call.begin(loop, listener);
-                  return call;
-                });
+            .map(call -> {
+              call.begin(loop, listener);
+              return call;
+            });
       }
 
       @Override

@@ -198,11 +198,10 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick)
       this.progress = progress;
       enter(Phase.INSTALL);
       List<String> setAside = new ArrayList<>();
-      copied.forEach(
-          (item, described) -> {
-            target.begin(Kind.INSTALL, item, described);
-            resultOf(target).setAside().map(Printable::line).ifPresent(setAside::add);
-          });
+      copied.forEach((item, described) -> {
+        target.begin(Kind.INSTALL, item, described);
+        resultOf(target).setAside().map(Printable::line).ifPresent(setAside::add);
+      });
       return setAside;
     }
 
@@ -212,11 +211,10 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick)
     }
 
     private void dial() {
-      await(
-          () -> {
-            boolean hasSource = source.dial(dialer, events::add);
-            return target.dial(dialer, events::add) && hasSource;
-          });
+      await(() -> {
+        boolean hasSource = source.dial(dialer, events::add);
+        return target.dial(dialer, events::add) && hasSource;
+      });
     }
 
     private void run(Kind kind, LocalData item) {

@@ -52,14 +52,13 @@ public record SearchRequest(NodeCalls calls, boolean ofStack) implements Handler
         new SearchMerge.Request(search, ByteBuffer.wrap(frame), Instant.now());
     HttpHeaders headers = DefaultHttpHeadersFactory.headersFactory().newHeaders();
     headers.set(HttpHeaderNames.CONTENT_TYPE, "application/vnd.docker.multiplexed-stream");
-    return NextHop.takenOver(
-        client ->
-            new LogAnswer(
-                client,
-                request,
-                calls,
-                headers,
-                (own, out, wakeUp) -> new SearchMerge(order, own, out, wakeUp)));
+    return NextHop.takenOver(client ->
+        new LogAnswer(
+            client,
+            request,
+            calls,
+            headers,
+            (own, out, wakeUp) -> new SearchMerge(order, own, out, wakeUp)));
   }
 
   private LogSearch parse(ApiRequest request, ClusterState state) {

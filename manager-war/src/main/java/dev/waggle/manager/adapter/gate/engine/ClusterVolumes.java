@@ -60,16 +60,15 @@ public final class ClusterVolumes {
       return NextHop.unchanged();
     }
     return read(request.upstreams(), Paths.VOLUMES + query(request))
-        .thenCompose(
-            swarm -> {
-              List<?> volumes = swarm.status() == 200 ? JsonTree.parseList(swarm) : List.of();
-              return volumes.isEmpty()
-                  ? NextHop.unchanged()
-                  : request
-                      .upstreams()
-                      .engine(HttpMethod.GET, request.target())
-                      .thenApply(host -> merged(host, volumes));
-            });
+        .thenCompose(swarm -> {
+          List<?> volumes = swarm.status() == 200 ? JsonTree.parseList(swarm) : List.of();
+          return volumes.isEmpty()
+              ? NextHop.unchanged()
+              : request
+                  .upstreams()
+                  .engine(HttpMethod.GET, request.target())
+                  .thenApply(host -> merged(host, volumes));
+        });
   }
 
   private static NextHop merged(DockerAnswer host, List<?> volumes) {
@@ -103,23 +102,19 @@ public final class ClusterVolumes {
     return request
         .upstreams()
         .leader(HttpMethod.GET, Paths.LOCAL_VOLUMES)
-        .thenApply(
-            listing -> {
-              List<String> nodes =
-                  listing.status() != 200
-                      ? List.of()
-                      : EngineJson.api()
-                          .fromJson(listing.body(), VolumeListing.class)
-                          .rows()
-                          .stream()
-                          .filter(row -> row.name().equals(request.name()))
-                          .flatMap(row -> row.nodes().names().stream())
-                          .toList();
-              String message =
-                  "volume %1$s not found on this node, but on %2$s: use \"waggle volume rm %1$s\""
-                      .formatted(request.name(), Words.names(nodes));
-              return nodes.isEmpty() ? otherwise : DockerAnswer.error(404, message);
-            });
+        .thenApply(listing -> {
+          List<String> nodes =
+              listing.status() != 200
+                  ? List.of()
+                  : EngineJson.api().fromJson(listing.body(), VolumeListing.class).rows().stream()
+                      .filter(row -> row.name().equals(request.name()))
+                      .flatMap(row -> row.nodes().names().stream())
+                      .toList();
+          String message =
+              "volume %1$s not found on this node, but on %2$s: use \"waggle volume rm %1$s\""
+                  .formatted(request.name(), Words.names(nodes));
+          return nodes.isEmpty() ? otherwise : DockerAnswer.error(404, message);
+        });
   }
 
   /** Asks the engine first, so that local volumes work without a leader or with an older one. */
@@ -131,18 +126,16 @@ public final class ClusterVolumes {
     return request
         .upstreams()
         .engine(HttpMethod.GET, "/volumes/" + name(request))
-        .thenCompose(
-            host ->
-                host.status() != 404
-                    ? NextHop.unchanged()
-                    : read(request.upstreams(), path(request))
-                        .thenCompose(
-                            swarm ->
-                                swarm.status() == 200
-                                        || JsonTree.text(JsonTree.parse(swarm), "message")
-                                            .startsWith("volume ")
-                                    ? onAnswer.apply(swarm)
-                                    : NextHop.unchanged()));
+        .thenCompose(host ->
+            host.status() != 404
+                ? NextHop.unchanged()
+                : read(request.upstreams(), path(request))
+                    .thenCompose(swarm ->
+                        swarm.status() == 200
+                                || JsonTree.text(JsonTree.parse(swarm), "message")
+                                    .startsWith("volume ")
+                            ? onAnswer.apply(swarm)
+                            : NextHop.unchanged()));
   }
 
   /** Reads from the leader, but stops waiting if the local replica has no cluster volume. */
@@ -159,11 +152,10 @@ public final class ClusterVolumes {
       Upstreams upstreams, CompletableFuture<DockerAnswer> answer) {
     return upstreams
         .replica(Paths.VOLUMES)
-        .thenCompose(
-            local ->
-                local.status() == 200 && JsonTree.parseList(local).isEmpty()
-                    ? completedFuture(DockerAnswer.error(404, "no cluster volumes"))
-                    : answer);
+        .thenCompose(local ->
+            local.status() == 200 && JsonTree.parseList(local).isEmpty()
+                ? completedFuture(DockerAnswer.error(404, "no cluster volumes"))
+                : answer);
   }
 
   private static boolean supportsClusterVolumes(ApiRequest request) {

@@ -57,12 +57,10 @@ public record ContainerCreation(Supplier<Optional<SharedSocket>> socket) impleme
       ApiRequest request, byte[] body, Map<String, Object> sources) {
     return socket
         .get()
-        .flatMap(
-            shared ->
-                ContainerRequest.of(body, shared, sources)
-                    .map(
-                        container ->
-                            new SocketLinks(request.upstreams(), shared)
-                                .create(request.target(), container)));
+        .flatMap(shared ->
+            ContainerRequest.of(body, shared, sources)
+                .map(container ->
+                    new SocketLinks(request.upstreams(), shared)
+                        .create(request.target(), container)));
   }
 }

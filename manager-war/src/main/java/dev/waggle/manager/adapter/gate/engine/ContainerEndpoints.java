@@ -84,11 +84,10 @@ final class ContainerEndpoints {
     byte[] body = EngineJson.api().toJsonBytes(Map.of("Container", id, "EndpointConfig", settings));
     return upstreams
         .engine(HttpMethod.POST, "/networks/" + name + "/connect", body)
-        .thenCompose(
-            answer ->
-                answer.status() == 200
-                    ? completedFuture(hasMac(settings) ? withMacWarning(created, network) : created)
-                    : undo(id, answer));
+        .thenCompose(answer ->
+            answer.status() == 200
+                ? completedFuture(hasMac(settings) ? withMacWarning(created, network) : created)
+                : undo(id, answer));
   }
 
   private CompletableFuture<DockerAnswer> undo(String id, DockerAnswer error) {

@@ -44,11 +44,10 @@ record SocketLinks(Upstreams upstreams, SharedSocket socket) {
       Matcher volumeSource, Map<String, Object> others) {
     return upstreams
         .engine(HttpMethod.GET, "/containers/" + volumeSource.group(1) + "/json")
-        .thenApply(
-            result -> {
-              others.put(volumeSource.group(), JsonTree.parse(result));
-              return others;
-            });
+        .thenApply(result -> {
+          others.put(volumeSource.group(), JsonTree.parse(result));
+          return others;
+        });
   }
 
   /**
@@ -59,14 +58,13 @@ record SocketLinks(Upstreams upstreams, SharedSocket socket) {
   CompletableFuture<DockerAnswer> create(String target, ContainerRequest container) {
     return upstreams
         .engine(HttpMethod.POST, target, container.body())
-        .thenCompose(
-            created ->
-                switch (created.status()) {
-                  case 201 -> link(container.links(), created);
-                  // The engine may not see the node's directory: try the original request.
-                  case 400 -> upstreams.engine(HttpMethod.POST, target, container.original());
-                  default -> completedFuture(created);
-                });
+        .thenCompose(created ->
+            switch (created.status()) {
+              case 201 -> link(container.links(), created);
+              // The engine may not see the node's directory: try the original request.
+              case 400 -> upstreams.engine(HttpMethod.POST, target, container.original());
+              default -> completedFuture(created);
+            });
   }
 
   private CompletableFuture<DockerAnswer> link(List<String> links, DockerAnswer created) {
@@ -80,13 +78,12 @@ record SocketLinks(Upstreams upstreams, SharedSocket socket) {
             container + "/archive?path=/",
             "application/x-tar",
             socket.linkTar(links.get(0)))
-        .thenCompose(
-            linked ->
-                linked.status() == 200
-                    ? link(links.subList(1, links.size()), created)
-                    // The symlink failed, so remove the container again.
-                    : upstreams
-                        .engine(HttpMethod.DELETE, container + "?force=1&v=1")
-                        .thenApply(removed -> linked));
+        .thenCompose(linked ->
+            linked.status() == 200
+                ? link(links.subList(1, links.size()), created)
+                // The symlink failed, so remove the container again.
+                : upstreams
+                    .engine(HttpMethod.DELETE, container + "?force=1&v=1")
+                    .thenApply(removed -> linked));
   }
 }

@@ -85,16 +85,14 @@ public final class VolumePrune {
             .and(exclusionFilter(filters));
     return upstreams
         .engine(HttpMethod.GET, UNUSED, NO_BODY)
-        .thenApply(
-            unused ->
-                volumes(unused.requireOk()).stream()
-                    .filter(volume -> isPrunable(volume, filter))
-                    .map(volume -> JsonTree.text(volume, "Name"))
-                    .toList())
+        .thenApply(unused ->
+            volumes(unused.requireOk()).stream()
+                .filter(volume -> isPrunable(volume, filter))
+                .map(volume -> JsonTree.text(volume, "Name"))
+                .toList())
         .thenCompose(this::removeEach)
-        .thenApply(
-            done ->
-                NextHop.json(Map.of("VolumesDeleted", deleted, "SpaceReclaimed", reclaimedBytes)));
+        .thenApply(done ->
+            NextHop.json(Map.of("VolumesDeleted", deleted, "SpaceReclaimed", reclaimedBytes)));
   }
 
   /** Keeps a volume that has any of the {@code label!} labels. An empty list keeps all. */
@@ -138,27 +136,25 @@ public final class VolumePrune {
   private CompletableFuture<?> fetchSizes() {
     return upstreams
         .engine(HttpMethod.GET, "/system/df")
-        .thenAccept(
-            usage -> {
-              if (usage.status() == 200) {
-                for (Object volume : volumes(usage)) {
-                  sizes.put(
-                      JsonTree.text(volume, "Name"), JsonTree.number(volume, "UsageData", "Size"));
-                }
-              }
-            });
+        .thenAccept(usage -> {
+          if (usage.status() == 200) {
+            for (Object volume : volumes(usage)) {
+              sizes.put(
+                  JsonTree.text(volume, "Name"), JsonTree.number(volume, "UsageData", "Size"));
+            }
+          }
+        });
   }
 
   /** Removes the volume. The engine refuses if a container has started to use it meanwhile. */
   private CompletableFuture<?> remove(String name) {
     return upstreams
         .engine(HttpMethod.DELETE, "/volumes/" + name)
-        .thenAccept(
-            answer -> {
-              if (answer.status() == 204) {
-                deleted.add(name);
-                reclaimedBytes += Math.max(0, sizes.getOrDefault(name, 0L));
-              }
-            });
+        .thenAccept(answer -> {
+          if (answer.status() == 204) {
+            deleted.add(name);
+            reclaimedBytes += Math.max(0, sizes.getOrDefault(name, 0L));
+          }
+        });
   }
 }

@@ -65,15 +65,14 @@ final class EngineEvents implements BackendHandler.Receiver {
     request
         .upstreams()
         .dialEngine()
-        .addListener(
-            dialed -> {
-              if (dialed.isSuccess()) {
-                sendRequest(
-                    (BackendHandler) dialed.getNow(), request.dialect().target(networks.begin()));
-              } else {
-                failed(dialed.cause());
-              }
-            });
+        .addListener(dialed -> {
+          if (dialed.isSuccess()) {
+            sendRequest(
+                (BackendHandler) dialed.getNow(), request.dialect().target(networks.begin()));
+          } else {
+            failed(dialed.cause());
+          }
+        });
   }
 
   private void sendRequest(BackendHandler engine, String target) {
@@ -115,40 +114,37 @@ final class EngineEvents implements BackendHandler.Receiver {
 
   private ChannelFuture writeOfLastLine() {
     ChannelPromise written = out.client().channel().newPromise();
-    afterLines(
-        () -> {
-          out.client().flush();
-          if (lastWrite == null) {
-            written.setSuccess();
-          } else {
-            PromiseNotifier.cascade(lastWrite, written);
-          }
-        });
+    afterLines(() -> {
+      out.client().flush();
+      if (lastWrite == null) {
+        written.setSuccess();
+      } else {
+        PromiseNotifier.cascade(lastWrite, written);
+      }
+    });
     return written;
   }
 
   private void afterLines(Runnable action) {
     delivered =
-        delivered.whenComplete(
-            (done, error) -> {
-              if (error != null) {
-                out.client().close();
-              } else if (!closed) {
-                action.run();
-              }
-            });
+        delivered.whenComplete((done, error) -> {
+          if (error != null) {
+            out.client().close();
+          } else if (!closed) {
+            action.run();
+          }
+        });
   }
 
   private void deliver(String event) {
     delivered =
         delivered
             .thenCompose(before -> networks.translate(event))
-            .thenAccept(
-                text -> {
-                  if (text.isPresent() && !closed) {
-                    lastWrite = reader.onEngineEvent(text.get(), time(text.get()));
-                  }
-                });
+            .thenAccept(text -> {
+              if (text.isPresent() && !closed) {
+                lastWrite = reader.onEngineEvent(text.get(), time(text.get()));
+              }
+            });
   }
 
   private void splitLines(byte[] bytes) {

@@ -50,10 +50,8 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
 
   public static Handler handler(EventSources sources, KnownNetworks networks) {
     return request ->
-        NextHop.takenOver(
-            client ->
-                new MergedEvents(
-                    sources.journal(), networks, new EventSubscriber(client, request)));
+        NextHop.takenOver(client ->
+            new MergedEvents(sources.journal(), networks, new EventSubscriber(client, request)));
   }
 
   private MergedEvents(EventJournal journal, KnownNetworks networks, EventSubscriber out) {
@@ -130,11 +128,10 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
 
   private void wake() {
     if (wakeQueued.compareAndSet(false, true)) {
-      out.execute(
-          () -> {
-            wakeQueued.set(false);
-            pump();
-          });
+      out.execute(() -> {
+        wakeQueued.set(false);
+        pump();
+      });
     }
   }
 
@@ -163,11 +160,10 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
       ChannelFuture written = out.writeLine(format.ofSwarm(item.get().event()));
       if (!awaitsClient && !out.client().channel().isWritable()) {
         awaitsClient = true;
-        written.addListener(
-            done -> {
-              awaitsClient = !done.isSuccess();
-              wake();
-            });
+        written.addListener(done -> {
+          awaitsClient = !done.isSuccess();
+          wake();
+        });
       }
     }
     next++;

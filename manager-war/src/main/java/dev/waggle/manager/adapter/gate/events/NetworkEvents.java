@@ -69,28 +69,24 @@ final class NetworkEvents {
                     JsonTree.text(event, "Actor", "ID"),
                     JsonTree.text(event, "Actor", "Attributes", "name"))
             : completedFuture(Optional.empty());
-    return match.thenApply(
-        network -> {
-          if (network.isEmpty() && !labelled) {
-            return matchesFilters(event) ? Optional.of(line) : Optional.empty();
-          }
-          rewrite(event, network);
-          return matchesFilters(event)
-              ? Optional.of(EngineJson.api().toJson(event))
-              : Optional.empty();
-        });
+    return match.thenApply(network -> {
+      if (network.isEmpty() && !labelled) {
+        return matchesFilters(event) ? Optional.of(line) : Optional.empty();
+      }
+      rewrite(event, network);
+      return matchesFilters(event) ? Optional.of(EngineJson.api().toJson(event)) : Optional.empty();
+    });
   }
 
   private static void rewrite(Map<String, @Nullable Object> event, Optional<SwarmNetwork> match) {
     Map<String, @Nullable Object> actor = JsonTree.object(event.get("Actor"));
     Map<String, @Nullable Object> attributes = JsonTree.object(actor.get("Attributes"));
     attributes.remove(AddedDns.LABEL);
-    match.ifPresent(
-        network -> {
-          attributes.put("name", network.name());
-          network.driver().ifPresent(driver -> attributes.put("type", driver));
-          actor.put("ID", network.id());
-        });
+    match.ifPresent(network -> {
+      attributes.put("name", network.name());
+      network.driver().ifPresent(driver -> attributes.put("type", driver));
+      actor.put("ID", network.id());
+    });
     actor.put("Attributes", attributes);
     event.put("Actor", actor);
   }

@@ -144,17 +144,16 @@ final class ViewStream implements Responder {
   /** Ends the stream with an HTTP error or, after the first event, with an error event. */
   void fail(int status, String message) {
     streams.remove(this);
-    onLoop(
-        () -> {
-          stop();
-          if (out.client().hasAnswerStarted()) {
-            String fields = DockerAnswer.error(status, message).body().substring(1);
-            out.writeLine("event: error\ndata: {\"Status\":" + status + "," + fields);
-            out.end();
-          } else {
-            out.fail(status, message);
-          }
-        });
+    onLoop(() -> {
+      stop();
+      if (out.client().hasAnswerStarted()) {
+        String fields = DockerAnswer.error(status, message).body().substring(1);
+        out.writeLine("event: error\ndata: {\"Status\":" + status + "," + fields);
+        out.end();
+      } else {
+        out.fail(status, message);
+      }
+    });
   }
 
   private boolean hasStalledSince(long nanos) {
@@ -164,30 +163,27 @@ final class ViewStream implements Responder {
   private void write(byte[] bytes) {
     writing = true;
     lastWriteNanos = System.nanoTime();
-    onLoop(
-        () -> {
-          if (!out.client().hasAnswerStarted()) {
-            out.begin(ViewStreams.EVENT_STREAM);
-            long delay = HEARTBEAT_PERIODS * periodNanos;
-            heartbeat =
-                out.client()
-                    .loop()
-                    .scheduleWithFixedDelay(
-                        this::sendHeartbeat, delay, delay, TimeUnit.NANOSECONDS);
-          }
-          out.client()
-              .write(Unpooled.wrappedBuffer(bytes))
-              .addListener(done -> writing = !done.isSuccess());
-          out.client().flush();
-        });
+    onLoop(() -> {
+      if (!out.client().hasAnswerStarted()) {
+        out.begin(ViewStreams.EVENT_STREAM);
+        long delay = HEARTBEAT_PERIODS * periodNanos;
+        heartbeat =
+            out.client()
+                .loop()
+                .scheduleWithFixedDelay(this::sendHeartbeat, delay, delay, TimeUnit.NANOSECONDS);
+      }
+      out.client()
+          .write(Unpooled.wrappedBuffer(bytes))
+          .addListener(done -> writing = !done.isSuccess());
+      out.client().flush();
+    });
   }
 
   private void onLoop(Runnable action) {
-    out.execute(
-        () -> {
-          if (!stopped) {
-            action.run();
-          }
-        });
+    out.execute(() -> {
+      if (!stopped) {
+        action.run();
+      }
+    });
   }
 }

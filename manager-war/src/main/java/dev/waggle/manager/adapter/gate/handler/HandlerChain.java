@@ -55,13 +55,11 @@ public final class HandlerChain {
       return completedFuture(hop);
     }
     return filterAnswer()
-        .map(
-            filter ->
-                filter
-                    .apply(local.answer().body().getBytes(UTF_8), true)
-                    .<NextHop>thenApply(
-                        body ->
-                            new NextHop.Answered(new DockerAnswer(200, new String(body, UTF_8)))))
+        .map(filter ->
+            filter
+                .apply(local.answer().body().getBytes(UTF_8), true)
+                .<NextHop>thenApply(
+                    body -> new NextHop.Answered(new DockerAnswer(200, new String(body, UTF_8)))))
         .orElseGet(() -> completedFuture(hop));
   }
 

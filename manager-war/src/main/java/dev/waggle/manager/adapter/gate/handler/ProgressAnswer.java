@@ -66,23 +66,21 @@ public final class ProgressAnswer implements Responder {
 
   private void report(String id, String status, long current, long total) {
     Map<String, Long> detail = Map.of("current", current, "total", total);
-    onLoop(
-        () -> {
-          if (client.channel().isWritable()) {
-            send(Map.of("id", id, "status", status, "progressDetail", detail));
-          }
-        });
+    onLoop(() -> {
+      if (client.channel().isWritable()) {
+        send(Map.of("id", id, "status", status, "progressDetail", detail));
+      }
+    });
   }
 
   private void onLoop(Runnable action) {
     client
         .loop()
-        .execute(
-            () -> {
-              if (!stopped) {
-                action.run();
-              }
-            });
+        .execute(() -> {
+          if (!stopped) {
+            action.run();
+          }
+        });
   }
 
   private void fail(DockerAnswer error) {

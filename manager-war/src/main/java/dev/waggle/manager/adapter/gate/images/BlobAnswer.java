@@ -113,10 +113,8 @@ final class BlobAnswer implements Responder {
     }
     client
         .write(Unpooled.wrappedBuffer(block))
-        .addListener(
-            written ->
-                readers.execute(
-                    written.isSuccess() ? this::read : () -> IOUtils.closeQuietly(file)));
+        .addListener(written ->
+            readers.execute(written.isSuccess() ? this::read : () -> IOUtils.closeQuietly(file)));
     client.flush();
   }
 }

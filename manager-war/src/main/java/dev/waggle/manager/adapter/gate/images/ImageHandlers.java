@@ -64,10 +64,9 @@ public final class ImageHandlers implements AutoCloseable {
   }
 
   public CompletableFuture<NextHop> add(ApiRequest request) {
-    return NextHop.takenOver(
-        client ->
-            new ProgressAnswer(
-                client, request, adders, "store the image", progress -> add(request, progress)));
+    return NextHop.takenOver(client ->
+        new ProgressAnswer(
+            client, request, adders, "store the image", progress -> add(request, progress)));
   }
 
   private ImageAdded add(ApiRequest request, Progress progress) throws InterruptedException {

@@ -66,14 +66,13 @@ final class UploadHandler implements Handler {
             stack(request),
             request.caller().actor().orElse(""));
     long length = HttpUtil.getContentLength(request.head(), 0L);
-    return NextHop.takenOver(
-        client ->
-            new ProgressAnswer(
-                client,
-                request,
-                threads,
-                "store the image",
-                progress -> receive(upload, client, length, progress)));
+    return NextHop.takenOver(client ->
+        new ProgressAnswer(
+            client,
+            request,
+            threads,
+            "store the image",
+            progress -> receive(upload, client, length, progress)));
   }
 
   private ImageAdded receive(

@@ -124,10 +124,9 @@ final class MonitoringPages {
     EngineJson json = EngineJson.api();
     String checks =
         health.checks().stream()
-            .map(
-                check ->
-                    "{\"name\":%s,\"status\":%s}"
-                        .formatted(json.toJson(check.name()), json.toJson(check.status())))
+            .map(check ->
+                "{\"name\":%s,\"status\":%s}"
+                    .formatted(json.toJson(check.name()), json.toJson(check.status())))
             .collect(Collectors.joining(","));
     return new Page(
         answer.status() == 200 ? 200 : 503,

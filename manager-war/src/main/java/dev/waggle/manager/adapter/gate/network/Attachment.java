@@ -63,19 +63,18 @@ final class Attachment {
     Map<String, @Nullable Object> settings(@Nullable Object endpoint) {
       Map<String, @Nullable Object> settings = JsonTree.object(endpoint);
       settings.remove("NetworkID");
-      ip.ifPresent(
-          address -> {
-            if (addressOf(settings).isEmpty() && PairedAddress.of(settings).isEmpty()) {
-              ChosenAddress.mark(settings, address);
-            }
-            Map<String, @Nullable Object> ipam = JsonTree.object(settings.get("IPAMConfig"));
-            ipam.put("IPv4Address", address);
-            if (ChosenAddress.isMarked(settings)) {
-              ipam.remove(PairedAddress.FIELD);
-            }
-            ipv6().ifPresent(paired -> ipam.put(PairedAddress.FIELD, paired));
-            settings.put("IPAMConfig", ipam);
-          });
+      ip.ifPresent(address -> {
+        if (addressOf(settings).isEmpty() && PairedAddress.of(settings).isEmpty()) {
+          ChosenAddress.mark(settings, address);
+        }
+        Map<String, @Nullable Object> ipam = JsonTree.object(settings.get("IPAMConfig"));
+        ipam.put("IPv4Address", address);
+        if (ChosenAddress.isMarked(settings)) {
+          ipam.remove(PairedAddress.FIELD);
+        }
+        ipv6().ifPresent(paired -> ipam.put(PairedAddress.FIELD, paired));
+        settings.put("IPAMConfig", ipam);
+      });
       return settings;
     }
   }
@@ -99,17 +98,12 @@ final class Attachment {
   CompletableFuture<Optional<Binding>> admit(
       String reference, @Nullable Object endpoint, Step step) {
     return find(reference)
-        .thenCompose(
-            found ->
-                found
-                    .map(
-                        network ->
-                            join(
-                                    network,
-                                    PairedAddress.requestedIpv4(network.network(), endpoint),
-                                    step)
-                                .thenApply(Optional::of))
-                    .orElseGet(() -> completedFuture(Optional.empty())));
+        .thenCompose(found ->
+            found
+                .map(network ->
+                    join(network, PairedAddress.requestedIpv4(network.network(), endpoint), step)
+                        .thenApply(Optional::of))
+                .orElseGet(() -> completedFuture(Optional.empty())));
   }
 
   /** Like {@link #admit}, but only looks the network up. */
@@ -132,11 +126,10 @@ final class Attachment {
             : new LocalDriverNetworks(upstreams)
                 .provide(network)
                 .thenApply(backingNetwork -> new Binding(backingNetwork, ip));
-    return binding.thenApply(
-        joined -> {
-          bindings.put(network.id(), joined);
-          return joined;
-        });
+    return binding.thenApply(joined -> {
+      bindings.put(network.id(), joined);
+      return joined;
+    });
   }
 
   boolean hasTickets() {
@@ -155,17 +148,14 @@ final class Attachment {
   CompletableFuture<NextHop> releaseTicketsAfter(CompletableFuture<NextHop> request) {
     return request
         .exceptionally(NextHop::failed)
-        .thenCompose(
-            hop -> {
-              boolean uncertain =
-                  hop instanceof NextHop.Answered own && own.answer().status() == 502;
-              CompletableFuture<?> released = completedFuture(hop);
-              for (Attached ticket : uncertain ? List.<Attached>of() : tickets) {
-                released =
-                    released.thenCompose(before -> upstreams.agent(AgentSocket.DONE, ticket));
-              }
-              return released.thenApply(done -> hop);
-            });
+        .thenCompose(hop -> {
+          boolean uncertain = hop instanceof NextHop.Answered own && own.answer().status() == 502;
+          CompletableFuture<?> released = completedFuture(hop);
+          for (Attached ticket : uncertain ? List.<Attached>of() : tickets) {
+            released = released.thenCompose(before -> upstreams.agent(AgentSocket.DONE, ticket));
+          }
+          return released.thenApply(done -> hop);
+        });
   }
 
   /**
@@ -177,58 +167,52 @@ final class Attachment {
     NetworkInspect network = found.network();
     return upstreams
         .agent(AgentSocket.ATTACH, new Attach(network.id(), ip, step))
-        .thenCompose(
-            answer -> {
-              if (answer.status() == 200) {
-                Attached ticket = EngineJson.log().fromJson(answer.body(), Attached.class);
-                tickets.add(ticket);
-                return backingNetworkOf(network)
-                    .thenCompose(
-                        backingNetwork ->
-                            awaitBackingNetwork(network, backingNetwork, Duration.ZERO))
-                    .thenApply(
-                        backingNetwork -> new Binding(backingNetwork.orElseThrow(), ticket.ip()));
-              }
-              if (answer.status() != 404 && answer.status() != 502) {
-                throw new Refusal(answer);
-              }
-              if (waited.compareTo(SETUP_TIMEOUT) >= 0) {
-                throw notSetUp(network);
-              }
-              return upstreams
-                  .pause(POLL)
-                  .thenCompose(slept -> backingNetworkOf(network))
-                  .thenCompose(
-                      backingNetwork ->
-                          backingNetwork.isPresent() && waited.compareTo(UNKNOWN_NETWORK_WAIT) >= 0
-                              ? completedFuture(new Binding(backingNetwork.get(), ip))
-                              : getTicket(found, ip, step, waited.plus(POLL)));
-            });
+        .thenCompose(answer -> {
+          if (answer.status() == 200) {
+            Attached ticket = EngineJson.log().fromJson(answer.body(), Attached.class);
+            tickets.add(ticket);
+            return backingNetworkOf(network)
+                .thenCompose(
+                    backingNetwork -> awaitBackingNetwork(network, backingNetwork, Duration.ZERO))
+                .thenApply(
+                    backingNetwork -> new Binding(backingNetwork.orElseThrow(), ticket.ip()));
+          }
+          if (answer.status() != 404 && answer.status() != 502) {
+            throw new Refusal(answer);
+          }
+          if (waited.compareTo(SETUP_TIMEOUT) >= 0) {
+            throw notSetUp(network);
+          }
+          return upstreams
+              .pause(POLL)
+              .thenCompose(slept -> backingNetworkOf(network))
+              .thenCompose(backingNetwork ->
+                  backingNetwork.isPresent() && waited.compareTo(UNKNOWN_NETWORK_WAIT) >= 0
+                      ? completedFuture(new Binding(backingNetwork.get(), ip))
+                      : getTicket(found, ip, step, waited.plus(POLL)));
+        });
   }
 
   private CompletableFuture<Optional<NetworkSearch.OfSwarm>> find(
       String reference, Duration waited) {
     return new NetworkSearch(upstreams, "")
         .find(reference)
-        .thenCompose(
-            match -> {
-              if (match instanceof NetworkSearch.OfSwarm found) {
-                requireAttachable(reference, found.network());
-                return completedFuture(Optional.of(found));
-              }
-              if (match instanceof NetworkSearch.Unknown unknown) {
-                if (!upstreams.isManager() && waited.compareTo(UNKNOWN_NETWORK_WAIT) < 0) {
-                  return upstreams
-                      .pause(POLL)
-                      .thenCompose(slept -> find(reference, waited.plus(POLL)));
-                }
-                if (unknown.leftover().isPresent()) {
-                  // Not 404, because clients interpret that as a missing image.
-                  throw refusal(400, reference, "network " + reference + " not found");
-                }
-              }
-              return completedFuture(Optional.empty());
-            });
+        .thenCompose(match -> {
+          if (match instanceof NetworkSearch.OfSwarm found) {
+            requireAttachable(reference, found.network());
+            return completedFuture(Optional.of(found));
+          }
+          if (match instanceof NetworkSearch.Unknown unknown) {
+            if (!upstreams.isManager() && waited.compareTo(UNKNOWN_NETWORK_WAIT) < 0) {
+              return upstreams.pause(POLL).thenCompose(slept -> find(reference, waited.plus(POLL)));
+            }
+            if (unknown.leftover().isPresent()) {
+              // Not 404, because clients interpret that as a missing image.
+              throw refusal(400, reference, "network " + reference + " not found");
+            }
+          }
+          return completedFuture(Optional.empty());
+        });
   }
 
   private CompletableFuture<Optional<ListedNetwork>> awaitBackingNetwork(

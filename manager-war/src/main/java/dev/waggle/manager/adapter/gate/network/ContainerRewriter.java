@@ -75,9 +75,8 @@ public record ContainerRewriter(
       CompletableFuture<?> done = completedFuture(out);
       for (JsonObjects.Part part : objects.split(bytes, last)) {
         done =
-            done.thenCompose(
-                    before ->
-                        part.isObject() ? translate(part.bytes()) : completedFuture(part.bytes()))
+            done.thenCompose(before ->
+                    part.isObject() ? translate(part.bytes()) : completedFuture(part.bytes()))
                 .thenAccept(out::writeBytes);
       }
       return done.thenApply(all -> out.toByteArray());
@@ -96,21 +95,15 @@ public record ContainerRewriter(
       for (String name : endpoints(container).keySet()) {
         String id = JsonTree.text(container, "NetworkSettings", "Networks", name, "NetworkID");
         done =
-            done.thenCompose(
-                    before ->
-                        // A task may be on another node, whose ids this engine does not know.
-                        taskNetworks
-                            .map(
-                                networks ->
-                                    completedFuture(SwarmNetwork.byEngineName(name, networks)))
-                            .orElseGet(() -> lookup.find(id, name)))
+            done.thenCompose(before ->
+                    // A task may be on another node, whose ids this engine does not know.
+                    taskNetworks
+                        .map(networks -> completedFuture(SwarmNetwork.byEngineName(name, networks)))
+                        .orElseGet(() -> lookup.find(id, name)))
                 .thenAccept(match -> match.ifPresent(network -> found.put(name, network)));
       }
-      return done.thenApply(
-          all ->
-              found.isEmpty() && !AddedDns.hasLabel(container)
-                  ? json
-                  : rewritten(container, found));
+      return done.thenApply(all ->
+          found.isEmpty() && !AddedDns.hasLabel(container) ? json : rewritten(container, found));
     }
 
     private byte[] rewritten(
@@ -118,20 +111,19 @@ public record ContainerRewriter(
       Map<String, @Nullable Object> endpoints = new TreeMap<>(endpoints(container));
       Map<String, @Nullable Object> host = JsonTree.object(container.get("HostConfig"));
       String mode = JsonTree.text(host, "NetworkMode");
-      found.forEach(
-          (engineName, network) -> {
-            Map<String, @Nullable Object> endpoint = JsonTree.object(endpoints.remove(engineName));
-            ChosenAddress.unmark(endpoint);
-            if (!JsonTree.text(endpoint, "NetworkID").isEmpty()) {
-              endpoint.put("NetworkID", network.id());
-            }
-            // The container may be on a network of the host that has the same name, too.
-            String name = endpoints.containsKey(network.name()) ? engineName : network.name();
-            endpoints.put(name, endpoint);
-            if (mode.equals(engineName)) {
-              host.put("NetworkMode", task(container).isEmpty() ? name : taskMode);
-            }
-          });
+      found.forEach((engineName, network) -> {
+        Map<String, @Nullable Object> endpoint = JsonTree.object(endpoints.remove(engineName));
+        ChosenAddress.unmark(endpoint);
+        if (!JsonTree.text(endpoint, "NetworkID").isEmpty()) {
+          endpoint.put("NetworkID", network.id());
+        }
+        // The container may be on a network of the host that has the same name, too.
+        String name = endpoints.containsKey(network.name()) ? engineName : network.name();
+        endpoints.put(name, endpoint);
+        if (mode.equals(engineName)) {
+          host.put("NetworkMode", task(container).isEmpty() ? name : taskMode);
+        }
+      });
       Map<String, @Nullable Object> settings = JsonTree.object(container.get("NetworkSettings"));
       settings.put("Networks", endpoints);
       container.put("NetworkSettings", settings);

@@ -35,17 +35,13 @@ public final class ContainerStart implements Handler {
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     return InspectedContainer.of(request.upstreams(), request.name())
-        .thenCompose(
-            found ->
-                found
-                    .filter(container -> !container.isTask())
-                    .filter(one -> !one.endpoints().keySet().stream().allMatch(Attachment::isMode))
-                    .map(
-                        container ->
-                            container.isRunning()
-                                ? restart(request, container)
-                                : start(request, container))
-                    .orElseGet(NextHop::unchanged));
+        .thenCompose(found ->
+            found
+                .filter(container -> !container.isTask())
+                .filter(one -> !one.endpoints().keySet().stream().allMatch(Attachment::isMode))
+                .map(container ->
+                    container.isRunning() ? restart(request, container) : start(request, container))
+                .orElseGet(NextHop::unchanged));
   }
 
   private static CompletableFuture<NextHop> start(
@@ -59,11 +55,10 @@ public final class ContainerStart implements Handler {
                 KnownOverlays.of(request.upstreams()),
                 (onEngine, known) -> overlays(container, onEngine, known))
             .thenCompose(overlays -> joinAll(attachment, container, overlays))
-            .thenCompose(
-                joined ->
-                    attachment.hasTickets()
-                        ? startWithDns(request, attachment, container)
-                        : NextHop.unchanged()));
+            .thenCompose(joined ->
+                attachment.hasTickets()
+                    ? startWithDns(request, attachment, container)
+                    : NextHop.unchanged()));
   }
 
   private static CompletableFuture<NextHop> startWithDns(
@@ -76,9 +71,8 @@ public final class ContainerStart implements Handler {
             : attachment.awaitDns();
     return ready
         .thenCompose(any -> upstreams.engine(HttpMethod.POST, request.target(), request.body()))
-        .whenComplete(
-            (answer, failure) ->
-                dnsSetup.ifPresent(start -> upstreams.agent(AgentSocket.STARTED, start)))
+        .whenComplete((answer, failure) ->
+            dnsSetup.ifPresent(start -> upstreams.agent(AgentSocket.STARTED, start)))
         .thenApply(NextHop.Answered::new);
   }
 
@@ -91,16 +85,14 @@ public final class ContainerStart implements Handler {
     }
     return NetworkSearch.of(request)
         .listEngine()
-        .thenCompose(
-            all ->
-                all.stream()
-                        .anyMatch(
-                            one -> one.isMesh() && container.endpoints().containsKey(one.name()))
-                    ? request
-                        .upstreams()
-                        .agent(AgentSocket.STARTING, dnsSetup.get())
-                        .thenCompose(ready -> NextHop.unchanged())
-                    : NextHop.unchanged());
+        .thenCompose(all ->
+            all.stream()
+                    .anyMatch(one -> one.isMesh() && container.endpoints().containsKey(one.name()))
+                ? request
+                    .upstreams()
+                    .agent(AgentSocket.STARTING, dnsSetup.get())
+                    .thenCompose(ready -> NextHop.unchanged())
+                : NextHop.unchanged());
   }
 
   /** Returns the container's overlays by endpoint name, even if pruned from the engine. */
@@ -111,14 +103,13 @@ public final class ContainerStart implements Handler {
       Optional<ListedNetwork> listed =
           onEngine.stream().filter(network -> network.name().equals(name)).findFirst();
       known.all().stream()
-          .filter(
-              network ->
-                  listed
-                      .map(backingNetwork -> backingNetwork.swarmId().equals(network.id()))
-                      .orElse(
-                          !onEngine.isEmpty()
-                              && EngineNetworkNames.all(network.name(), network.id(), false)
-                                  .contains(name)))
+          .filter(network ->
+              listed
+                  .map(backingNetwork -> backingNetwork.swarmId().equals(network.id()))
+                  .orElse(
+                      !onEngine.isEmpty()
+                          && EngineNetworkNames.all(network.name(), network.id(), false)
+                              .contains(name)))
           .findFirst()
           .ifPresent(network -> overlays.put(name, new NetworkSearch.OfSwarm(network, listed)));
     }
@@ -149,12 +140,11 @@ public final class ContainerStart implements Handler {
     Map<String, @Nullable Object> settings = container.settingsOn(name);
     return attachment
         .join(overlay, Attachment.addressOf(settings), Step.START)
-        .exceptionallyCompose(
-            failure ->
-                ChosenAddress.isMarked(settings)
-                        && Set.of(400, 409).contains(NextHop.failed(failure).answer().status())
-                    ? attachment.join(overlay, Optional.empty(), Step.START)
-                    : CompletableFuture.<Binding>failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            ChosenAddress.isMarked(settings)
+                    && Set.of(400, 409).contains(NextHop.failed(failure).answer().status())
+                ? attachment.join(overlay, Optional.empty(), Step.START)
+                : CompletableFuture.<Binding>failedFuture(failure));
   }
 
   /** Reconnects the container if its address changed, or its network has a new engine id. */

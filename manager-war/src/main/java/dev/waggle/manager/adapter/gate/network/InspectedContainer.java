@@ -29,11 +29,10 @@ record InspectedContainer(Upstreams upstreams, Object json) {
     }
     return upstreams
         .engine(HttpMethod.GET, "/containers/" + reference.replace("/", "") + "/json")
-        .thenApply(
-            answer ->
-                answer.status() == 200
-                    ? Optional.of(new InspectedContainer(upstreams, JsonTree.parse(answer)))
-                    : Optional.empty());
+        .thenApply(answer ->
+            answer.status() == 200
+                ? Optional.of(new InspectedContainer(upstreams, JsonTree.parse(answer)))
+                : Optional.empty());
   }
 
   String name() {
@@ -77,12 +76,11 @@ record InspectedContainer(Upstreams upstreams, Object json) {
     return post(network, "/disconnect", "Force", true)
         .thenApply(DockerAnswer::requireOk)
         .thenCompose(done -> post(backingNetwork, "/connect", "EndpointConfig", settings))
-        .thenCompose(
-            answer ->
-                answer.status() == 200
-                    ? completedFuture(answer)
-                    : post(backingNetwork, "/connect", "EndpointConfig", settingsOn(network))
-                        .thenApply(restored -> answer));
+        .thenCompose(answer ->
+            answer.status() == 200
+                ? completedFuture(answer)
+                : post(backingNetwork, "/connect", "EndpointConfig", settingsOn(network))
+                    .thenApply(restored -> answer));
   }
 
   private CompletableFuture<DockerAnswer> post(

@@ -56,11 +56,10 @@ public final class KnownNetworks {
     return state
         .get()
         .map(known -> completedFuture(convert(known.networks().stream())))
-        .orElseGet(
-            () ->
-                TableNetworks.of(upstreams, AgentSocket.NETWORKS)
-                    .thenApply(
-                        rows -> rows.table().networks().stream().map(SwarmNetwork::of).toList()));
+        .orElseGet(() ->
+            TableNetworks.of(upstreams, AgentSocket.NETWORKS)
+                .thenApply(
+                    rows -> rows.table().networks().stream().map(SwarmNetwork::of).toList()));
   }
 
   private static List<SwarmNetwork> convert(Stream<Network> networks) {
@@ -135,21 +134,18 @@ public final class KnownNetworks {
           .findFirst()
           .or(() -> onEngine.stream().filter(network -> network.name().equals(name)).findFirst())
           .map(network -> completedFuture(swarmNetwork(network)))
-          .orElseGet(
-              () ->
-                  all(upstreams)
-                      .thenApply(
-                          known ->
-                              SwarmNetwork.byEngineName(name, known)
-                                  .or(() -> SwarmNetwork.fromEncodedName(name))))
-          .thenApply(
-              swarmNetwork -> {
-                // An empty list means that the engine did not answer, so cache nothing.
-                if (!onEngine.isEmpty()) {
-                  putInCache(swarm.orElse(""), id, swarmNetwork);
-                }
-                return swarmNetwork;
-              });
+          .orElseGet(() ->
+              all(upstreams)
+                  .thenApply(known ->
+                      SwarmNetwork.byEngineName(name, known)
+                          .or(() -> SwarmNetwork.fromEncodedName(name))))
+          .thenApply(swarmNetwork -> {
+            // An empty list means that the engine did not answer, so cache nothing.
+            if (!onEngine.isEmpty()) {
+              putInCache(swarm.orElse(""), id, swarmNetwork);
+            }
+            return swarmNetwork;
+          });
     }
 
     private CompletableFuture<List<ListedNetwork>> list() {
@@ -158,11 +154,10 @@ public final class KnownNetworks {
             new NetworkSearch(upstreams, "")
                 .listEngine()
                 .exceptionally(unreadable -> List.of())
-                .thenApply(
-                    all -> {
-                      all.forEach(it -> putInCache(swarm.orElse(""), it.id(), swarmNetwork(it)));
-                      return all;
-                    });
+                .thenApply(all -> {
+                  all.forEach(it -> putInCache(swarm.orElse(""), it.id(), swarmNetwork(it)));
+                  return all;
+                });
       }
       return listing;
     }

@@ -23,20 +23,18 @@ record LocalDriverNetworks(Upstreams upstreams) {
   private CompletableFuture<ListedNetwork> provide(NetworkInspect network, Duration waited) {
     return upstreams
         .agent(AgentSocket.PROVIDE, new AgentSocket.Provide(new NetworkId(network.id())))
-        .thenCompose(
-            answer -> {
-              if (answer.status() == 500) {
-                throw new Refusal(answer);
-              }
-              return new NetworkSearch(upstreams, "").listEngine();
-            })
-        .thenCompose(
-            all ->
-                all.stream()
-                    .filter(backingNetwork -> backingNetwork.swarmId().equals(network.id()))
-                    .findFirst()
-                    .map(CompletableFuture::completedFuture)
-                    .orElseGet(() -> retry(network, waited)));
+        .thenCompose(answer -> {
+          if (answer.status() == 500) {
+            throw new Refusal(answer);
+          }
+          return new NetworkSearch(upstreams, "").listEngine();
+        })
+        .thenCompose(all ->
+            all.stream()
+                .filter(backingNetwork -> backingNetwork.swarmId().equals(network.id()))
+                .findFirst()
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> retry(network, waited)));
   }
 
   private CompletableFuture<ListedNetwork> retry(NetworkInspect network, Duration waited) {

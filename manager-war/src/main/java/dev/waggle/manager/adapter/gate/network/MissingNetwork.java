@@ -41,19 +41,17 @@ public final class MissingNetwork implements Handler {
 
   private static DockerAnswer refusal(String reference, List<ListedNetwork> hostNetworks) {
     return hostNetworks.stream()
-        .filter(
-            n ->
-                n.name().equals(reference)
-                    || reference.length() >= NetworkSearch.SHORT_ID && n.id().startsWith(reference))
+        .filter(n ->
+            n.name().equals(reference)
+                || reference.length() >= NetworkSearch.SHORT_ID && n.id().startsWith(reference))
         .findFirst()
-        .map(
-            local ->
-                DockerAnswer.error(
-                    403,
-                    "The network "
-                        + local.name()
-                        + " cannot be used with services. Only networks scoped to the swarm can be"
-                        + " used, such as those created with the overlay driver."))
+        .map(local ->
+            DockerAnswer.error(
+                403,
+                "The network "
+                    + local.name()
+                    + " cannot be used with services. Only networks scoped to the swarm can be"
+                    + " used, such as those created with the overlay driver."))
         .orElse(DockerAnswer.error(500, "network " + reference + " not found"));
   }
 }

@@ -27,12 +27,11 @@ public final class NetworkConnect implements Handler {
     return attachment.releaseTicketsAfter(
         attachment
             .find(request.name())
-            .thenCompose(
-                found ->
-                    found.isEmpty()
-                        ? NextHop.unchanged()
-                        : InspectedContainer.of(request.upstreams(), container)
-                            .thenCompose(it -> connect(request, attachment, found.get(), it))));
+            .thenCompose(found ->
+                found.isEmpty()
+                    ? NextHop.unchanged()
+                    : InspectedContainer.of(request.upstreams(), container)
+                        .thenCompose(it -> connect(request, attachment, found.get(), it))));
   }
 
   private static CompletableFuture<NextHop> connect(
@@ -54,22 +53,20 @@ public final class NetworkConnect implements Handler {
             .or(() -> attached.flatMap(it -> Attachment.addressOf(it.settingsOn(network))));
     return attachment
         .join(found, ip, running ? Step.CONNECT : Step.CREATE)
-        .thenCompose(
-            binding ->
-                attached.isPresent()
-                    ? attached
-                        .get()
-                        .reconnect(
-                            network,
-                            binding.backingNetwork().name(),
-                            binding.settings(body.get(ENDPOINT)))
-                        .<NextHop>thenApply(NextHop.Answered::new)
-                    : connectNew(request, binding, attachment.hasTickets()))
-        .thenCompose(
-            hop ->
-                running && attachment.hasTickets()
-                    ? attachment.awaitDns().thenApply(ready -> hop)
-                    : completedFuture(hop));
+        .thenCompose(binding ->
+            attached.isPresent()
+                ? attached
+                    .get()
+                    .reconnect(
+                        network,
+                        binding.backingNetwork().name(),
+                        binding.settings(body.get(ENDPOINT)))
+                    .<NextHop>thenApply(NextHop.Answered::new)
+                : connectNew(request, binding, attachment.hasTickets()))
+        .thenCompose(hop ->
+            running && attachment.hasTickets()
+                ? attachment.awaitDns().thenApply(ready -> hop)
+                : completedFuture(hop));
   }
 
   private static CompletableFuture<NextHop> connectNew(

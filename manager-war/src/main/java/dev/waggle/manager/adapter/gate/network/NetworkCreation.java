@@ -40,13 +40,12 @@ public final class NetworkCreation implements Handler {
     // Engine and leader each check only their own names, so check the other side here.
     NetworkSearch search = NetworkSearch.of(request);
     return (swarmScoped ? hostHas(search, name) : swarmHas(search, name))
-        .thenApply(
-            taken -> {
-              if (taken) {
-                throw new Refusal(409, NetworkCommands.nameTaken(name).message());
-              }
-              return swarmScoped ? toLeader : new NextHop.Unchanged();
-            });
+        .thenApply(taken -> {
+          if (taken) {
+            throw new Refusal(409, NetworkCommands.nameTaken(name).message());
+          }
+          return swarmScoped ? toLeader : new NextHop.Unchanged();
+        });
   }
 
   private static CompletableFuture<Boolean> hostHas(NetworkSearch search, String name) {
@@ -59,8 +58,7 @@ public final class NetworkCreation implements Handler {
   private static CompletableFuture<Boolean> swarmHas(NetworkSearch search, String name) {
     return search
         .readFromSwarm(name, "")
-        .thenApply(
-            found ->
-                found.status() == 200 && JsonTree.text(JsonTree.parse(found), "Name").equals(name));
+        .thenApply(found ->
+            found.status() == 200 && JsonTree.text(JsonTree.parse(found), "Name").equals(name));
   }
 }

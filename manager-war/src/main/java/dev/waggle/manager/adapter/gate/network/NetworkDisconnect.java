@@ -17,25 +17,21 @@ public final class NetworkDisconnect implements Handler {
     NetworkSearch search = NetworkSearch.of(request);
     return search
         .find(request.name())
-        .thenApply(
-            match ->
-                search.redirectToBackingNetwork(
-                    backingNetwork(match), "/disconnect", request.body()))
-        .thenCompose(
-            hop ->
-                hop instanceof NextHop.Rewritten next
-                    ? disconnect(request, next)
-                    : completedFuture(hop));
+        .thenApply(match ->
+            search.redirectToBackingNetwork(backingNetwork(match), "/disconnect", request.body()))
+        .thenCompose(hop ->
+            hop instanceof NextHop.Rewritten next
+                ? disconnect(request, next)
+                : completedFuture(hop));
   }
 
   private static CompletableFuture<NextHop> disconnect(ApiRequest request, NextHop.Rewritten next) {
     String container = JsonTree.text(JsonTree.parse(request.body()), "Container");
     return InspectedContainer.of(request.upstreams(), container)
-        .thenCompose(
-            found ->
-                found.filter(InspectedContainer::isRunning).isPresent()
-                    ? sendAndAwaitDns(request, next.target())
-                    : completedFuture(next));
+        .thenCompose(found ->
+            found.filter(InspectedContainer::isRunning).isPresent()
+                ? sendAndAwaitDns(request, next.target())
+                : completedFuture(next));
   }
 
   /** Disconnects, then waits for DNS: the container may have lost its first nameserver. */

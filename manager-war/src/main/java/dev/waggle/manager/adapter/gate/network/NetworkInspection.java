@@ -25,18 +25,16 @@ public final class NetworkInspection implements Handler {
     boolean swarmOnly = scope.equals("swarm");
     return search
         .find(request.name(), swarmOnly, request.value("verbose"))
-        .thenCompose(
-            match -> {
-              if (match instanceof NetworkSearch.OfSwarm found && (swarmOnly || scope.isEmpty())) {
-                return addDetails(request, found.network())
-                    .thenCompose(
-                        network -> withContainers(search, network, found.backingNetwork()));
-              }
-              if (swarmOnly) {
-                throw NetworkSearch.notFound(request.name());
-              }
-              return completedFuture(search.leaveToEngine(match, request.name()));
-            });
+        .thenCompose(match -> {
+          if (match instanceof NetworkSearch.OfSwarm found && (swarmOnly || scope.isEmpty())) {
+            return addDetails(request, found.network())
+                .thenCompose(network -> withContainers(search, network, found.backingNetwork()));
+          }
+          if (swarmOnly) {
+            throw NetworkSearch.notFound(request.name());
+          }
+          return completedFuture(search.leaveToEngine(match, request.name()));
+        });
   }
 
   /** On a worker, adds the details from the agent's table that the engine's network lacks. */
@@ -58,19 +56,18 @@ public final class NetworkInspection implements Handler {
     return search
         .upstreams()
         .engine(HttpMethod.GET, search.path(backingNetwork.get().id()))
-        .thenApply(
-            answer -> {
-              Map<String, @Nullable Object> onEngine = JsonTree.parse(answer);
-              Map<String, @Nullable Object> result =
-                  JsonTree.parse(EngineJson.api().toJsonBytes(network));
-              result.put("Containers", JsonTree.object(onEngine.get("Containers")));
-              result.put("Labels", JsonTree.object(result.get("Labels")));
-              if (!backingNetwork.get().isOverlay() && answer.status() == 200) {
-                // With a local driver each engine has its own addresses and options.
-                result.put("IPAM", onEngine.get("IPAM"));
-                result.put("Options", onEngine.get("Options"));
-              }
-              return NextHop.json(result);
-            });
+        .thenApply(answer -> {
+          Map<String, @Nullable Object> onEngine = JsonTree.parse(answer);
+          Map<String, @Nullable Object> result =
+              JsonTree.parse(EngineJson.api().toJsonBytes(network));
+          result.put("Containers", JsonTree.object(onEngine.get("Containers")));
+          result.put("Labels", JsonTree.object(result.get("Labels")));
+          if (!backingNetwork.get().isOverlay() && answer.status() == 200) {
+            // With a local driver each engine has its own addresses and options.
+            result.put("IPAM", onEngine.get("IPAM"));
+            result.put("Options", onEngine.get("Options"));
+          }
+          return NextHop.json(result);
+        });
   }
 }

@@ -45,13 +45,12 @@ public final class NetworkPrune {
         PruneFilter.of(filters, OffsetDateTime.now(ZoneId.systemDefault())).orThrow();
     return pruneHost(filters, filter)
         .thenCompose(done -> upstreams.leader(HttpMethod.POST, target(filters)))
-        .thenApply(
-            swarmReport -> {
-              addDeleted(swarmReport);
-              Map<String, @Nullable Object> report = new LinkedHashMap<>();
-              report.put(DELETED, deleted.isEmpty() ? null : deleted);
-              return NextHop.json(report);
-            });
+        .thenApply(swarmReport -> {
+          addDeleted(swarmReport);
+          Map<String, @Nullable Object> report = new LinkedHashMap<>();
+          report.put(DELETED, deleted.isEmpty() ? null : deleted);
+          return NextHop.json(report);
+        });
   }
 
   private CompletableFuture<?> pruneHost(Map<String, List<String>> filters, PruneFilter filter) {
@@ -99,12 +98,11 @@ public final class NetworkPrune {
   private CompletableFuture<?> remove(ListedNetwork network) {
     return upstreams
         .engine(HttpMethod.DELETE, basePath + "/" + network.id())
-        .thenAccept(
-            answer -> {
-              if (answer.status() == 204) {
-                deleted.add(network.name());
-              }
-            });
+        .thenAccept(answer -> {
+          if (answer.status() == 204) {
+            deleted.add(network.name());
+          }
+        });
   }
 
   private String target(Map<String, List<String>> filters) {

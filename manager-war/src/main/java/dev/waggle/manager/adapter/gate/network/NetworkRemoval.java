@@ -12,10 +12,9 @@ public final class NetworkRemoval implements Handler {
     NetworkSearch search = NetworkSearch.of(request);
     return search
         .find(request.name())
-        .thenApply(
-            match ->
-                match instanceof NetworkSearch.OfSwarm found
-                    ? new NextHop.ToLeader(search.path(found.network().id()))
-                    : search.leaveToEngine(match, request.name()));
+        .thenApply(match ->
+            match instanceof NetworkSearch.OfSwarm found
+                ? new NextHop.ToLeader(search.path(found.network().id()))
+                : search.leaveToEngine(match, request.name()));
   }
 }

@@ -100,20 +100,17 @@ record NetworkSearch(Upstreams upstreams, String version) {
    */
   CompletableFuture<NetworkMatch> find(String reference, boolean swarmOnly, String verbose) {
     return listEngine()
-        .thenCompose(
-            all -> {
-              List<ListedNetwork> local = swarmOnly ? List.of() : hostNetworks(all);
-              if (local.stream()
-                  .anyMatch(n -> n.id().equals(reference) || n.name().equals(reference))) {
-                return completedFuture(new OfHost());
-              }
-              long prefixMatches = local.stream().filter(n -> n.id().startsWith(reference)).count();
-              return findInSwarm(reference, backingNetworks(all), verbose)
-                  .thenApply(
-                      match ->
-                          refuseUnknownIfStarting(
-                              choose(match, reference, prefixMatches), reference));
-            });
+        .thenCompose(all -> {
+          List<ListedNetwork> local = swarmOnly ? List.of() : hostNetworks(all);
+          if (local.stream()
+              .anyMatch(n -> n.id().equals(reference) || n.name().equals(reference))) {
+            return completedFuture(new OfHost());
+          }
+          long prefixMatches = local.stream().filter(n -> n.id().startsWith(reference)).count();
+          return findInSwarm(reference, backingNetworks(all), verbose)
+              .thenApply(match ->
+                  refuseUnknownIfStarting(choose(match, reference, prefixMatches), reference));
+        });
   }
 
   /** Answers 503 instead of "not found" while this manager's state has not caught up. */
@@ -154,41 +151,36 @@ record NetworkSearch(Upstreams upstreams, String version) {
   private CompletableFuture<NetworkMatch> findInSwarm(
       String reference, List<ListedNetwork> backingNetworks, String verbose) {
     return readFromSwarm(reference, verbose)
-        .thenCompose(
-            answer -> {
-              if (answer.status() == 200 || answer.status() == 400) {
-                return completedFuture(match(answer, reference, backingNetworks));
-              }
-              if (answer.status() != 404) {
-                return withoutManager(answer, reference, backingNetworks);
-              }
-              // The reference may be a backing network's id or name, so retry with its swarm id.
-              return backingNetwork(reference, backingNetworks)
-                  .map(known -> readFromSwarm(known.swarmId(), verbose))
-                  .orElseGet(() -> completedFuture(answer))
-                  .thenApply(second -> match(second, reference, backingNetworks));
-            });
+        .thenCompose(answer -> {
+          if (answer.status() == 200 || answer.status() == 400) {
+            return completedFuture(match(answer, reference, backingNetworks));
+          }
+          if (answer.status() != 404) {
+            return withoutManager(answer, reference, backingNetworks);
+          }
+          // The reference may be a backing network's id or name, so retry with its swarm id.
+          return backingNetwork(reference, backingNetworks)
+              .map(known -> readFromSwarm(known.swarmId(), verbose))
+              .orElseGet(() -> completedFuture(answer))
+              .thenApply(second -> match(second, reference, backingNetworks));
+        });
   }
 
   private CompletableFuture<NetworkMatch> withoutManager(
       DockerAnswer failure, String reference, List<ListedNetwork> backingNetworks) {
     return KnownOverlays.of(upstreams)
-        .thenApply(
-            known ->
-                backingNetwork(reference, backingNetworks)
-                    .map(
-                        backingNetwork ->
-                            known
-                                .named(reference)
-                                .filter(
-                                    n ->
-                                        !backingNetwork.isOverlay()
-                                            || !n.id().equals(backingNetwork.swarmId())))
-                    .orElseGet(() -> known.find(reference))
-                    .<NetworkMatch>map(
-                        network ->
-                            new OfSwarm(network, backingNetwork(network.id(), backingNetworks)))
-                    .orElseGet(() -> match(failure, reference, backingNetworks)));
+        .thenApply(known ->
+            backingNetwork(reference, backingNetworks)
+                .map(backingNetwork ->
+                    known
+                        .named(reference)
+                        .filter(n ->
+                            !backingNetwork.isOverlay()
+                                || !n.id().equals(backingNetwork.swarmId())))
+                .orElseGet(() -> known.find(reference))
+                .<NetworkMatch>map(
+                    network -> new OfSwarm(network, backingNetwork(network.id(), backingNetworks)))
+                .orElseGet(() -> match(failure, reference, backingNetworks)));
   }
 
   CompletableFuture<DockerAnswer> readFromSwarm(String reference, String verbose) {
@@ -211,9 +203,8 @@ record NetworkSearch(Upstreams upstreams, String version) {
     Optional<ListedNetwork> backingNetwork = backingNetwork(reference, backingNetworks);
     return answer.status() == 404 || backingNetwork.isEmpty()
         ? new Unknown(
-            backingNetwork.or(
-                () ->
-                    backingNetworks.stream().filter(n -> n.id().startsWith(reference)).findFirst()))
+            backingNetwork.or(() ->
+                backingNetworks.stream().filter(n -> n.id().startsWith(reference)).findFirst()))
         : new OfSwarm(backingNetwork.get().toInspect(), backingNetwork);
   }
 
@@ -228,10 +219,9 @@ record NetworkSearch(Upstreams upstreams, String version) {
             .max(Comparator.comparing(ListedNetwork::created));
     List<ListedNetwork> prefixMatches =
         backingNetworks.stream()
-            .filter(
-                n ->
-                    n.swarmId().startsWith(reference)
-                        || reference.length() >= SHORT_ID && n.id().startsWith(reference))
+            .filter(n ->
+                n.swarmId().startsWith(reference)
+                    || reference.length() >= SHORT_ID && n.id().startsWith(reference))
             .toList();
     if (named.isEmpty() && prefixMatches.size() > 1) {
       throw ambiguous(reference, prefixMatches.size());

@@ -29,10 +29,8 @@ final class PairedAddress {
     Ipv6Pool pool = ipv6.get();
     String paired =
         pool.ipv4(ip6)
-            .orElseThrow(
-                () ->
-                    refusal(
-                        network, "choose an IPv6 address within " + pool.addresses(pool.span())));
+            .orElseThrow(() ->
+                refusal(network, "choose an IPv6 address within " + pool.addresses(pool.span())));
     if (!ipv4.orElse(paired).equals(paired)) {
       throw refusal(network, "%s goes with %s: leave out --ip or --ip6".formatted(ip6, paired));
     }

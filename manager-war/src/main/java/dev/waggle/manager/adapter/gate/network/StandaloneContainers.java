@@ -55,17 +55,15 @@ public record StandaloneContainers(Handler creation) implements Handler {
     return attachment.releaseTicketsAfter(
         chain
             .thenCompose(done -> areBridges(references, bindings, request))
-            .thenCompose(
-                onlyBridges -> {
-                  if (bindings.isEmpty()) {
-                    return NextHop.unchanged();
-                  }
-                  byte[] body =
-                      rewritten(container, bindings, onlyBridges, request.upstreams().data());
-                  return attachment.hasTickets()
-                      ? create(request.with(request.target(), body))
-                      : completedFuture(new NextHop.Rewritten(request.target(), body));
-                }));
+            .thenCompose(onlyBridges -> {
+              if (bindings.isEmpty()) {
+                return NextHop.unchanged();
+              }
+              byte[] body = rewritten(container, bindings, onlyBridges, request.upstreams().data());
+              return attachment.hasTickets()
+                  ? create(request.with(request.target(), body))
+                  : completedFuture(new NextHop.Rewritten(request.target(), body));
+            }));
   }
 
   /** Whether none of the networks bypasses the host, as a macvlan does. */
@@ -84,25 +82,22 @@ public record StandaloneContainers(Handler creation) implements Handler {
     }
     return NetworkSearch.of(request)
         .listEngine()
-        .thenApply(
-            all ->
-                all.stream()
-                    .filter(
-                        network ->
-                            hostRefs.contains(network.name()) || hostRefs.contains(network.id()))
-                    .allMatch(ListedNetwork::isBridge));
+        .thenApply(all ->
+            all.stream()
+                .filter(
+                    network -> hostRefs.contains(network.name()) || hostRefs.contains(network.id()))
+                .allMatch(ListedNetwork::isBridge));
   }
 
   private CompletableFuture<NextHop> create(ApiRequest request) {
     return (creation.applies(request) ? creation.handle(request) : NextHop.unchanged())
-        .thenCompose(
-            hop ->
-                hop instanceof NextHop.Unchanged
-                    ? request
-                        .upstreams()
-                        .engine(HttpMethod.POST, request.target(), request.body())
-                        .thenApply(NextHop.Answered::new)
-                    : completedFuture(hop));
+        .thenCompose(hop ->
+            hop instanceof NextHop.Unchanged
+                ? request
+                    .upstreams()
+                    .engine(HttpMethod.POST, request.target(), request.body())
+                    .thenApply(NextHop.Answered::new)
+                : completedFuture(hop));
   }
 
   private static Map<String, @Nullable Object> endpoints(Map<String, @Nullable Object> container) {
@@ -122,28 +117,26 @@ public record StandaloneContainers(Handler creation) implements Handler {
     if (endpoints.isEmpty() && bindings.containsKey(mode)) {
       endpoints.put(mode, Map.of());
     }
-    bindings.forEach(
-        (reference, binding) -> {
-          ListedNetwork backingNetwork = binding.backingNetwork();
-          if (reference.equals(mode)) {
-            host.put("NetworkMode", backingNetwork.name());
-          }
-          if (endpoints.containsKey(reference)) {
-            endpoints.put(backingNetwork.name(), binding.settings(endpoints.remove(reference)));
-          }
-        });
+    bindings.forEach((reference, binding) -> {
+      ListedNetwork backingNetwork = binding.backingNetwork();
+      if (reference.equals(mode)) {
+        host.put("NetworkMode", backingNetwork.name());
+      }
+      if (endpoints.containsKey(reference)) {
+        endpoints.put(backingNetwork.name(), binding.settings(endpoints.remove(reference)));
+      }
+    });
     List<ContainerDns.Overlay> overlays =
         bindings.values().stream()
             .map(Binding::backingNetwork)
             .filter(ListedNetwork::isMesh)
             .distinct()
-            .map(
-                backingNetwork ->
-                    new ContainerDns.Overlay(
-                        backingNetwork.pool("Gateway").orElse(""),
-                        backingNetwork.pool("Subnet").orElse(""),
-                        backingNetwork.isSet("Internal"),
-                        false))
+            .map(backingNetwork ->
+                new ContainerDns.Overlay(
+                    backingNetwork.pool("Gateway").orElse(""),
+                    backingNetwork.pool("Subnet").orElse(""),
+                    backingNetwork.isSet("Internal"),
+                    false))
             .toList();
     if (data.isPresent() && !overlays.isEmpty()) {
       StandaloneDns.fill(host, overlays, onlyBridges, data.get());

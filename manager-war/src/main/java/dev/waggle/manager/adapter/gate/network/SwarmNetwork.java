@@ -53,10 +53,9 @@ public record SwarmNetwork(
   /** Returns the network that a backing network's name encodes, if any. */
   static Optional<SwarmNetwork> fromEncodedName(String onEngine) {
     return EngineNetworkNames.parse(onEngine)
-        .map(
-            mark ->
-                new SwarmNetwork(
-                    mark.id(), mark.name(), Optional.empty(), Optional.empty(), List.of(onEngine)));
+        .map(mark ->
+            new SwarmNetwork(
+                mark.id(), mark.name(), Optional.empty(), Optional.empty(), List.of(onEngine)));
   }
 
   static Optional<SwarmNetwork> byEngineName(String onEngine, List<SwarmNetwork> all) {

@@ -37,12 +37,11 @@ record TableNetworks(NetworkTable table) {
   static CompletableFuture<TableNetworks> of(Upstreams upstreams, String path) {
     return upstreams
         .agent(path, Map.of())
-        .thenApply(
-            answer ->
-                new TableNetworks(
-                    answer.status() == 200
-                        ? EngineJson.log().fromJson(answer.body(), NetworkTable.class)
-                        : NetworkTable.EMPTY));
+        .thenApply(answer ->
+            new TableNetworks(
+                answer.status() == 200
+                    ? EngineJson.log().fromJson(answer.body(), NetworkTable.class)
+                    : NetworkTable.EMPTY));
   }
 
   /**
@@ -63,9 +62,8 @@ record TableNetworks(NetworkTable table) {
     return table.localNetworks().stream()
         .filter(network -> network.key().equals(base.id()))
         .findFirst()
-        .map(
-            network ->
-                base.withAttachable(true).withLabels(Optional.of(network.spec().labelsOrEmpty())))
+        .map(network ->
+            base.withAttachable(true).withLabels(Optional.of(network.spec().labelsOrEmpty())))
         .orElse(base);
   }
 

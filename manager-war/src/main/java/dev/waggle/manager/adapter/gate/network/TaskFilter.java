@@ -47,13 +47,12 @@ public record TaskFilter() implements Handler {
     return request
         .upstreams()
         .engine(HttpMethod.GET, target)
-        .thenApply(
-            answer ->
-                NextHop.json(
-                    JsonTree.parseList(answer.requireOk()).stream()
-                        .filter(container -> isTask(container) == wantsTasks)
-                        .limit(limited ? Long.parseLong(limit) : Long.MAX_VALUE)
-                        .toList()));
+        .thenApply(answer ->
+            NextHop.json(
+                JsonTree.parseList(answer.requireOk()).stream()
+                    .filter(container -> isTask(container) == wantsTasks)
+                    .limit(limited ? Long.parseLong(limit) : Long.MAX_VALUE)
+                    .toList()));
   }
 
   private static ApiRequest with(ApiRequest request, String parameter, String value) {

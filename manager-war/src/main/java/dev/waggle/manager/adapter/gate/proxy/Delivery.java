@@ -134,20 +134,19 @@ final class Delivery implements LeaderSearch.RequestSender, BackendHandler.Recei
     (target instanceof Target.RemoteEngine remote
             ? remote.dial(front.channel())
             : backends.dialer().dial(target, front.loop()))
-        .addListener(
-            dialed -> {
-              BackendHandler fresh = dialed.isSuccess() ? (BackendHandler) dialed.getNow() : null;
-              if (exchange.isFinished() || dial != dials) {
-                if (fresh != null) {
-                  fresh.close();
-                }
-              } else if (fresh != null) {
-                front.setBackend(fresh);
-                onConnected(fresh, false);
-              } else {
-                dialFailed(target, dialed.cause());
-              }
-            });
+        .addListener(dialed -> {
+          BackendHandler fresh = dialed.isSuccess() ? (BackendHandler) dialed.getNow() : null;
+          if (exchange.isFinished() || dial != dials) {
+            if (fresh != null) {
+              fresh.close();
+            }
+          } else if (fresh != null) {
+            front.setBackend(fresh);
+            onConnected(fresh, false);
+          } else {
+            dialFailed(target, dialed.cause());
+          }
+        });
   }
 
   private void dialFailed(Target target, Throwable cause) {

@@ -222,12 +222,11 @@ final class IncomingBody {
       front.readBody(exchange);
       return;
     }
-    written.addListener(
-        done -> {
-          // The backend may refuse the rest and still answer: keep reading and discard it.
-          discarding |= !done.isSuccess() && backend == conn;
-          front.readBody(exchange);
-        });
+    written.addListener(done -> {
+      // The backend may refuse the rest and still answer: keep reading and discard it.
+      discarding |= !done.isSuccess() && backend == conn;
+      front.readBody(exchange);
+    });
   }
 
   void flush() {

@@ -59,12 +59,11 @@ public final class RequestCounts {
             Metric.Type.HISTOGRAM,
             "Time until the first byte of the answer.",
             Stream.of(Api.values())
-                .flatMap(
-                    api ->
-                        times
-                            .getOrDefault(api, Histogram.NONE)
-                            .samples(Map.of("api", api.label()))
-                            .stream())
+                .flatMap(api ->
+                    times
+                        .getOrDefault(api, Histogram.NONE)
+                        .samples(Map.of("api", api.label()))
+                        .stream())
                 .toList()));
   }
 }

@@ -147,13 +147,12 @@ final class Routing implements HandlerChain.Client {
   private void whenDecided(CompletableFuture<NextHop> decision, Route route) {
     decision
         .thenAcceptAsync(hop -> dispatch(hop, route), this)
-        .exceptionally(
-            error -> {
-              // Without this the client would wait for ever.
-              LOG.log(Level.ERROR, "a request failed in the gate; closing its connection", error);
-              front.close();
-              return null;
-            });
+        .exceptionally(error -> {
+          // Without this the client would wait for ever.
+          LOG.log(Level.ERROR, "a request failed in the gate; closing its connection", error);
+          front.close();
+          return null;
+        });
   }
 
   private void dispatch(NextHop hop, Route route) {

@@ -75,15 +75,14 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
       ctx.read();
       return;
     }
-    written.addListener(
-        done -> {
-          if (!done.isSuccess()) {
-            onWriteFailed(ctx);
-          }
-          if (!inputEnded) {
-            ctx.read();
-          }
-        });
+    written.addListener(done -> {
+      if (!done.isSuccess()) {
+        onWriteFailed(ctx);
+      }
+      if (!inputEnded) {
+        ctx.read();
+      }
+    });
   }
 
   /** Discards input after a failed write. Closes only if the opposite direction has finished. */
@@ -125,19 +124,18 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
     }
     inputEnded = true;
     peer.writeAndFlush(Unpooled.EMPTY_BUFFER)
-        .addListener(
-            done -> {
-              finished = true;
-              HalfClose inBand = peer.pipeline().get(HalfClose.class);
-              if (opposite == null || opposite.finished) {
-                ctx.close();
-                peer.close();
-              } else if (inBand != null) {
-                inBand.endOutput(peer);
-              } else if (peer instanceof DuplexChannel duplex) {
-                endOutput(duplex);
-              }
-            });
+        .addListener(done -> {
+          finished = true;
+          HalfClose inBand = peer.pipeline().get(HalfClose.class);
+          if (opposite == null || opposite.finished) {
+            ctx.close();
+            peer.close();
+          } else if (inBand != null) {
+            inBand.endOutput(peer);
+          } else if (peer instanceof DuplexChannel duplex) {
+            endOutput(duplex);
+          }
+        });
   }
 
   @Override

@@ -140,12 +140,11 @@ public final class BackendHandler extends ChannelInboundHandlerAdapter {
       return;
     }
     written.channel().flush();
-    written.addListener(
-        done -> {
-          if (done.isSuccess()) {
-            ctx.read();
-          }
-        });
+    written.addListener(done -> {
+      if (done.isSuccess()) {
+        ctx.read();
+      }
+    });
   }
 
   @Override

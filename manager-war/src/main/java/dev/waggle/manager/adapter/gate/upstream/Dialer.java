@@ -74,24 +74,23 @@ public final class Dialer {
             .channel(engine ? EpollDomainSocketChannel.class : EpollSocketChannel.class);
     bootstrap
         .connect(address)
-        .addListener(
-            connected -> {
-              if (connected.isSuccess() && !engine && !server.holdsPort()) {
-                backend.close();
-                ready.tryFailure(new IOException("it has closed its HTTP port"));
-              } else if (connected.isSuccess()) {
-                if (!engine && !server.root().isEmpty()) {
-                  ChannelPipeline pipeline = backend.channel().pipeline();
-                  pipeline.addBefore(
-                      pipeline.context(backend).name(),
-                      null,
-                      new ContextRoot(server.root(), ContextRoot.IDLE));
-                }
-                ready.trySuccess(backend);
-              } else {
-                ready.tryFailure(connected.cause());
-              }
-            });
+        .addListener(connected -> {
+          if (connected.isSuccess() && !engine && !server.holdsPort()) {
+            backend.close();
+            ready.tryFailure(new IOException("it has closed its HTTP port"));
+          } else if (connected.isSuccess()) {
+            if (!engine && !server.root().isEmpty()) {
+              ChannelPipeline pipeline = backend.channel().pipeline();
+              pipeline.addBefore(
+                  pipeline.context(backend).name(),
+                  null,
+                  new ContextRoot(server.root(), ContextRoot.IDLE));
+            }
+            ready.trySuccess(backend);
+          } else {
+            ready.tryFailure(connected.cause());
+          }
+        });
   }
 
   private void dialLeader(Target.Leader leader, EventLoop loop, Promise<BackendHandler> ready) {
@@ -118,16 +117,15 @@ public final class Dialer {
             .option(EpollChannelOption.TCP_USER_TIMEOUT, 10_000)
             .connect(leader.addr());
     connecting.channel().attr(DIALED_WITH).set(tls.get());
-    connecting.addListener(
-        connected -> {
-          if (!connected.isSuccess()) {
-            ready.tryFailure(connected.cause());
-            return;
-          }
-          connecting.channel().read();
-          ssl.handshakeFuture()
-              .addListener(done -> onHandshake(done, ssl.engine(), leader, backend, ready));
-        });
+    connecting.addListener(connected -> {
+      if (!connected.isSuccess()) {
+        ready.tryFailure(connected.cause());
+        return;
+      }
+      connecting.channel().read();
+      ssl.handshakeFuture()
+          .addListener(done -> onHandshake(done, ssl.engine(), leader, backend, ready));
+    });
   }
 
   private static void onHandshake(

@@ -54,12 +54,11 @@ record EngineCall(EventLoop loop, Path engine) {
               }
             })
         .connect(new DomainSocketAddress(engine.toFile()))
-        .addListener(
-            connected -> {
-              if (!connected.isSuccess()) {
-                onError.accept("cannot reach the engine: " + connected.cause().getMessage());
-              }
-            });
+        .addListener(connected -> {
+          if (!connected.isSuccess()) {
+            onError.accept("cannot reach the engine: " + connected.cause().getMessage());
+          }
+        });
   }
 
   private static final class Answer extends SimpleChannelInboundHandler<FullHttpResponse> {

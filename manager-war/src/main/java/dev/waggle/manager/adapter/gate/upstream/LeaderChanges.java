@@ -61,17 +61,16 @@ public final class LeaderChanges {
   private void subscribe() {
     leaders
         .changed()
-        .whenCompleteAsync(
-            (nothing, failure) -> {
-              if (failure != null) {
-                LOG.log(Level.WARNING, "the gate no longer gets leader changes", failure);
-              } else if (!closed) {
-                // Subscribe again first, so that no change is missed while the listeners run.
-                subscribe();
-                refresh();
-                listeners.forEach(Runnable::run);
-              }
-            });
+        .whenCompleteAsync((nothing, failure) -> {
+          if (failure != null) {
+            LOG.log(Level.WARNING, "the gate no longer gets leader changes", failure);
+          } else if (!closed) {
+            // Subscribe again first, so that no change is missed while the listeners run.
+            subscribe();
+            refresh();
+            listeners.forEach(Runnable::run);
+          }
+        });
   }
 
   /** Adds a listener, which is called on any thread and must look up what has changed. */

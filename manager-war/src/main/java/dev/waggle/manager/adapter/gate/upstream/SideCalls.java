@@ -174,14 +174,13 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
     backends
         .dialer()
         .dial(target, loop)
-        .addListener(
-            dialed -> {
-              if (dialed.isSuccess()) {
-                send((BackendHandler) dialed.getNow(), request, answer);
-              } else {
-                answer.failed(dialed.cause());
-              }
-            });
+        .addListener(dialed -> {
+          if (dialed.isSuccess()) {
+            send((BackendHandler) dialed.getNow(), request, answer);
+          } else {
+            answer.failed(dialed.cause());
+          }
+        });
     return answer.result;
   }
 

@@ -60,10 +60,9 @@ public interface Upstreams {
    */
   default CompletableFuture<DockerAnswer> read(String target) {
     return leader(HttpMethod.GET, target)
-        .thenCompose(
-            answer ->
-                isManager() && (answer.status() >= 500 || answer.status() == 403)
-                    ? replica(target)
-                    : CompletableFuture.completedFuture(answer));
+        .thenCompose(answer ->
+            isManager() && (answer.status() >= 500 || answer.status() == 403)
+                ? replica(target)
+                : CompletableFuture.completedFuture(answer));
   }
 }

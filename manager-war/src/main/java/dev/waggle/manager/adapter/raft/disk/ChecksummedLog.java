@@ -124,13 +124,12 @@ public final class ChecksummedLog implements RaftLog, Closeable {
   public synchronized void abandonLost(String why) {
     Optional<LostRecord> lostRecord = meta.lost();
     clearLost();
-    lostRecord.ifPresent(
-        lost ->
-            LOG.log(
-                System.Logger.Level.WARNING,
-                "this manager continues without the unreadable entry {0} of the Raft log: {1}",
-                lost.index(),
-                why));
+    lostRecord.ifPresent(lost ->
+        LOG.log(
+            System.Logger.Level.WARNING,
+            "this manager continues without the unreadable entry {0} of the Raft log: {1}",
+            lost.index(),
+            why));
   }
 
   @Override

@@ -82,10 +82,8 @@ record EntriesFile(
     return Optional.of(
         format
             .soleLostRecord(file, offset, index)
-            .orElseThrow(
-                () ->
-                    FileFrame.damaged(
-                        NAME, "entry " + index + " and later entries may be damaged")));
+            .orElseThrow(() ->
+                FileFrame.damaged(NAME, "entry " + index + " and later entries may be damaged")));
   }
 
   static ByteBuffer encode(

@@ -55,13 +55,12 @@ record EntryRecord(RecordHead head, byte[] context, byte[] sealed, int size) {
     return RecordHead.read(file, offset)
         .filter(head -> head.sizeOfRecord() <= file.length - offset)
         .filter(head -> head.bodyCrc() == RecordHead.checksum(file, body, head.length()))
-        .map(
-            head ->
-                new EntryRecord(
-                    head,
-                    context(head),
-                    Arrays.copyOfRange(file, body, body + head.length()),
-                    head.sizeOfRecord()));
+        .map(head ->
+            new EntryRecord(
+                head,
+                context(head),
+                Arrays.copyOfRange(file, body, body + head.length()),
+                head.sizeOfRecord()));
   }
 
   LogEntry decrypt(LogCipher cipher) {

@@ -166,23 +166,21 @@ public class GuardedRaft extends RAFT {
   /** G9: writes the snapshot on another thread, and keeps some of the entries that it covers. */
   @Override
   protected void takeSnapshot() {
-    failStop.run(
-        () -> {
-          if (replica.beginSnapshot()) {
-            // Cap the uncommitted bytes, or each commit would trigger another snapshot.
-            curr_log_size = Math.min(bridge.bytesAfter(replica.applied()), SendWindow.MAX_BYTES);
-          }
-        });
+    failStop.run(() -> {
+      if (replica.beginSnapshot()) {
+        // Cap the uncommitted bytes, or each commit would trigger another snapshot.
+        curr_log_size = Math.min(bridge.bytesAfter(replica.applied()), SendWindow.MAX_BYTES);
+      }
+    });
   }
 
   /** G9: sends the stored snapshot. The library would take a new one for each message. */
   @Override
   protected void sendSnapshotTo(Address member) {
-    failStop.run(
-        () ->
-            outgoing.sendSnapshot(
-                Utils.extractRaftId(member),
-                new RaftMessage.InstallSnapshot(currentTerm(), disk.snapshot().orElseThrow())));
+    failStop.run(() ->
+        outgoing.sendSnapshot(
+            Utils.extractRaftId(member),
+            new RaftMessage.InstallSnapshot(currentTerm(), disk.snapshot().orElseThrow())));
   }
 
   /** L1: sends only to a lagging member with nothing in flight. Heartbeats carry commits. */

@@ -87,12 +87,11 @@ final class Outgoing extends Protocol {
   }
 
   private void multicast(RaftMessage.Append batch) {
-    peers.forEach(
-        (to, peer) -> {
-          if (peer.window().hasRoomFor(batch, matchIndex(to))) {
-            sendEntries(to, batch);
-          }
-        });
+    peers.forEach((to, peer) -> {
+      if (peer.window().hasRoomFor(batch, matchIndex(to))) {
+        sendEntries(to, batch);
+      }
+    });
   }
 
   private void sendEntries(String to, RaftMessage.Append append) {

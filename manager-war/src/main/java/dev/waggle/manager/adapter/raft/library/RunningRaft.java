@@ -134,11 +134,10 @@ public final class RunningRaft extends GuardedRaft {
   public boolean await(Event event, Duration limit) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     boolean accepted =
-        trySubmit(
-            (n, now) -> {
-              event.run(n, now);
-              done.complete(null);
-            });
+        trySubmit((n, now) -> {
+          event.run(n, now);
+          done.complete(null);
+        });
     try {
       if (accepted) {
         done.get(limit.toMillis(), TimeUnit.MILLISECONDS);
@@ -246,10 +245,9 @@ public final class RunningRaft extends GuardedRaft {
   @Override
   public void stop() {
     running = false;
-    thread.ifPresent(
-        raftThread -> {
-          processing_queue.offer(new Queued((unused, now) -> {})); // wakes it
-          Threads.join(Duration.ofSeconds(10), raftThread);
-        });
+    thread.ifPresent(raftThread -> {
+      processing_queue.offer(new Queued((unused, now) -> {})); // wakes it
+      Threads.join(Duration.ofSeconds(10), raftThread);
+    });
   }
 }

@@ -48,14 +48,13 @@ public class BackupResource {
   private static void send(BackupService.PreparedBackup backup, OutputStream out)
       throws IOException {
     try {
-      backup.writeTo(
-          bytes -> {
-            try {
-              out.write(bytes);
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          });
+      backup.writeTo(bytes -> {
+        try {
+          out.write(bytes);
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      });
     } catch (UncheckedIOException e) {
       throw new IOException("the client has not taken the whole backup", e);
     }

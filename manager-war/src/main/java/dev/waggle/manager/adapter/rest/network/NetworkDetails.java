@@ -73,13 +73,10 @@ record NetworkDetails(ClusterState state, NetworkId network) {
     Map<String, NetworkPeer> byAddress = new TreeMap<>();
     state.nodes().stream()
         .filter(node -> node.status().state() != NodeState.DOWN && (allNodes || isAttached(node)))
-        .forEach(
-            node ->
-                dataPath(node)
-                    .ifPresent(
-                        ip ->
-                            byAddress.putIfAbsent(
-                                ip, new NetworkPeer(node.key().substring(0, 12), ip))));
+        .forEach(node ->
+            dataPath(node)
+                .ifPresent(ip ->
+                    byAddress.putIfAbsent(ip, new NetworkPeer(node.key().substring(0, 12), ip))));
     return List.copyOf(byAddress.values());
   }
 

@@ -18,7 +18,8 @@ public final class OpenApi {
 
       Send requests to a node's unix socket, or to a manager's cluster port with a certificate from \
       `waggle client add`. Every manager answers for the swarm. With the header \
-      `X-Waggle-Read: stale`, it answers a read from its own copy, without the leader.""";
+      `X-Waggle-Read: stale`, it answers a read from its own copy, without the leader.\
+      """;
 
   private final ApiSchemas schemas;
   private final Map<String, Map<String, Object>> paths = new TreeMap<>();

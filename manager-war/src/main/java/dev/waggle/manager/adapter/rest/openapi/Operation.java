@@ -48,14 +48,13 @@ final class Operation {
         .matcher(path)
         .results()
         .map(found -> found.group(1))
-        .forEach(
-            name ->
-                parameter(
-                    "path",
-                    name,
-                    true,
-                    Shapes.TEXT,
-                    Objects.requireNonNull(VARIABLES.get(name), name)));
+        .forEach(name ->
+            parameter(
+                "path",
+                name,
+                true,
+                Shapes.TEXT,
+                Objects.requireNonNull(VARIABLES.get(name), name)));
   }
 
   /** Returns the JSON, which later calls extend. The first sentence is the summary. */

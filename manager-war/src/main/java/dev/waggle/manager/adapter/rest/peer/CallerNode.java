@@ -16,13 +16,12 @@ final class CallerNode {
   /** Returns the calling node, or rejects any other caller with 403. */
   static NodeId of(SecurityContext caller) {
     return ifAny(caller)
-        .orElseThrow(
-            () ->
-                new RejectedException(
-                    new ByEngine(
-                        EngineKind.FORBIDDEN,
-                        "only nodes of the swarm may call this endpoint: present a node"
-                            + " certificate")));
+        .orElseThrow(() ->
+            new RejectedException(
+                new ByEngine(
+                    EngineKind.FORBIDDEN,
+                    "only nodes of the swarm may call this endpoint: present a node"
+                        + " certificate")));
   }
 
   /** Returns the calling node; empty if the caller is not a node. */

@@ -17,18 +17,14 @@ record Registries(HostEngine engine, Duration timeout) {
 
   Map<ImagePins.Lookup, HostEngine.Answer> fetch(List<ImagePins.Lookup> lookups) {
     Map<ImagePins.Lookup, HostEngine.Answer> found = new ConcurrentHashMap<>();
-    lookups.forEach(
-        lookup ->
-            found.put(
-                lookup,
-                HostEngine.Failed.unavailable("no answer in " + timeout.toSeconds() + " s")));
+    lookups.forEach(lookup ->
+        found.put(
+            lookup, HostEngine.Failed.unavailable("no answer in " + timeout.toSeconds() + " s")));
     ExecutorService threads =
         Executors.newFixedThreadPool(THREADS, work -> new Thread(work, "waggle-registry"));
     try {
-      lookups.forEach(
-          lookup ->
-              threads.execute(
-                  () -> found.put(lookup, engine.lookUp(lookup.image(), lookup.logins()))));
+      lookups.forEach(lookup ->
+          threads.execute(() -> found.put(lookup, engine.lookUp(lookup.image(), lookup.logins()))));
       threads.shutdown();
       threads.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {

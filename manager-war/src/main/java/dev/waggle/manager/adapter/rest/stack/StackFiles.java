@@ -140,11 +140,10 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
     List<Note> notes =
         loaded.notes().stream()
             // The answers of the nodes may settle that warning. If not, the command refuses.
-            .map(
-                note ->
-                    request.strict() && !note.text().equals(WrittenBind.NOT_COPIED)
-                        ? note.strict()
-                        : note)
+            .map(note ->
+                request.strict() && !note.text().equals(WrittenBind.NOT_COPIED)
+                    ? note.strict()
+                    : note)
             .toList();
     return refusal(notes);
   }
@@ -153,11 +152,9 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
     return notes.stream()
         .filter(Note::isError)
         .findFirst()
-        .map(
-            first ->
-                new TreeMap<>(
-                    Map.of(
-                        "message", first.format(), "Notes", notes, "Missing", loaded.missing())));
+        .map(first ->
+            new TreeMap<>(
+                Map.of("message", first.format(), "Notes", notes, "Missing", loaded.missing())));
   }
 
   /** Queries the registries and nodes, which may take seconds. */
@@ -208,14 +205,10 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
     specs.services().forEach(spec -> notes.addAll(warnings(spec)));
     specs
         .networks()
-        .forEach(
-            network ->
-                ObjectWarnings.network(network)
-                    .forEach(
-                        text ->
-                            notes.add(
-                                Note.warning(
-                                    "network " + network.name().orElse("") + ": " + text))));
+        .forEach(network ->
+            ObjectWarnings.network(network)
+                .forEach(text ->
+                    notes.add(Note.warning("network " + network.name().orElse("") + ": " + text))));
     if (!stack.state().hasStack(stack.name())
         && stack.dialect() == Dialect.DOCKER
         && dialect != Dialect.DOCKER) {
@@ -225,21 +218,19 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
     }
     Set<String> boundDirs = stack.memory().directories().keySet();
     loaded.binds().stream()
-        .filter(
-            bind ->
-                dialect == Dialect.COMPOSE
-                    && bind.relative()
-                        .filter(boundDirs::contains)
-                        .map(request.files()::get)
-                        .filter(file -> file.size() > 0)
-                        .isPresent())
-        .forEach(
-            bind ->
-                notes.add(
-                    bind.place()
-                        .withMessage(
-                            Note.Level.INFO,
-                            "stays a bind, because tasks may have written it: add ro to send this file as a config")));
+        .filter(bind ->
+            dialect == Dialect.COMPOSE
+                && bind.relative()
+                    .filter(boundDirs::contains)
+                    .map(request.files()::get)
+                    .filter(file -> file.size() > 0)
+                    .isPresent())
+        .forEach(bind ->
+            notes.add(
+                bind.place()
+                    .withMessage(
+                        Note.Level.INFO,
+                        "stays a bind, because tasks may have written it: add ro to send this file as a config")));
     Rehearsals.notice(stack.state()).map(Note::warning).ifPresent(notes::add);
     DesiredStack wanted =
         new DesiredStack(

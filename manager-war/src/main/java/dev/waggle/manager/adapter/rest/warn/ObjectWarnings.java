@@ -101,13 +101,12 @@ public final class ObjectWarnings {
   }
 
   private static void raft(IgnoredFields ignored, ClusterSpec sent, ClusterSpec before) {
-    UNUSED_RAFT_SETTINGS.forEach(
-        (name, setting) -> {
-          Optional<Long> value = sent.raft().flatMap(setting);
-          ignored.warnIf(
-              value.orElse(0L) != 0 && !value.equals(before.raft().flatMap(setting)),
-              "Raft." + name,
-              "it is only stored and shown");
-        });
+    UNUSED_RAFT_SETTINGS.forEach((name, setting) -> {
+      Optional<Long> value = sent.raft().flatMap(setting);
+      ignored.warnIf(
+          value.orElse(0L) != 0 && !value.equals(before.raft().flatMap(setting)),
+          "Raft." + name,
+          "it is only stored and shown");
+    });
   }
 }

@@ -98,14 +98,13 @@ public final class ServiceWarnings {
     Map<String, Map<String, String>> old = volumeOptions(before);
     List<String> warnings = new ArrayList<>();
     volumeOptions(after)
-        .forEach(
-            (volume, options) -> {
-              if (!options.isEmpty() && !options.equals(old.getOrDefault(volume, options))) {
-                warnings.add(
-                    "volume %s keeps its old options on each node where it exists: use another name, or remove the volume there"
-                        .formatted(IgnoredFields.sanitize(volume)));
-              }
-            });
+        .forEach((volume, options) -> {
+          if (!options.isEmpty() && !options.equals(old.getOrDefault(volume, options))) {
+            warnings.add(
+                "volume %s keeps its old options on each node where it exists: use another name, or remove the volume there"
+                    .formatted(IgnoredFields.sanitize(volume)));
+          }
+        });
     return warnings;
   }
 

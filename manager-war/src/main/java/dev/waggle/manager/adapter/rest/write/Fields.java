@@ -61,13 +61,12 @@ public final class Fields {
 
   Optional<Long> number(String name) {
     return json(name)
-        .map(
-            json -> {
-              if (!json.matches("[0-9]{1,18}")) {
-                throw invalid(name, "must be a whole number, 0 or more");
-              }
-              return Long.valueOf(json);
-            });
+        .map(json -> {
+          if (!json.matches("[0-9]{1,18}")) {
+            throw invalid(name, "must be a whole number, 0 or more");
+          }
+          return Long.valueOf(json);
+        });
   }
 
   boolean flag(String name) {

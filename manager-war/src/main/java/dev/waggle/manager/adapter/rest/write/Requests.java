@@ -116,11 +116,10 @@ public final class Requests {
     return WriteTable.ROWS.stream()
         .filter(row -> row.method().equals(method) && row.idIn(path).isPresent())
         .findFirst()
-        .orElseThrow(
-            () ->
-                Fields.refused(
-                    "Method and Path must name a write to /services, /nodes, /secrets or /configs,"
-                        + " the removal of a network, or Waggle's update or replace, with no API version"));
+        .orElseThrow(() ->
+            Fields.refused(
+                "Method and Path must name a write to /services, /nodes, /secrets or /configs,"
+                    + " the removal of a network, or Waggle's update or replace, with no API version"));
   }
 
   private static Map<String, String> query(String text) {
@@ -156,11 +155,10 @@ public final class Requests {
   public Answers answers(AllOrNone.Results results) {
     return new Answers(
         IntStream.range(0, writes.size())
-            .mapToObj(
-                i ->
-                    new Answer(
-                        writes.get(i).status(),
-                        Optional.of(results.texts().get(i)).filter(id -> !id.isEmpty())))
+            .mapToObj(i ->
+                new Answer(
+                    writes.get(i).status(),
+                    Optional.of(results.texts().get(i)).filter(id -> !id.isEmpty())))
             .toList());
   }
 }

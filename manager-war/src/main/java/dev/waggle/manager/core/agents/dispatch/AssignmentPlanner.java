@@ -78,9 +78,8 @@ public final class AssignmentPlanner {
     }
     return event.ref().kind() == ObjectKind.SECRET
         && Stream.concat(event.before().stream(), event.after().stream())
-            .anyMatch(
-                object ->
-                    object instanceof Secret secret && Labels.registry(secret.spec()).isPresent());
+            .anyMatch(object ->
+                object instanceof Secret secret && Labels.registry(secret.spec()).isPresent());
   }
 
   private static Optional<NodeId> nodeOf(StoredObject object) {
@@ -95,10 +94,9 @@ public final class AssignmentPlanner {
     return state.nodes().stream()
         .filter(node -> node.role() == Role.MANAGER)
         .filter(node -> node.bookkeeping().raftId().isPresent())
-        .flatMap(
-            node ->
-                node.bookkeeping().clusterAddr().stream()
-                    .map(addr -> new ManagerAddress(node.id(), addr)))
+        .flatMap(node ->
+            node.bookkeeping().clusterAddr().stream()
+                .map(addr -> new ManagerAddress(node.id(), addr)))
         .toList();
   }
 
@@ -133,13 +131,12 @@ public final class AssignmentPlanner {
     List<AssignedTask> changed =
         after.tasksOn(node).stream()
             .filter(AssignmentPlanner::isAssigned)
-            .filter(
-                task ->
-                    needsSending(Optional.ofNullable(previous.get(task.id())), task)
-                        || !login(before, task).equals(login(after, task))
-                        || !dataGuard(before, task).equals(dataGuard(after, task))
-                        || keepsUnhealthy(before, previous.getOrDefault(task.id(), task))
-                            != keepsUnhealthy(after, task))
+            .filter(task ->
+                needsSending(Optional.ofNullable(previous.get(task.id())), task)
+                    || !login(before, task).equals(login(after, task))
+                    || !dataGuard(before, task).equals(dataGuard(after, task))
+                    || keepsUnhealthy(before, previous.getOrDefault(task.id(), task))
+                        != keepsUnhealthy(after, task))
             .map(task -> assignment(after, task, earlyCheckRule))
             .toList();
     after.tasksOn(node).forEach(task -> previous.remove(task.id()));

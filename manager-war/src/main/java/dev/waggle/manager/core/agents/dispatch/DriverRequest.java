@@ -38,11 +38,10 @@ public record DriverRequest(String driver, Map<String, Object> fields) {
         .filter(secret -> secret.id().equals(wanted.secret()))
         .findFirst()
         .map(Secret::spec)
-        .flatMap(
-            secret ->
-                secret
-                    .driverName()
-                    .map(driver -> new DriverRequest(driver, fields(secret, task, spec, node))));
+        .flatMap(secret ->
+            secret
+                .driverName()
+                .map(driver -> new DriverRequest(driver, fields(secret, task, spec, node))));
   }
 
   private static boolean mayStart(Task task) {

@@ -66,10 +66,9 @@ public final class ImageCleanup {
         // Not during a restore: the node may return to the original swarm, which has newer specs.
         .filter(internal -> internal.restoration().filter(Cluster.Restoration::holding).isEmpty())
         .map(Cluster.Bookkeeping::settings)
-        .filter(
-            settings ->
-                byLabel(state, node)
-                    .orElse(settings.cleanup() || Features.isEnabled(state, Feature.STORED_IMAGES)))
+        .filter(settings ->
+            byLabel(state, node)
+                .orElse(settings.cleanup() || Features.isEnabled(state, Feature.STORED_IMAGES)))
         .map(Cluster.Settings::cleanupAfter);
   }
 
@@ -111,10 +110,9 @@ public final class ImageCleanup {
     return question.images().stream()
         .limit(ImageQuestion.MAX_IMAGES)
         .filter(image -> on || hasLeftStore(state, image))
-        .filter(
-            image ->
-                image.keys().stream()
-                    .noneMatch(key -> usedKeys.contains(key) || taskKeys.contains(key)))
+        .filter(image ->
+            image.keys().stream()
+                .noneMatch(key -> usedKeys.contains(key) || taskKeys.contains(key)))
         .map(ImageQuestion.Image::id)
         .toList();
   }
@@ -143,11 +141,10 @@ public final class ImageCleanup {
         .map(StackRevision::stack)
         .distinct()
         .map(state::revisionsOf)
-        .flatMap(
-            all ->
-                Stream.concat(
-                    all.stream().limit(1).filter(StackRevision::hasConverged),
-                    Stack.lastGood(all).stream()))
+        .flatMap(all ->
+            Stream.concat(
+                all.stream().limit(1).filter(StackRevision::hasConverged),
+                Stack.lastGood(all).stream()))
         .flatMap(revision -> revision.content().services().stream());
   }
 
@@ -197,13 +194,12 @@ public final class ImageCleanup {
                     TreeMap::new,
                     Collectors.toList()));
     return byAdvice.entrySet().stream()
-        .map(
-            nodes ->
-                "WARNING: On %s %s. %s. \"docker builder prune\" and \"docker image prune\" there remove what builds have left."
-                    .formatted(
-                        NodeNames.of(nodes.getValue()),
-                        FrozenText.DISK_PRESSURE.text(),
-                        nodes.getKey()))
+        .map(nodes ->
+            "WARNING: On %s %s. %s. \"docker builder prune\" and \"docker image prune\" there remove what builds have left."
+                .formatted(
+                    NodeNames.of(nodes.getValue()),
+                    FrozenText.DISK_PRESSURE.text(),
+                    nodes.getKey()))
         .toList();
   }
 }

@@ -74,10 +74,9 @@ record LiveStatuses(
     Optional<String> own =
         sessions
             .warning(node)
-            .or(
-                () ->
-                    LiveStatus.leftoverWarning(state, sessions.colocated(node))
-                        .map(LiveStatus::message));
+            .or(() ->
+                LiveStatus.leftoverWarning(state, sessions.colocated(node))
+                    .map(LiveStatus::message));
     Node stored = state.nodes().get(node).orElseThrow();
     String all =
         Stream.of(

@@ -47,17 +47,16 @@ public final class NodeDeparture {
       Draft draft, NodeId id, NodeState state, String reason, DecisionContext context) {
     draft.state().nodes().get(id).stream()
         .filter(node -> node.status().state() != NodeState.DOWN)
-        .map(
-            node ->
-                node.withStatus(node.status().withState(state).withMessage(reason))
-                    .withBookkeeping(
-                        node.bookkeeping()
-                            .withDownSinceMillis(OptionalLong.of(context.clusterMillis()))
-                            .withDownAt(
-                                state == NodeState.DOWN
-                                    ? Optional.of(context.wallClock())
-                                    : Optional.empty()))
-                    .withUpdatedAt(context.wallClock()))
+        .map(node ->
+            node.withStatus(node.status().withState(state).withMessage(reason))
+                .withBookkeeping(
+                    node.bookkeeping()
+                        .withDownSinceMillis(OptionalLong.of(context.clusterMillis()))
+                        .withDownAt(
+                            state == NodeState.DOWN
+                                ? Optional.of(context.wallClock())
+                                : Optional.empty()))
+                .withUpdatedAt(context.wallClock()))
         .forEach(draft::put);
   }
 }

@@ -110,9 +110,8 @@ final class NodeLiveness {
     }
     healthyNodes = Optional.empty();
     Optional.ofNullable(watches.get(result.node()))
-        .ifPresent(
-            watch ->
-                watch.onProbeResult(result, localNode.filter(result.prober()::equals).isPresent()));
+        .ifPresent(watch ->
+            watch.onProbeResult(result, localNode.filter(result.prober()::equals).isPresent()));
   }
 
   /** Whether nodes may be silent only because an external CA has let certificates expire. */
@@ -205,16 +204,15 @@ final class NodeLiveness {
 
   private List<NodeWatch> lateWithoutReason(ClusterState state, long nowMillis) {
     List<NodeWatch> late = new ArrayList<>();
-    watches.forEach(
-        (id, watch) -> {
-          if (nowMillis - watch.heartbeatMillis() >= timeouts.lateMillis()) {
-            state
-                .nodes()
-                .get(id)
-                .filter(node -> stoppedMillis(node).isEmpty() && !isOff(node, watch))
-                .ifPresent(node -> late.add(watch));
-          }
-        });
+    watches.forEach((id, watch) -> {
+      if (nowMillis - watch.heartbeatMillis() >= timeouts.lateMillis()) {
+        state
+            .nodes()
+            .get(id)
+            .filter(node -> stoppedMillis(node).isEmpty() && !isOff(node, watch))
+            .ifPresent(node -> late.add(watch));
+      }
+    });
     return late;
   }
 

@@ -309,23 +309,21 @@ public final class SessionFeeds {
   /** Sends the current managers, which an agent needs to find the next leader. */
   private void sendManagers(List<ManagerAddress> current) {
     new TreeMap<>(streams)
-        .forEach(
-            (node, stream) -> {
-              if (!stream.managers.equals(current)) {
-                stream.managers = current;
-                deliver(node, stream, new ManagerMessage.ManagersChanged(current));
-              }
-            });
+        .forEach((node, stream) -> {
+          if (!stream.managers.equals(current)) {
+            stream.managers = current;
+            deliver(node, stream, new ManagerMessage.ManagersChanged(current));
+          }
+        });
   }
 
   private void sendRemovedNodes(ClusterState state) {
     new TreeMap<>(streams)
-        .forEach(
-            (node, stream) ->
-                stream
-                    .feed
-                    .removalNotice(state, stream.colocated)
-                    .ifPresent(message -> deliver(node, stream, message)));
+        .forEach((node, stream) ->
+            stream
+                .feed
+                .removalNotice(state, stream.colocated)
+                .ifPresent(message -> deliver(node, stream, message)));
   }
 
   /**
@@ -336,15 +334,13 @@ public final class SessionFeeds {
     secondsWithoutEntry++;
     wantsSweep = true; // the sweep records that the nodes still have the newest table
     new TreeMap<>(streams)
-        .forEach(
-            (node, stream) -> {
-              int interval = secondsWithoutEntry > IDLE_AFTER_SECONDS ? stream.idleSeconds : 1;
-              stream.stream.setKeepAliveInterval(interval);
-              if (secondsWithoutEntry % interval == 0
-                  && dispatcher.isCurrent(node, stream.session)) {
-                deliver(node, stream, KEEP_ALIVE);
-              }
-            });
+        .forEach((node, stream) -> {
+          int interval = secondsWithoutEntry > IDLE_AFTER_SECONDS ? stream.idleSeconds : 1;
+          stream.stream.setKeepAliveInterval(interval);
+          if (secondsWithoutEntry % interval == 0 && dispatcher.isCurrent(node, stream.session)) {
+            deliver(node, stream, KEEP_ALIVE);
+          }
+        });
   }
 
   /** When to {@link #send} at the latest; {@link Long#MAX_VALUE} if nothing was put off. */

@@ -71,11 +71,10 @@ final class StatusIngest {
 
   static boolean advancesState(ClusterState state, NodeId node, List<TaskStatusUpdate> updates) {
     return updates.stream()
-        .anyMatch(
-            update ->
-                taskOfNode(state, node, update)
-                    .filter(task -> update.status().state().isAfter(task.state()))
-                    .isPresent());
+        .anyMatch(update ->
+            taskOfNode(state, node, update)
+                .filter(task -> update.status().state().isAfter(task.state()))
+                .isPresent());
   }
 
   private static Optional<Task> taskOfNode(

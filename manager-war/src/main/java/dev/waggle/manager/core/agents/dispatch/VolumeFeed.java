@@ -47,19 +47,17 @@ final class VolumeFeed {
     Map<String, Payload> secrets = new TreeMap<>();
     orders.stream()
         .flatMap(order -> order.volume().secrets().values().stream())
-        .forEach(
-            name ->
-                state
-                    .secretNamed(name)
-                    .flatMap(secret -> secret.spec().data())
-                    .ifPresent(data -> secrets.put(name, data)));
+        .forEach(name ->
+            state
+                .secretNamed(name)
+                .flatMap(secret -> secret.spec().data())
+                .ifPresent(data -> secrets.put(name, data)));
     Fence fence = AssignmentPlanner.fence(state, term);
     if (lastSent
-        .filter(
-            last ->
-                last.orders().equals(orders)
-                    && last.secrets().equals(secrets)
-                    && last.fence().epoch() == fence.epoch())
+        .filter(last ->
+            last.orders().equals(orders)
+                && last.secrets().equals(secrets)
+                && last.fence().epoch() == fence.epoch())
         .isPresent()) {
       return Optional.empty();
     }

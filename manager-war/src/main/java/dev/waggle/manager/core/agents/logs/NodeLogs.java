@@ -70,29 +70,23 @@ final class NodeLogs implements Calls.Listener {
       return;
     }
     if (nowMillis >= REDIAL_MILLIS) {
-      selections.replaceAll(
-          (task, selection) ->
-              selection.follow() && selection.tail() == 0
-                  ? selection.allSince(beganNanos)
-                  : selection);
+      selections.replaceAll((task, selection) ->
+          selection.follow() && selection.tail() == 0 ? selection.allSince(beganNanos) : selection);
     }
     call = calls.call(id, this);
     if (call.isPresent() || (calls.isRedialing(id) && !calls.isFull(id))) {
       waitsSince = OptionalLong.empty();
     }
-    call.ifPresent(
-        open -> {
-          ByteBuffer all =
-              ByteBuffer.allocate(1 + selections.size() * LogQuestion.BYTES)
-                  .put(LogQuestion.CALL_TYPE);
-          selections.forEach(
-              (task, selection) -> {
-                boolean last = all.remaining() == LogQuestion.BYTES;
-                all.put(new LogQuestion(task, selection, order(last)).encoded());
-              });
-          open.send(all.array());
-          failed.cancelRetries();
-        });
+    call.ifPresent(open -> {
+      ByteBuffer all =
+          ByteBuffer.allocate(1 + selections.size() * LogQuestion.BYTES).put(LogQuestion.CALL_TYPE);
+      selections.forEach((task, selection) -> {
+        boolean last = all.remaining() == LogQuestion.BYTES;
+        all.put(new LogQuestion(task, selection, order(last)).encoded());
+      });
+      open.send(all.array());
+      failed.cancelRetries();
+    });
   }
 
   private LogQuestion.Order order(boolean last) {

@@ -36,16 +36,13 @@ final class OlderNodeSearch {
     state.tasksOn(node).stream()
         .filter(LogMerge::mayHaveOutput)
         .sorted(Comparator.comparing(Task::createdAt))
-        .forEach(
-            task ->
-                state
-                    .specWithDefaultsOf(task)
-                    .flatMap(
-                        it ->
-                            LogOrigin.of(
-                                task, it.taskTemplate(), it.serviceName(), it.serviceLabels()))
-                    .filter(search::selects)
-                    .ifPresent(origin -> request(origin, task.state().isTerminal(), search)));
+        .forEach(task ->
+            state
+                .specWithDefaultsOf(task)
+                .flatMap(it ->
+                    LogOrigin.of(task, it.taskTemplate(), it.serviceName(), it.serviceLabels()))
+                .filter(search::selects)
+                .ifPresent(origin -> request(origin, task.state().isTerminal(), search)));
   }
 
   private void request(LogOrigin origin, boolean hasEnded, LogSearch search) {

@@ -129,13 +129,12 @@ record CheckedReport(NodeNetwork.Reported storable, List<String> problems) {
         reported.id(),
         reported.addresses().stream()
             .filter(at -> Ipv4.parse(at.ip()).isPresent())
-            .map(
-                at ->
-                    new NodeNetwork.StandaloneAddress(
-                        at.network(),
-                        at.ip(),
-                        at.mac().filter(SafePatterns.MAC),
-                        SafePatterns.matching(SafePatterns.NAME, at.aliases())))
+            .map(at ->
+                new NodeNetwork.StandaloneAddress(
+                    at.network(),
+                    at.ip(),
+                    at.mac().filter(SafePatterns.MAC),
+                    SafePatterns.matching(SafePatterns.NAME, at.aliases())))
             .toList(),
         SafePatterns.matching(SafePatterns.NAME, reported.names()),
         SafePatterns.matching(SafePatterns.NAMESERVER, reported.nameservers()));

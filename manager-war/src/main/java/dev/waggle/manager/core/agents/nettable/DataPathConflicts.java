@@ -83,10 +83,9 @@ record DataPathConflicts(ClusterState state, Predicate<NodeId> hasReported) {
                     && !isLoopback(other.address()))
         .filter(other -> NodeConditions.isMember(state, other) && !isLoopback(address))
         .findFirst()
-        .map(
-            other ->
-                "overlay networks need an %s address, as node %s has: join again with such a --data-path-addr"
-                    .formatted(Ipv6.isIpv6(address) ? "IPv4" : "IPv6", name(other)));
+        .map(other ->
+            "overlay networks need an %s address, as node %s has: join again with such a --data-path-addr"
+                .formatted(Ipv6.isIpv6(address) ? "IPv4" : "IPv6", name(other)));
   }
 
   /** WireGuard identifies peers by key, so a duplicate key would replace the other peer. */

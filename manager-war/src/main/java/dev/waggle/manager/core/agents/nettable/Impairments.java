@@ -188,9 +188,8 @@ public final class Impairments {
       progressByNode.keySet().removeIf(id -> !state.nodes().contains(id));
       areManyBehind = isLarge(state) && areManyBehind(state, nowMillis);
       state.nodes().stream()
-          .filter(
-              node ->
-                  !compute(state, node, nowMillis, Optional.empty()).equals(Impairment.of(node)))
+          .filter(node ->
+              !compute(state, node, nowMillis, Optional.empty()).equals(Impairment.of(node)))
           .forEach(node -> dirtyNodes.add(node.id()));
       missed
           .keySet()
@@ -211,9 +210,8 @@ public final class Impairments {
     long behind =
         state.nodes().stream()
             .filter(node -> isUp(node) && hasNetworks(node))
-            .filter(
-                node ->
-                    behindSince(node, progress(state, node.id(), nowMillis), nowMillis).isPresent())
+            .filter(node ->
+                behindSince(node, progress(state, node.id(), nowMillis), nowMillis).isPresent())
             .count();
     return behind * MASS_LAG_SHARE > state.nodes().size();
   }
@@ -266,12 +264,11 @@ public final class Impairments {
     Impairment withFaults =
         presence
             .faults(node.id())
-            .map(
-                faults ->
-                    stored
-                        .withEngineUnreachable(faults.engineAway())
-                        .withBroken(brokenNetworks(state, faults))
-                        .withDisk(faults.disk()))
+            .map(faults ->
+                stored
+                    .withEngineUnreachable(faults.engineAway())
+                    .withBroken(brokenNetworks(state, faults))
+                    .withDisk(faults.disk()))
             .orElse(stored);
     OptionalLong behind = behindSince(node, progress, nowMillis);
     boolean hasExtension =
@@ -326,15 +323,13 @@ public final class Impairments {
     for (Node node : state.nodes()) {
       Optional<MissedChange> previous = Optional.ofNullable(before.get(node.id()));
       lastTable(node)
-          .flatMap(
-              last ->
-                  tables
-                      .missedChange(node, last)
-                      .map(
-                          text ->
-                              new MissedChange(
-                                  previous.map(MissedChange::sinceMillis).orElse(nowMillis), text))
-                      .or(() -> previous))
+          .flatMap(last ->
+              tables
+                  .missedChange(node, last)
+                  .map(text ->
+                      new MissedChange(
+                          previous.map(MissedChange::sinceMillis).orElse(nowMillis), text))
+                  .or(() -> previous))
           .ifPresent(found -> missed.put(node.id(), found));
     }
   }

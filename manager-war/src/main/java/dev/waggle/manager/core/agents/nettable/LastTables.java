@@ -65,9 +65,8 @@ final class LastTables {
     releases
         .freedAfter(ackedIndex)
         .collect(Collectors.groupingBy(AllocatedNumber::space))
-        .forEach(
-            (space, all) ->
-                add.accept(space, NumberRuns.of(all.stream().mapToLong(AllocatedNumber::number))));
+        .forEach((space, all) ->
+            add.accept(space, NumberRuns.of(all.stream().mapToLong(AllocatedNumber::number))));
     Optional<Impairment.LastTable> before = Impairment.of(node).lastTable();
     before
         .map(Impairment.LastTable::numbers)
@@ -113,17 +112,15 @@ final class LastTables {
     NumberRuns reserved = NumberRuns.parse(last.numbers().getOrDefault(space, ""));
     Stream<ServiceId> started =
         running.computeIfAbsent(network.id(), this::runningOn).stream()
-            .filter(
-                tasks ->
-                    tasks.newestMillis() > last.sinceMillis()
-                        || !reserved.containsAll(tasks.addresses()))
+            .filter(tasks ->
+                tasks.newestMillis() > last.sinceMillis()
+                    || !reserved.containsAll(tasks.addresses()))
             .map(RunningTasks::service);
     Stream<ServiceId> ended =
         releases
             .freedAfter(last.index())
-            .filter(
-                allocated ->
-                    allocated.space().equals(space) && reserved.contains(allocated.number()))
+            .filter(allocated ->
+                allocated.space().equals(space) && reserved.contains(allocated.number()))
             .flatMap(allocated -> releases.ownerOf(allocated).stream());
     List<String> names =
         Stream.concat(started, ended)

@@ -46,33 +46,28 @@ final class MemberRows {
       ClusterState state, Task task, Predicate<ServiceId> hasHealthyTask) {
     List<MemberRow.Address> addresses =
         task.attachmentsOrEmpty().stream()
-            .flatMap(
-                on ->
-                    on.addresses().stream()
-                        .map(
-                            cidr ->
-                                MemberRow.Address.of(on.network().id(), Ipv4.withoutLength(cidr))))
+            .flatMap(on ->
+                on.addresses().stream()
+                    .map(cidr -> MemberRow.Address.of(on.network().id(), Ipv4.withoutLength(cidr))))
             .toList();
     if (addresses.isEmpty() || task.state().isBefore(TaskState.ASSIGNED)) {
       return Optional.empty();
     }
     return task.nodeId()
         .flatMap(state.nodes()::get)
-        .flatMap(
-            node ->
-                state
-                    .specOf(task)
-                    .map(
-                        spec ->
-                            new MemberRow(
-                                task.id().value(),
-                                task.serviceId(),
-                                node.id(),
-                                trafficState(task, node, hasHealthyTask),
-                                addresses,
-                                names(TaskNames.of(state, task), task, spec, node),
-                                nameservers(spec),
-                                ports(state, spec))));
+        .flatMap(node ->
+            state
+                .specOf(task)
+                .map(spec ->
+                    new MemberRow(
+                        task.id().value(),
+                        task.serviceId(),
+                        node.id(),
+                        trafficState(task, node, hasHealthyTask),
+                        addresses,
+                        names(TaskNames.of(state, task), task, spec, node),
+                        nameservers(spec),
+                        ports(state, spec))));
   }
 
   private static MemberRow.TrafficState trafficState(
@@ -168,11 +163,10 @@ final class MemberRows {
         sameProtocol.stream()
             .filter(old -> old.published() == port.published())
             .findFirst()
-            .or(
-                () ->
-                    sameProtocol.stream().anyMatch(old -> old.target() == port.target())
-                        ? Optional.of(port)
-                        : Optional.empty())
+            .or(() ->
+                sameProtocol.stream().anyMatch(old -> old.target() == port.target())
+                    ? Optional.of(port)
+                    : Optional.empty())
             .ifPresent(served::add);
       }
     }
@@ -198,17 +192,13 @@ final class MemberRows {
       for (NodeNetwork.StandaloneContainer container : StandaloneAttachments.of(node)) {
         List<MemberRow.Address> addresses =
             container.addresses().stream()
-                .filter(
-                    addr ->
-                        (machineAddress(node)
-                                    .equals(
-                                        leased.get(MemberRow.Address.of(addr.network(), addr.ip())))
-                                || isOpenToStandalone(state.allocations(), addr))
-                            && taken.add(MemberRow.Address.of(addr.network(), addr.ip())))
-                .map(
-                    addr ->
-                        new MemberRow.Address(
-                            addr.network(), addr.ip(), addr.mac(), addr.aliases()))
+                .filter(addr ->
+                    (machineAddress(node)
+                                .equals(leased.get(MemberRow.Address.of(addr.network(), addr.ip())))
+                            || isOpenToStandalone(state.allocations(), addr))
+                        && taken.add(MemberRow.Address.of(addr.network(), addr.ip())))
+                .map(addr ->
+                    new MemberRow.Address(addr.network(), addr.ip(), addr.mac(), addr.aliases()))
                 .toList();
         if (!addresses.isEmpty()) {
           rows.putIfAbsent(
@@ -239,11 +229,10 @@ final class MemberRows {
         && allocations
             .overlaysOnAllNodes()
             .get(addr.network())
-            .filter(
-                overlay ->
-                    overlay.network().spec().isAttachable()
-                        && overlay.subnet().contains(address)
-                        && overlay.gateway() != address)
+            .filter(overlay ->
+                overlay.network().spec().isAttachable()
+                    && overlay.subnet().contains(address)
+                    && overlay.gateway() != address)
             .isPresent();
   }
 }

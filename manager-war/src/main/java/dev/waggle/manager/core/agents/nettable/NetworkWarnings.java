@@ -31,10 +31,9 @@ public record NetworkWarnings(
       report.storable().whyNotReady().ifPresent(remarks::add);
       stored
           .filter(network -> network.reported().overlayReady())
-          .ifPresent(
-              network ->
-                  overlaysOnAllNodes.forEach(
-                      overlay -> addressShortage(network, overlay).ifPresent(remarks::add)));
+          .ifPresent(network ->
+              overlaysOnAllNodes.forEach(
+                  overlay -> addressShortage(network, overlay).ifPresent(remarks::add)));
     }
     if (report.storable().local()) {
       remarks.add(FrozenText.LOCAL_MODE.text());

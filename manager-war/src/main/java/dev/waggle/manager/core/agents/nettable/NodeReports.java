@@ -155,10 +155,8 @@ public final class NodeReports {
     return current.withLeases(
         current
             .leases()
-            .filter(
-                one ->
-                    one.equals(LeaseClaims.NONE)
-                        || Features.tryEnable(draft, context, Feature.LEASES))
+            .filter(one ->
+                one.equals(LeaseClaims.NONE) || Features.tryEnable(draft, context, Feature.LEASES))
             .or(() -> node.bookkeeping().network().flatMap(part -> part.reported().leases())));
   }
 
@@ -173,12 +171,11 @@ public final class NodeReports {
     NodeNetwork part =
         node.bookkeeping()
             .network()
-            .map(
-                previous ->
-                    previous.withReported(
-                        current.address().isEmpty()
-                            ? current.withAddress(previous.reported().address())
-                            : current))
+            .map(previous ->
+                previous.withReported(
+                    current.address().isEmpty()
+                        ? current.withAddress(previous.reported().address())
+                        : current))
             .orElseGet(() -> new NodeNetwork(current, 0, Map.of()));
     return node.withBookkeeping(node.bookkeeping().withNetwork(Optional.of(part)));
   }

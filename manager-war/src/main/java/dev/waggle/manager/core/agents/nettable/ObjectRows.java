@@ -69,26 +69,22 @@ final class ObjectRows {
     return node.bookkeeping()
         .network()
         .filter(part -> part.number() != 0)
-        .map(
-            part ->
-                new NodeRow(
-                    node.id(),
-                    node.description()
-                        .hostname()
-                        .filter(SafePatterns.NAME)
-                        .orElse(node.id().value()),
-                    part.number(),
-                    part.reported().address(),
-                    state.allocations().ingressShare(part).map(share -> Ipv4.text(share.first())),
-                    part.reported().tunnelKey(),
-                    node.bookkeeping()
-                        .probe()
-                        .map(Node.ProbeTarget::address)
-                        .filter(SafePatterns.HOST_AND_PORT),
-                    isReachable && node.status().state() != NodeState.DOWN,
-                    part.reported().otherAddresses(),
-                    NodeConditions.isSuspect(node),
-                    Impairment.of(node).broken()));
+        .map(part ->
+            new NodeRow(
+                node.id(),
+                node.description().hostname().filter(SafePatterns.NAME).orElse(node.id().value()),
+                part.number(),
+                part.reported().address(),
+                state.allocations().ingressShare(part).map(share -> Ipv4.text(share.first())),
+                part.reported().tunnelKey(),
+                node.bookkeeping()
+                    .probe()
+                    .map(Node.ProbeTarget::address)
+                    .filter(SafePatterns.HOST_AND_PORT),
+                isReachable && node.status().state() != NodeState.DOWN,
+                part.reported().otherAddresses(),
+                NodeConditions.isSuspect(node),
+                Impairment.of(node).broken()));
   }
 
   /** The links between nodes, with their smallest MTU. */
@@ -117,13 +113,11 @@ final class ObjectRows {
     return node.bookkeeping()
         .network()
         .map(NodeNetwork::reported)
-        .filter(
-            report ->
-                report.mtu() < MIN_WORKER_MTU && !report.local() && node.role() != Role.MANAGER)
-        .map(
-            report ->
-                "this node's MTU of %d is too small for the swarm's networks: raise it to %d, or create its networks with --opt %s=%d"
-                    .formatted(report.mtu(), MIN_WORKER_MTU, Overlay.MTU, report.mtu()));
+        .filter(report ->
+            report.mtu() < MIN_WORKER_MTU && !report.local() && node.role() != Role.MANAGER)
+        .map(report ->
+            "this node's MTU of %d is too small for the swarm's networks: raise it to %d, or create its networks with --opt %s=%d"
+                .formatted(report.mtu(), MIN_WORKER_MTU, Overlay.MTU, report.mtu()));
   }
 
   /** A removed network keeps its row while a task has an address on it. */
@@ -131,13 +125,12 @@ final class ObjectRows {
     return state
         .networks()
         .get(id)
-        .or(
-            () ->
-                state.allocations().tasksOn(id).findFirst().flatMap(state.tasks()::get).stream()
-                    .flatMap(task -> task.attachmentsOrEmpty().stream())
-                    .map(NetworkAttachment::network)
-                    .filter(network -> network.id().equals(id))
-                    .findFirst())
+        .or(() ->
+            state.allocations().tasksOn(id).findFirst().flatMap(state.tasks()::get).stream()
+                .flatMap(task -> task.attachmentsOrEmpty().stream())
+                .map(NetworkAttachment::network)
+                .filter(network -> network.id().equals(id))
+                .findFirst())
         .flatMap(Overlay::of)
         .map(overlay -> network(state, overlay, path));
   }
@@ -148,13 +141,12 @@ final class ObjectRows {
     if (spec.isAttachable()) {
       state
           .nodes()
-          .forEach(
-              node ->
-                  node.bookkeeping()
-                      .network()
-                      .flatMap(part -> part.shareOf(overlay.id()))
-                      .filter(overlay.subnet()::overlaps)
-                      .ifPresent(slice -> slices.put(node.id().value(), slice.toString())));
+          .forEach(node ->
+              node.bookkeeping()
+                  .network()
+                  .flatMap(part -> part.shareOf(overlay.id()))
+                  .filter(overlay.subnet()::overlaps)
+                  .ifPresent(slice -> slices.put(node.id().value(), slice.toString())));
     }
     // As in Docker, the option is the MTU of the links, not that of the containers.
     int baseMtu =
@@ -211,13 +203,12 @@ final class ObjectRows {
     List<ServiceRow.Presence> networks =
         NetworkTargets.attachments(state, spec.taskNetworks(), spec.endpointSpec()).stream()
             .filter(on -> Overlay.usesOverlayDriver(on.network()))
-            .map(
-                on ->
-                    new ServiceRow.Presence(
-                        on.network().id(),
-                        service.endpoint().vipOn(on.network().id()).map(Ipv4::withoutLength),
-                        SafePatterns.matching(SafePatterns.NAME, on.aliases().orElse(List.of())),
-                        addressesOn(on.network(), service, founders)))
+            .map(on ->
+                new ServiceRow.Presence(
+                    on.network().id(),
+                    service.endpoint().vipOn(on.network().id()).map(Ipv4::withoutLength),
+                    SafePatterns.matching(SafePatterns.NAME, on.aliases().orElse(List.of())),
+                    addressesOn(on.network(), service, founders)))
             .toList();
     Map<String, String> labels = spec.labelsOrEmpty();
     return networks.isEmpty()
@@ -262,11 +253,8 @@ final class ObjectRows {
     Map<String, String> labels = service.spec().labelsOrEmpty();
     return service.isOneOff()
         ? OneOff.stack(labels)
-            .or(
-                () ->
-                    state
-                        .serviceNamed(labels.getOrDefault(OneOff.SERVICE, ""))
-                        .flatMap(Service::stack))
+            .or(() ->
+                state.serviceNamed(labels.getOrDefault(OneOff.SERVICE, "")).flatMap(Service::stack))
         : service.stack();
   }
 
@@ -281,12 +269,11 @@ final class ObjectRows {
     List<ServiceRow.Presence> networks =
         AbsentNames.reservedBy(new Stack(state, stack)).stream()
             .flatMap(names -> names.byNetwork().entrySet().stream())
-            .map(
-                on ->
-                    new ServiceRow.Presence(
-                        on.getKey(),
-                        Optional.empty(),
-                        SafePatterns.matching(SafePatterns.NAME, on.getValue())))
+            .map(on ->
+                new ServiceRow.Presence(
+                    on.getKey(),
+                    Optional.empty(),
+                    SafePatterns.matching(SafePatterns.NAME, on.getValue())))
             .toList();
     return networks.isEmpty()
         ? Optional.empty()
@@ -341,16 +328,14 @@ final class ObjectRows {
   static List<MeshPort> ports(List<PortConfig> all) {
     return all.stream()
         .filter(port -> port.publishModeOrDefault() == PublishMode.INGRESS)
-        .filter(
-            port ->
-                isPort(port.targetPortOrZero())
-                    && (port.isDynamic() || isPort(port.publishedPortOrZero())))
-        .map(
-            port ->
-                new MeshPort(
-                    port.protocolOrDefault(),
-                    (int) port.publishedPortOrZero(),
-                    (int) port.targetPortOrZero()))
+        .filter(port ->
+            isPort(port.targetPortOrZero())
+                && (port.isDynamic() || isPort(port.publishedPortOrZero())))
+        .map(port ->
+            new MeshPort(
+                port.protocolOrDefault(),
+                (int) port.publishedPortOrZero(),
+                (int) port.targetPortOrZero()))
         .toList();
   }
 

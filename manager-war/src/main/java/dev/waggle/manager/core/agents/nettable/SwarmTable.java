@@ -179,17 +179,12 @@ final class SwarmTable {
     dirtyNetworks.forEach(id -> localNetworks.set(id.value(), ObjectRows.localNetwork(state, id)));
     markSiblings(state, nodesChanged || !dirtyStacks.isEmpty());
     dirtyServices.forEach(id -> updateService(state, id));
-    dirtyStacks.forEach(
-        name ->
-            services.set(ObjectRows.idOfNames(name).value(), ObjectRows.absentNames(state, name)));
-    dirtyTasks.forEach(
-        id ->
-            setMember(
-                id.value(),
-                state
-                    .tasks()
-                    .get(id)
-                    .flatMap(task -> MemberRows.of(state, task, covered::contains))));
+    dirtyStacks.forEach(name ->
+        services.set(ObjectRows.idOfNames(name).value(), ObjectRows.absentNames(state, name)));
+    dirtyTasks.forEach(id ->
+        setMember(
+            id.value(),
+            state.tasks().get(id).flatMap(task -> MemberRows.of(state, task, covered::contains))));
     Stream.of(dirtyNodes, dirtyNetworks, dirtyServices, dirtyStacks).forEach(Set::clear);
     dirtyTasks = new HashSet<>(); // clear() would keep the capacity, and slow every step
 
@@ -254,11 +249,8 @@ final class SwarmTable {
     nodesByAddress.clear();
     nodes
         .all()
-        .forEach(
-            row ->
-                nodesByAddress
-                    .computeIfAbsent(row.address(), key -> new ArrayList<>())
-                    .add(row.id()));
+        .forEach(row ->
+            nodesByAddress.computeIfAbsent(row.address(), key -> new ArrayList<>()).add(row.id()));
     ObjectRows.DataPath before = path;
     path = ObjectRows.dataPath(state);
     networks.all().stream()
@@ -290,11 +282,10 @@ final class SwarmTable {
     before.ifPresent(was -> count(was, -1));
     long since = before.flatMap(this::forgetLeaving).map(Leaving::since).orElse(index);
     row.filter(latest -> latest.trafficState() == MemberRow.TrafficState.LEAVING)
-        .ifPresent(
-            latest ->
-                leaving
-                    .computeIfAbsent(latest.node(), node -> new TreeMap<>())
-                    .put(id, new Leaving(latest, since)));
+        .ifPresent(latest ->
+            leaving
+                .computeIfAbsent(latest.node(), node -> new TreeMap<>())
+                .put(id, new Leaving(latest, since)));
   }
 
   private Optional<Leaving> forgetLeaving(MemberRow member) {

@@ -61,11 +61,10 @@ final class TableFeed {
     }
     List<MemberRow> own =
         rows.stream()
-            .map(
-                row ->
-                    drained.contains(row.id())
-                        ? row.withTrafficState(MemberRow.TrafficState.DRAINED)
-                        : row)
+            .map(row ->
+                drained.contains(row.id())
+                    ? row.withTrafficState(MemberRow.TrafficState.DRAINED)
+                    : row)
             .toList();
     return shared.withMembers(own);
   }

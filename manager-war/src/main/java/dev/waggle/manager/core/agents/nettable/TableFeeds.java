@@ -214,20 +214,17 @@ public final class TableFeeds {
     TableMessages messages =
         new TableMessages(rows, fence, feeds.size() > SwarmThrottle.SMALL_SWARM);
     IdentityHashMap<Networks, Delivery> shared = new IdentityHashMap<>();
-    feeds.forEach(
-        (node, feed) -> {
-          if (state.nodes().contains(node)) {
-            Map<String, Leaving> own = rows.leaving().getOrDefault(node, NONE_LEAVING);
-            Set<NetworkId> previous = feed.networks();
-            feed.next(messages, rows.networksOf(node), own)
-                .map(
-                    message ->
-                        shared.computeIfAbsent(
-                            message,
-                            first -> addDelivery(first, rows.base(first, previous), deliveries)))
-                .ifPresent(delivery -> delivery.nodes().add(node));
-          }
-        });
+    feeds.forEach((node, feed) -> {
+      if (state.nodes().contains(node)) {
+        Map<String, Leaving> own = rows.leaving().getOrDefault(node, NONE_LEAVING);
+        Set<NetworkId> previous = feed.networks();
+        feed.next(messages, rows.networksOf(node), own)
+            .map(message ->
+                shared.computeIfAbsent(
+                    message, first -> addDelivery(first, rows.base(first, previous), deliveries)))
+            .ifPresent(delivery -> delivery.nodes().add(node));
+      }
+    });
   }
 
   private static Delivery addDelivery(Networks message, TableBase base, List<Delivery> deliveries) {
@@ -248,15 +245,14 @@ public final class TableFeeds {
                 .allMatch(
                     at -> indexes.getOrDefault(at.network(), Long.MAX_VALUE) >= member.since());
     rows.leaving()
-        .forEach(
-            (node, own) -> {
-              TableFeed feed = feeds.get(node);
-              if (feed != null && state.nodes().contains(node)) {
-                feed.drainNotice(own.values(), isDrained, fence)
-                    .map(message -> new Delivery(List.of(node), message, TableBase.NONE))
-                    .ifPresent(deliveries::add);
-              }
-            });
+        .forEach((node, own) -> {
+          TableFeed feed = feeds.get(node);
+          if (feed != null && state.nodes().contains(node)) {
+            feed.drainNotice(own.values(), isDrained, fence)
+                .map(message -> new Delivery(List.of(node), message, TableBase.NONE))
+                .ifPresent(deliveries::add);
+          }
+        });
   }
 
   /** Waits until a node's first report is stored, so that its table includes the node itself. */
@@ -265,22 +261,17 @@ public final class TableFeeds {
         && state
             .nodes()
             .get(id)
-            .filter(
-                node ->
-                    node.bookkeeping().network().isPresent()
-                        || !Features.isEnabled(state, Feature.OVERLAY_NETWORKS))
+            .filter(node ->
+                node.bookkeeping().network().isPresent()
+                    || !Features.isEnabled(state, Feature.OVERLAY_NETWORKS))
             .isPresent();
   }
 
   /** Returns the connected nodes that balance traffic, which a draining task waits for. */
   private List<NodeId> balancers(ClusterState state) {
     return state.nodes().stream()
-        .filter(
-            node ->
-                node.bookkeeping()
-                    .network()
-                    .filter(part -> part.reported().overlayReady())
-                    .isPresent())
+        .filter(node ->
+            node.bookkeeping().network().filter(part -> part.reported().overlayReady()).isPresent())
         .map(Node::id)
         .filter(connectivity::hasSession)
         .toList();

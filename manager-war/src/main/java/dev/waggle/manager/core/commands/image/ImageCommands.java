@@ -70,17 +70,16 @@ public final class ImageCommands {
               state
                   .images()
                   .get(name.toString())
-                  .orElseGet(
-                      () ->
-                          new StoredImage(
-                              name,
-                              Version.NONE,
-                              context.wallClock(),
-                              content,
-                              List.of(),
-                              List.of(),
-                              expires,
-                              OptionalLong.empty()));
+                  .orElseGet(() ->
+                      new StoredImage(
+                          name,
+                          Version.NONE,
+                          context.wallClock(),
+                          content,
+                          List.of(),
+                          List.of(),
+                          expires,
+                          OptionalLong.empty()));
           // Only a near deadline moves, so that adding again usually writes nothing.
           boolean expiresSoon =
               image.expiresMillis().orElse(Long.MAX_VALUE)
@@ -154,14 +153,13 @@ public final class ImageCommands {
               .state()
               .images()
               .get(name)
-              .ifPresent(
-                  image ->
-                      draft.put(
-                          image.withHolders(
-                              Stream.concat(image.holders().stream(), Stream.of(manager))
-                                  .distinct()
-                                  .filter(node -> holds || !node.equals(manager))
-                                  .toList())));
+              .ifPresent(image ->
+                  draft.put(
+                      image.withHolders(
+                          Stream.concat(image.holders().stream(), Stream.of(manager))
+                              .distinct()
+                              .filter(node -> holds || !node.equals(manager))
+                              .toList())));
           return Verdict.accepted(name);
         });
   }
@@ -202,14 +200,13 @@ public final class ImageCommands {
   private static Optional<Rejection> inUse(
       String name, String kind, Map<String, Set<String>> users) {
     return Optional.ofNullable(users.get(name))
-        .map(
-            names ->
-                Rejection.conflict(
-                    "image %s is needed to run or roll back %s %s: update or remove %s first"
-                        .formatted(
-                            name,
-                            Words.plural(names.size(), kind),
-                            Words.names(List.copyOf(names)),
-                            Words.form(names.size(), "it", "them"))));
+        .map(names ->
+            Rejection.conflict(
+                "image %s is needed to run or roll back %s %s: update or remove %s first"
+                    .formatted(
+                        name,
+                        Words.plural(names.size(), kind),
+                        Words.names(List.copyOf(names)),
+                        Words.form(names.size(), "it", "them"))));
   }
 }

@@ -172,13 +172,12 @@ record FixedFields(Ownership own) {
         .withMemorySwappiness(Optional.empty())
         .withReservations(
             all.reservations()
-                .map(
-                    some ->
-                        new Resources(
-                            Optional.empty(),
-                            Optional.empty(),
-                            some.genericResources(),
-                            some.extra())));
+                .map(some ->
+                    new Resources(
+                        Optional.empty(),
+                        Optional.empty(),
+                        some.genericResources(),
+                        some.extra())));
   }
 
   private ContainerSpec container(ContainerSpec all) {
@@ -203,10 +202,9 @@ record FixedFields(Ownership own) {
                 .toList())
         .withConfigs(
             without(all.configsOrEmpty(), this::isOwn).stream()
-                .map(
-                    it ->
-                        new ConfigReference(
-                            it.file(), it.runtime(), NO_ID, it.configName(), it.extra()))
+                .map(it ->
+                    new ConfigReference(
+                        it.file(), it.runtime(), NO_ID, it.configName(), it.extra()))
                 .toList());
   }
 

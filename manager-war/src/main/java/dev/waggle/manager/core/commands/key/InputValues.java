@@ -28,11 +28,10 @@ final class InputValues {
     kept.source().files().forEach((path, data) -> add(new Input(Input.Kind.FILE, path), data));
     kept.source()
         .variables()
-        .forEach(
-            (name, text) ->
-                add(
-                    new Input(Input.Kind.VARIABLE, name),
-                    Payload.owning(text.getBytes(StandardCharsets.UTF_8))));
+        .forEach((name, text) ->
+            add(
+                new Input(Input.Kind.VARIABLE, name),
+                Payload.owning(text.getBytes(StandardCharsets.UTF_8))));
     for (PayloadOrigin supply : kept.supplies()) {
       objects.apply(supply).flatMap(PayloadSpec::data).ifPresent(data -> add(supply.input(), data));
     }

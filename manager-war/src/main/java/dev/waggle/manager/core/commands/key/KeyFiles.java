@@ -33,29 +33,25 @@ public final class KeyFiles {
       }
     }
     Stream.<PayloadSpec>concat(specs.secrets().stream(), specs.configs().stream())
-        .filter(
-            spec ->
-                StackPayloads.current(stack.state(), spec instanceof SecretSpec, spec.nameOrEmpty())
-                    .filter(stored -> !stack.owns(stored.labelsOrEmpty()))
-                    .isPresent())
-        .forEach(
-            spec ->
-                refusals.ofObject(
-                    spec instanceof SecretSpec ? "secret" : "config",
-                    spec.nameOrEmpty(),
-                    "it is not of this stack: declare it external"));
+        .filter(spec ->
+            StackPayloads.current(stack.state(), spec instanceof SecretSpec, spec.nameOrEmpty())
+                .filter(stored -> !stack.owns(stored.labelsOrEmpty()))
+                .isPresent())
+        .forEach(spec ->
+            refusals.ofObject(
+                spec instanceof SecretSpec ? "secret" : "config",
+                spec.nameOrEmpty(),
+                "it is not of this stack: declare it external"));
     // The lookup of an image would send it to the registry that its label names.
     specs.secrets().stream()
-        .filter(
-            spec ->
-                !Labels.registry(spec)
-                    .equals(
-                        StackPayloads.current(stack.state(), true, spec.nameOrEmpty())
-                            .flatMap(Labels::registry)))
-        .forEach(
-            spec ->
-                refusals.ofObject(
-                    "secret", spec.nameOrEmpty(), "a key cannot change a registry's login"));
+        .filter(spec ->
+            !Labels.registry(spec)
+                .equals(
+                    StackPayloads.current(stack.state(), true, spec.nameOrEmpty())
+                        .flatMap(Labels::registry)))
+        .forEach(spec ->
+            refusals.ofObject(
+                "secret", spec.nameOrEmpty(), "a key cannot change a registry's login"));
     refusals.throwIfAny();
   }
 

@@ -62,12 +62,11 @@ public final class KeySource {
   public List<Input> inherited() {
     return marked.stream()
         .distinct()
-        .filter(
-            input ->
-                load.found().contains(input)
-                    ? !isSent(input)
-                    // A line of a kept env file.
-                    : !given.has(input) && after.agrees(input, before))
+        .filter(input ->
+            load.found().contains(input)
+                ? !isSent(input)
+                // A line of a kept env file.
+                : !given.has(input) && after.agrees(input, before))
         .toList();
   }
 

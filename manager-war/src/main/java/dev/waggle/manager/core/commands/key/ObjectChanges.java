@@ -32,12 +32,11 @@ record ObjectChanges(Ownership own, KeyRefusals refusals) {
         .filter(network -> !before.networks().contains(network.id()))
         .map(Network::spec)
         .filter(spec -> !own.isFreeName(spec.nameOrEmpty()) || !isPlain(spec))
-        .forEach(
-            spec ->
-                refusals.ofObject(
-                    "network",
-                    spec.nameOrEmpty(),
-                    "a key can add only an overlay network without options, named after its stack"));
+        .forEach(spec ->
+            refusals.ofObject(
+                "network",
+                spec.nameOrEmpty(),
+                "a key can add only an overlay network without options, named after its stack"));
     List<PayloadSpec> written =
         Stream.<PayloadSpec>concat(
                 after.secrets().stream()

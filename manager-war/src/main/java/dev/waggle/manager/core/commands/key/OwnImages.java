@@ -23,11 +23,10 @@ public final class OwnImages {
             .isPresent()
         || Ownership.specsEver(new Stack(state, stack))
             .map(ServiceSpec::imageOrEmpty)
-            .anyMatch(
-                own ->
-                    own.equals(image)
-                        || (repository.isPresent()
-                            && repository.equals(ImageReference.repository(own))));
+            .anyMatch(own ->
+                own.equals(image)
+                    || (repository.isPresent()
+                        && repository.equals(ImageReference.repository(own))));
   }
 
   /** Stacks may share a repository, and differ in their tags. */

@@ -52,9 +52,8 @@ record RootPaths(Stack stack) {
   /** Code could replace a mount's source below it by a link to any path of the node. */
   private boolean holdsMount(String directory) {
     return stack.state().services().stream()
-        .flatMap(
-            service ->
-                Ownership.mounts(service.spec()).stream().flatMap(m -> of(service, m).stream()))
+        .flatMap(service ->
+            Ownership.mounts(service.spec()).stream().flatMap(m -> of(service, m).stream()))
         .anyMatch(path -> path.startsWith(directory + "/"));
   }
 }

@@ -22,10 +22,9 @@ record ServiceChanges(Ownership own, Set<String> pullable, KeyRefusals refusals)
         .forEach(this::checkRemoval);
     List<Service> written =
         own.state().services().stream()
-            .filter(
-                now ->
-                    before.services().get(now.id()).stream()
-                        .noneMatch(old -> old.spec().equals(now.spec())))
+            .filter(now ->
+                before.services().get(now.id()).stream()
+                    .noneMatch(old -> old.spec().equals(now.spec())))
             .toList();
     for (Service service : written) {
       Optional<Service> old = before.services().get(service.id());

@@ -61,11 +61,10 @@ public final class NetworkCommands {
     return others.stream()
         .filter(other -> spec.isIngress() && other.spec().isIngress())
         .min(Comparator.comparing(Overlay::isExtension))
-        .map(
-            other ->
-                new Rejection.ByStore(
-                    Rejection.StoreCode.ALREADY_EXISTS,
-                    "ingress network (" + other.id() + ") is already present"));
+        .map(other ->
+            new Rejection.ByStore(
+                Rejection.StoreCode.ALREADY_EXISTS,
+                "ingress network (" + other.id() + ") is already present"));
   }
 
   /**

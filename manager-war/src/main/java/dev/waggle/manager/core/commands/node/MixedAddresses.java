@@ -33,18 +33,14 @@ public final class MixedAddresses {
     List<String> candidates =
         role == Role.MANAGER ? List.of(advertised) : List.of(advertised, source, dataAddress);
     return otherFamily(managers(state), candidates)
-        .map(
-            family ->
-                "the managers advertise %s addresses, and this node advertises %s: %s as --advertise-addr"
-                    .formatted(family, host(advertised), FrozenText.JOIN_WITH.text(family)))
-        .or(
-            () ->
-                otherFamily(dataPaths(state), List.of(dataAddress))
-                    .map(
-                        family ->
-                            "the swarm's overlay networks run over %s, and this node's data path address is %s: %s as --data-path-addr"
-                                .formatted(
-                                    family, host(dataAddress), FrozenText.JOIN_WITH.text(family))))
+        .map(family ->
+            "the managers advertise %s addresses, and this node advertises %s: %s as --advertise-addr"
+                .formatted(family, host(advertised), FrozenText.JOIN_WITH.text(family)))
+        .or(() ->
+            otherFamily(dataPaths(state), List.of(dataAddress))
+                .map(family ->
+                    "the swarm's overlay networks run over %s, and this node's data path address is %s: %s as --data-path-addr"
+                        .formatted(family, host(dataAddress), FrozenText.JOIN_WITH.text(family))))
         .map(Rejection::badParameter);
   }
 
@@ -60,13 +56,11 @@ public final class MixedAddresses {
     }
     return node.bookkeeping()
         .clusterAddr()
-        .flatMap(
-            advertised ->
-                otherFamily(managers(state), List.of(advertised))
-                    .map(
-                        family ->
-                            "the managers advertise %s addresses, and node %s advertises %s: let it leave, and join with an %1$s address as --advertise-addr"
-                                .formatted(family, node.id(), host(advertised))))
+        .flatMap(advertised ->
+            otherFamily(managers(state), List.of(advertised))
+                .map(family ->
+                    "the managers advertise %s addresses, and node %s advertises %s: let it leave, and join with an %1$s address as --advertise-addr"
+                        .formatted(family, node.id(), host(advertised))))
         .map(Rejection::failedPrecondition);
   }
 

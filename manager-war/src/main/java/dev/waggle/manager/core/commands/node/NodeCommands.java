@@ -69,9 +69,8 @@ public final class NodeCommands {
     refusal =
         refusal
             .or(() -> MixedAddresses.promotionRefusal(draft.state(), node, spec.wantedRole()))
-            .or(
-                () ->
-                    SpecFaults.newLabelFault(Labels.faults(spec), () -> Labels.faults(node.spec())))
+            .or(() ->
+                SpecFaults.newLabelFault(Labels.faults(spec), () -> Labels.faults(node.spec())))
             .or(() -> PolicyAdmission.refusal(draft, context, node, spec));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());

@@ -107,22 +107,23 @@ final class NodeRemoval {
         """
         node %s has the pinned %s.
         If its machine lives, join it first: the new node takes the pins over once this one is Down.
-        %sAfter --force, tasks start elsewhere at once, empty or on a copy that another node has"""
+        %sAfter --force, tasks start elsewhere at once, empty or on a copy that another node has\
+        """
             .formatted(node.displayName(), listed(pinned), own + member));
   }
 
   private static String howToRestore(LocalData data, String reset) {
     return """
-        If the data is lost, give it up with "%s", and restore it.
-        If another node has it, scale its services to 0 and move the label %s there.
-        """
+    If the data is lost, give it up with "%s", and restore it.
+    If another node has it, scale its services to 0 and move the label %s there.
+    """
         .formatted(reset, Label.PIN.key() + data.key());
   }
 
   private static String howToRefill(LocalData data, String reset) {
     return """
-        The %s belongs to a cluster: give it up with "%s", and restore no backup while another member has the data.
-        """
+    The %s belongs to a cluster: give it up with "%s", and restore no backup while another member has the data.
+    """
         .formatted(data.kindAndName(), reset);
   }
 

@@ -40,11 +40,10 @@ public final class OutdatedUsers {
     Instant cutoff = now.minus(GRACE_PERIOD);
     return kind.superseded().apply(state).stream()
         .filter(old -> old.updatedAt().isBefore(cutoff))
-        .flatMap(
-            old ->
-                kind.usersOf(state, List.of(old)).stream()
-                    .filter(service -> !service.isOneOff() && service.updatedAt().isBefore(cutoff))
-                    .map(service -> warning(kind.typeName(), old.name(), service)));
+        .flatMap(old ->
+            kind.usersOf(state, List.of(old)).stream()
+                .filter(service -> !service.isOneOff() && service.updatedAt().isBefore(cutoff))
+                .map(service -> warning(kind.typeName(), old.name(), service)));
   }
 
   private static String warning(String kind, String name, Service service) {

@@ -81,30 +81,28 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
   /** Checks the final object of a write, since a request may carry only labels or only data. */
   Optional<Rejection> admit(Draft draft, Optional<T> stored, T next, DecisionContext context) {
     return labelFault(next.spec(), stored)
-        .or(() -> RegistrySecrets.admit(draft, context, stored.map(PayloadObject::spec), next.spec()))
-        .or(
-            () ->
-                next.spec().driverName().isEmpty()
-                    ? Optional.empty()
-                    : neededByVolume(draft.state(), next.name())
-                        .or(() -> Features.require(draft, context, Feature.SECRET_DRIVERS)));
+        .or(() ->
+            RegistrySecrets.admit(draft, context, stored.map(PayloadObject::spec), next.spec()))
+        .or(() ->
+            next.spec().driverName().isEmpty()
+                ? Optional.empty()
+                : neededByVolume(draft.state(), next.name())
+                    .or(() -> Features.require(draft, context, Feature.SECRET_DRIVERS)));
   }
 
   /** Rejects a driver for a secret that a volume uses: drivers give values only to tasks. */
   private static Optional<Rejection> neededByVolume(ClusterState state, String secret) {
     return state.volumes().stream()
-        .filter(
-            volume ->
-                volume.bookkeeping().secrets().values().stream().anyMatch(secret::equalsIgnoreCase))
+        .filter(volume ->
+            volume.bookkeeping().secrets().values().stream().anyMatch(secret::equalsIgnoreCase))
         .findFirst()
-        .map(
-            volume ->
-                Rejection.invalidArgument(
-                    "volume "
-                        + volume.name()
-                        + " uses secret "
-                        + secret
-                        + ": create it without a driver"));
+        .map(volume ->
+            Rejection.invalidArgument(
+                "volume "
+                    + volume.name()
+                    + " uses secret "
+                    + secret
+                    + ": create it without a driver"));
   }
 
   PayloadReplacer<I, T> replacer() {
@@ -129,18 +127,16 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
         (draft, context) ->
             resolve
                 .apply(draft.state(), reference)
-                .then(
-                    stored ->
-                        labelFault(sent, Optional.of(stored))
-                            .map(Verdict::<T>refused)
-                            .orElse(Verdict.accepted(stored)))
-                .then(
-                    stored ->
-                        asksForReplacement(stored, sent)
-                            ? factory
-                                .apply(context)
-                                .then(next -> replace(draft, stored, version, next, context))
-                            : relabel(draft, stored, version, sent, context)));
+                .then(stored ->
+                    labelFault(sent, Optional.of(stored))
+                        .map(Verdict::<T>refused)
+                        .orElse(Verdict.accepted(stored)))
+                .then(stored ->
+                    asksForReplacement(stored, sent)
+                        ? factory
+                            .apply(context)
+                            .then(next -> replace(draft, stored, version, next, context))
+                        : relabel(draft, stored, version, sent, context)));
   }
 
   private boolean asksForReplacement(T stored, PayloadSpec sent) {
@@ -167,11 +163,10 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
             .refuseSuperseded(stored)
             .or(() -> PayloadRules.notOnlyLabels(stored.spec(), sent))
             .or(() -> PayloadRules.outOfSequence(draft, stored, version))
-            .or(
-                () ->
-                    addedBytes > 0
-                        ? PayloadRules.overSizeLimit(draft.state(), addedBytes)
-                        : Optional.empty())
+            .or(() ->
+                addedBytes > 0
+                    ? PayloadRules.overSizeLimit(draft.state(), addedBytes)
+                    : Optional.empty())
             .or(() -> admit(draft, Optional.of(stored), changed, context));
     return refusal.isPresent() ? Verdict.refused(refusal.get()) : put(draft, changed);
   }
@@ -222,10 +217,9 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     List<String> ids = objects.stream().map(StoredObject::key).toList();
     return state.servicesWithPolicies().stream()
         .filter(Service::previousSpecServes)
-        .filter(
-            held ->
-                !Collections.disjoint(
-                    ids, PayloadIds.of(TaskFactory.effective(held).spec().taskTemplateOrEmpty())))
+        .filter(held ->
+            !Collections.disjoint(
+                ids, PayloadIds.of(TaskFactory.effective(held).spec().taskTemplateOrEmpty())))
         .toList();
   }
 

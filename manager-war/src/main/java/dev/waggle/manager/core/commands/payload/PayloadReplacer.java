@@ -57,18 +57,16 @@ record PayloadReplacer<I, T extends StoredObject & PayloadObject<T>>(PayloadKind
             kind.resolve()
                 .apply(draft.state(), reference)
                 .then(stored -> requireCurrent(draft, stored, version))
-                .then(
-                    stored ->
-                        factory
-                            .apply(stored, context)
-                            .then(next -> replaceInServices(draft, stored, next, context))));
+                .then(stored ->
+                    factory
+                        .apply(stored, context)
+                        .then(next -> replaceInServices(draft, stored, next, context))));
   }
 
   private Verdict<T> requireCurrent(Draft draft, T stored, Optional<Long> version) {
     return refuseSuperseded(stored)
-        .or(
-            () ->
-                OptimisticLock.since(draft, stored, kind.typeName() + " " + stored.name(), version))
+        .or(() ->
+            OptimisticLock.since(draft, stored, kind.typeName() + " " + stored.name(), version))
         .map(Verdict::<T>refused)
         .orElseGet(() -> Verdict.accepted(stored));
   }
@@ -98,9 +96,8 @@ record PayloadReplacer<I, T extends StoredObject & PayloadObject<T>>(PayloadKind
     List<Service> users = kind.usersOf(draft.state(), versions);
     Optional<Rejection> refusal =
         users.stream()
-            .flatMap(
-                user ->
-                    SpecWrite.justRolledBack(draft, user).or(() -> refuseInUpdate(user)).stream())
+            .flatMap(user ->
+                SpecWrite.justRolledBack(draft, user).or(() -> refuseInUpdate(user)).stream())
             .findFirst();
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
@@ -110,14 +107,13 @@ record PayloadReplacer<I, T extends StoredObject & PayloadObject<T>>(PayloadKind
         same
             ? relabel(draft, stored, next.spec().labelsOrEmpty(), context)
             : supersede(draft, stored, next, context);
-    return written.then(
-        any -> {
-          for (Service service : users) {
-            ServiceSpec spec = PayloadReferences.replaceIds(service.spec(), ids, id);
-            SpecWrite.of(Cause.REPLACE_SECRET, draft, context, service, spec).store().orThrow();
-          }
-          return Verdict.accepted(new Replaced(id, !same || !users.isEmpty()));
-        });
+    return written.then(any -> {
+      for (Service service : users) {
+        ServiceSpec spec = PayloadReferences.replaceIds(service.spec(), ids, id);
+        SpecWrite.of(Cause.REPLACE_SECRET, draft, context, service, spec).store().orThrow();
+      }
+      return Verdict.accepted(new Replaced(id, !same || !users.isEmpty()));
+    });
   }
 
   Verdict<Replaced> relabel(

@@ -85,22 +85,20 @@ public final class OneOffCommands {
     OneOffSpec job = new OneOffSpec(draft.state(), service, request);
     Optional<Rejection> refusal =
         job.contestedData()
-            .map(
-                data ->
-                    Rejection.conflict(
-                        "%s, and a second server could damage the data: give a command, or use waggle stack exec"
-                            .formatted(data)))
+            .map(data ->
+                Rejection.conflict(
+                    "%s, and a second server could damage the data: give a command, or use waggle stack exec"
+                        .formatted(data)))
             .or(() -> Features.require(draft, context, Feature.ONE_OFF));
     return Verdict.of(new OneOffNode(draft.state(), service, inventory), refusal)
         .then(OneOffNode::choose)
-        .then(
-            node ->
-                ServiceCommands.create(
-                    Cause.CREATE,
-                    SpecCheck.validate(madeBy(draft, job.named(name, node)), false),
-                    service.bookkeeping().registryAuth(),
-                    draft,
-                    context));
+        .then(node ->
+            ServiceCommands.create(
+                Cause.CREATE,
+                SpecCheck.validate(madeBy(draft, job.named(name, node)), false),
+                service.bookkeeping().registryAuth(),
+                draft,
+                context));
   }
 
   private static ServiceSpec madeBy(Draft draft, ServiceSpec job) {
@@ -130,20 +128,16 @@ public final class OneOffCommands {
         (draft, context) ->
             renew(name)
                 .decide(draft, context)
-                .then(
-                    job -> {
-                      draft
-                          .state()
-                          .streamTasksOf(job)
-                          .filter(
-                              task ->
-                                  task.id().value().equals(taskId)
-                                      && task.desiredState() == TaskState.READY)
-                          .forEach(
-                              task ->
-                                  draft.put(
-                                      TaskTransitions.desired(task, TaskState.COMPLETE, context)));
-                      return Verdict.accepted(job);
-                    }));
+                .then(job -> {
+                  draft
+                      .state()
+                      .streamTasksOf(job)
+                      .filter(task ->
+                          task.id().value().equals(taskId)
+                              && task.desiredState() == TaskState.READY)
+                      .forEach(task ->
+                          draft.put(TaskTransitions.desired(task, TaskState.COMPLETE, context)));
+                  return Verdict.accepted(job);
+                }));
   }
 }

@@ -81,11 +81,10 @@ public record ServiceAdjustment(
             .or(() -> notReplicated(service))
             .or(() -> autoscaleConflict(service))
             .or(() -> otherRepository(service))
-            .or(
-                () ->
-                    administrator
-                        ? Optional.empty()
-                        : refuseSharedData(draft.state(), service, replicas.orElse(0L)));
+            .or(() ->
+                administrator
+                    ? Optional.empty()
+                    : refuseSharedData(draft.state(), service, replicas.orElse(0L)));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
@@ -94,11 +93,10 @@ public record ServiceAdjustment(
         ? Verdict.accepted(service.id())
         : SpecWrite.of(Cause.ADJUST, draft, context, service, spec)
             .store()
-            .then(
-                id ->
-                    administrator
-                        ? Verdict.accepted(id)
-                        : ServiceRollback.checkFallback(draft, service));
+            .then(id ->
+                administrator
+                    ? Verdict.accepted(id)
+                    : ServiceRollback.checkFallback(draft, service));
   }
 
   /** A new spec would stop the command half-way, and nothing would start it again. */
@@ -151,11 +149,10 @@ public record ServiceAdjustment(
         .filter(LocalData::writable)
         .filter(pins.pinnedData(service, 2)::contains)
         .findFirst()
-        .map(
-            data ->
-                Rejection.forbidden(
-                    "all replicas of %s would write to %s, and a second writer can corrupt it: ask an administrator to scale it"
-                        .formatted(service.name(), data.kindAndName())));
+        .map(data ->
+            Rejection.forbidden(
+                "all replicas of %s would write to %s, and a second writer can corrupt it: ask an administrator to scale it"
+                    .formatted(service.name(), data.kindAndName())));
   }
 
   private Optional<Rejection> otherRepository(Service service) {

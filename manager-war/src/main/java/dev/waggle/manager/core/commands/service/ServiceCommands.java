@@ -81,11 +81,10 @@ public final class ServiceCommands {
         ServiceId::new,
         (draft, context) ->
             References.service(draft.state(), reference)
-                .then(
-                    service -> {
-                      draft.remove(service);
-                      return Verdict.accepted(service.id());
-                    }));
+                .then(service -> {
+                  draft.remove(service);
+                  return Verdict.accepted(service.id());
+                }));
   }
 
   static Verdict<ServiceId> create(

@@ -27,10 +27,8 @@ record UpdateDecision(
         NetworkTargets.refusal(draft.state(), sent)
             .or(() -> UsedPayloads.missing(draft.state(), sent))
             .or(this::otherModeOrName)
-            .or(
-                () ->
-                    SpecFaults.newLabelFault(
-                        Labels.faults(sent), () -> Labels.faults(service.spec())))
+            .or(() ->
+                SpecFaults.newLabelFault(Labels.faults(sent), () -> Labels.faults(service.spec())))
             .or(this::noPreviousCredentials)
             .or(() -> PublishedPorts.conflict(draft.state(), sent, Optional.of(service)))
             .or(this::staleVersion);

@@ -49,11 +49,9 @@ public final class LinkCreators {
     // If the ended session made any link, it must have been an administrator's.
     boolean madeAny = others.stream().anyMatch(one -> of(one).contains(id));
     return others.stream()
-        .filter(
-            one ->
-                of(one).contains(id)
-                    || hasUnknownMakers(one)
-                        && maker.map(it -> mayHaveMade(it, one)).orElse(madeAny))
+        .filter(one ->
+            of(one).contains(id)
+                || hasUnknownMakers(one) && maker.map(it -> mayHaveMade(it, one)).orElse(madeAny))
         .toList();
   }
 

@@ -78,9 +78,8 @@ public final class SessionCommands {
       @Override
       public Verdict<R> decide(Draft draft, DecisionContext context) {
         return validSession(id, draft, context)
-            .map(
-                session ->
-                    command.by(LinkCreators.actorName(actor, session)).decide(draft, context))
+            .map(session ->
+                command.by(LinkCreators.actorName(actor, session)).decide(draft, context))
             .orElseGet(() -> Verdict.refused(NO_SESSION));
       }
 

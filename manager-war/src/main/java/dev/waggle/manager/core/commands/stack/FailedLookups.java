@@ -132,10 +132,9 @@ public final class FailedLookups {
             || nodes.reports().values().stream()
                 .anyMatch(report -> report.imageVolumes().containsKey(image))
             || pins.stack().state().nodes().stream()
-                .anyMatch(
-                    node ->
-                        node.status().state() != NodeState.DOWN
-                            && nodes.silent().containsKey(node.id()));
+                .anyMatch(node ->
+                    node.status().state() != NodeState.DOWN
+                        && nodes.silent().containsKey(node.id()));
     return mayExist && (ImageReference.hasDigest(image) || !mayBeOutdated(miss, nodes));
   }
 

@@ -65,9 +65,8 @@ public record FileRun(String stack, DesiredStack wanted, FileRunRequest request)
         wanted.services().stream()
             .filter(spec -> spec.nameOrEmpty().equals(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new RejectedException(Rejection.notFound("service", Printable.cut(name, 63))));
+            .orElseThrow(() ->
+                new RejectedException(Rejection.notFound("service", Printable.cut(name, 63))));
     new StackCopies(before, wanted).check(written);
     StackWriter writer =
         new StackWriter(draft, context, before, wanted, new ArrayList<>(), new ArrayList<>());
@@ -89,15 +88,14 @@ public record FileRun(String stack, DesiredStack wanted, FileRunRequest request)
             .withBookkeeping(Service.Bookkeeping.NONE.withRegistryAuth(login))
             .withPolicyState(state -> state.withPolicies(Labels.policies(spec)));
     return Verdict.of(service, lacks)
-        .then(
-            any ->
-                OneOffCommands.createFrom(
-                    service,
-                    request.name(),
-                    request.run(),
-                    Optional.of(wanted.dataScan().inventory()),
-                    draft,
-                    context));
+        .then(any ->
+            OneOffCommands.createFrom(
+                service,
+                request.name(),
+                request.run(),
+                Optional.of(wanted.dataScan().inventory()),
+                draft,
+                context));
   }
 
   /** The file may have names that no deploy has reserved yet. Only this run may lose them. */

@@ -73,22 +73,20 @@ public record ImagePins(
   private List<String> logins(ServiceSpec spec) {
     Optional<String> own =
         sent.forImageOf(spec)
-            .or(
-                () ->
-                    stack
-                        .service(spec.nameOrEmpty())
-                        .flatMap(service -> RegistryLogin.forRegistryOf(service, spec)));
+            .or(() ->
+                stack
+                    .service(spec.nameOrEmpty())
+                    .flatMap(service -> RegistryLogin.forRegistryOf(service, spec)));
     return Stream.concat(secretLogin(spec).stream(), own.stream()).toList();
   }
 
   private Optional<String> secretLogin(ServiceSpec spec) {
     return RegistryPrefix.covering(spec.imageOrEmpty()).stream()
-        .flatMap(
-            prefix ->
-                Stream.concat(
-                    specs.secrets().stream()
-                        .filter(secret -> Labels.registry(secret).equals(Optional.of(prefix))),
-                    stack.state().registrySecret(prefix).map(Secret::spec).stream()))
+        .flatMap(prefix ->
+            Stream.concat(
+                specs.secrets().stream()
+                    .filter(secret -> Labels.registry(secret).equals(Optional.of(prefix))),
+                stack.state().registrySecret(prefix).map(Secret::spec).stream()))
         .flatMap(secret -> secret.data().stream())
         .findFirst()
         .map(data -> RegistryAccount.of(data).authFor(spec.imageOrEmpty()));
@@ -111,12 +109,11 @@ public record ImagePins(
     return lookup(spec)
         .map(answers::get)
         .flatMap(HostEngine.Answer::found)
-        .map(
-            manifest ->
-                withDigest(
-                    spec,
-                    ImageReference.hasDigest(image) ? image : image + "@" + manifest.digest(),
-                    manifest.platforms()));
+        .map(manifest ->
+            withDigest(
+                spec,
+                ImageReference.hasDigest(image) ? image : image + "@" + manifest.digest(),
+                manifest.platforms()));
   }
 
   /** Whether its {@code pull_policy} keeps the deployed image, whatever the registry answers. */

@@ -38,13 +38,12 @@ public final class InterfaceNames {
       List<Node> older =
           stack.state().nodes().stream()
               .filter(DataGroup.allowedFor(List.of(spec)))
-              .filter(
-                  node ->
-                      node.description()
-                          .engine()
-                          .engineVersion()
-                          .filter(OLDER.asMatchPredicate())
-                          .isPresent())
+              .filter(node ->
+                  node.description()
+                      .engine()
+                      .engineVersion()
+                      .filter(OLDER.asMatchPredicate())
+                      .isPresent())
               .toList();
       if (isSameFile
           && stack.service(spec.nameOrEmpty()).filter(old -> !hasAny(old.spec())).isPresent()) {

@@ -216,10 +216,9 @@ public final class KeptInputs {
     secrets.keySet().retainAll(keep);
     secrets
         .keySet()
-        .removeIf(
-            input ->
-                (input.kind() == Input.Kind.FILE ? request.files() : request.variables())
-                    .containsKey(input.name()));
+        .removeIf(input ->
+            (input.kind() == Input.Kind.FILE ? request.files() : request.variables())
+                .containsKey(input.name()));
     return new Completed(request.source().withFiles(files).withVariables(variables), secrets);
   }
 

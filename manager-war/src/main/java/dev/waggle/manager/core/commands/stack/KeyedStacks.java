@@ -48,31 +48,28 @@ final class KeyedStacks {
             volumes(wanted.services().stream(), before).stream().filter(taken::contains),
             wanted.networks().stream().map(NetworkSpec::nameOrEmpty).filter(networks::contains),
             wanted.payloads().stream()
-                .flatMap(
-                    spec ->
-                        StackPayloads.current(
-                            before.state(), spec instanceof SecretSpec, spec.nameOrEmpty())
-                            .stream())
+                .flatMap(spec ->
+                    StackPayloads.current(
+                        before.state(), spec instanceof SecretSpec, spec.nameOrEmpty())
+                        .stream())
                 .filter(stored -> other.owns(stored.labelsOrEmpty()))
                 .map(stored -> stored.nameOrEmpty()))
         .flatMap(names -> names)
         .findFirst()
-        .ifPresent(
-            name -> {
-              throw new RejectedException(
-                  Rejection.badParameter(
-                      "%s is of the stack %s, which has a key: choose another name, or declare it external to share it"
-                          .formatted(Printable.line(name), other.name())));
-            });
+        .ifPresent(name -> {
+          throw new RejectedException(
+              Rejection.badParameter(
+                  "%s is of the stack %s, which has a key: choose another name, or declare it external to share it"
+                      .formatted(Printable.line(name), other.name())));
+        });
   }
 
   /** The volumes that the stack declares as its own. */
   private static Set<String> volumes(Stream<ServiceSpec> specs, Stack stack) {
     return specs
         .flatMap(spec -> spec.taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream())
-        .filter(
-            mount ->
-                stack.owns(mount.volumeOptions().flatMap(VolumeOptions::labels).orElse(Map.of())))
+        .filter(mount ->
+            stack.owns(mount.volumeOptions().flatMap(VolumeOptions::labels).orElse(Map.of())))
         .flatMap(mount -> mount.source().stream())
         .collect(Collectors.toCollection(TreeSet::new));
   }

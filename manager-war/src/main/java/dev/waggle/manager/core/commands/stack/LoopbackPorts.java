@@ -52,10 +52,9 @@ public final class LoopbackPorts {
     List<Service> others =
         stack.state().services().stream()
             .filter(other -> PublishedPorts.conflicts(spec.portsOrEmpty(), other).isPresent())
-            .filter(
-                other ->
-                    !stack.name().equals(other.spec().labelsOrEmpty().get(Labels.STACK))
-                        || isLeftOver(wanted, other.name()))
+            .filter(other ->
+                !stack.name().equals(other.spec().labelsOrEmpty().get(Labels.STACK))
+                    || isLeftOver(wanted, other.name()))
             .toList();
     List<PortConfig> free = new ArrayList<>();
     for (PortConfig port : spec.portsOrEmpty()) {
@@ -85,9 +84,8 @@ public final class LoopbackPorts {
     return others.stream()
         .filter(other -> PublishedPorts.conflicts(List.of(port), other).isPresent())
         .findFirst()
-        .map(
-            other ->
-                "service %s has that number on all nodes: choose another under ports, or remove that service"
-                    .formatted(other.name()));
+        .map(other ->
+            "service %s has that number on all nodes: choose another under ports, or remove that service"
+                .formatted(other.name()));
   }
 }

@@ -20,18 +20,17 @@ record MissingExternal(String type, String name) {
   static Optional<String> refusal(ClusterState state, ServiceSpec service, List<ServiceSpec> all) {
     return of(state, service)
         .findFirst()
-        .map(
-            first -> {
-              String others =
-                  all.stream()
-                      .flatMap(spec -> of(state, spec))
-                      .filter(other -> !other.equals(first))
-                      .map(other -> other.type + " " + other.name)
-                      .distinct()
-                      .sorted()
-                      .collect(Collectors.joining(", "));
-              return first.reason() + (others.isEmpty() ? "" : ". Also missing: " + others);
-            });
+        .map(first -> {
+          String others =
+              all.stream()
+                  .flatMap(spec -> of(state, spec))
+                  .filter(other -> !other.equals(first))
+                  .map(other -> other.type + " " + other.name)
+                  .distinct()
+                  .sorted()
+                  .collect(Collectors.joining(", "));
+          return first.reason() + (others.isEmpty() ? "" : ". Also missing: " + others);
+        });
   }
 
   private static Stream<MissingExternal> of(ClusterState state, ServiceSpec sent) {

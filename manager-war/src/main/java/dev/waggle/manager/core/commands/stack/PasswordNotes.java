@@ -84,11 +84,10 @@ record PasswordNotes(Stack before, Stack after) {
 
   private static Optional<String> read(Stack stack, ContainerSpec container, String path) {
     return container.secretsOrEmpty().stream()
-        .filter(
-            used ->
-                used.file().flatMap(FileTarget::name).stream()
-                    .flatMap(name -> Stream.of(name, "/run/secrets/" + name))
-                    .anyMatch(path::equals))
+        .filter(used ->
+            used.file().flatMap(FileTarget::name).stream()
+                .flatMap(name -> Stream.of(name, "/run/secrets/" + name))
+                .anyMatch(path::equals))
         .findFirst()
         .flatMap(used -> used.secretId().map(SecretId::new))
         .flatMap(id -> stack.state().secrets().get(id))

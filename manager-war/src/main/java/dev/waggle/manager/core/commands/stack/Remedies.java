@@ -19,10 +19,8 @@ final class Remedies {
     Optional<Rejection> given = Optional.of(refusal);
     if (!wanted.prune()
         && stack.services().stream()
-            .filter(
-                other ->
-                    wanted.services().stream()
-                        .noneMatch(one -> one.nameOrEmpty().equals(other.name())))
+            .filter(other ->
+                wanted.services().stream().noneMatch(one -> one.nameOrEmpty().equals(other.name())))
             .anyMatch(
                 other -> given.equals(PublishedPorts.conflicts(spec.portsOrEmpty(), other)))) {
       return "That service is no longer in the file, as after a rename: add --prune to remove it";

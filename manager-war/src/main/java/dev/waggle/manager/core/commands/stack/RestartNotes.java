@@ -51,12 +51,11 @@ record RestartNotes(Stack before, Stack after) {
   /** A job is not named, but what waits for a migration uses its database, too. */
   private List<String> dependents(Service service) {
     return after.services().stream()
-        .filter(
-            other ->
-                keepsRunning(other)
-                    && after.withDependencies(other.name()).stream()
-                        .skip(1)
-                        .anyMatch(needed -> needed.id().equals(service.id())))
+        .filter(other ->
+            keepsRunning(other)
+                && after.withDependencies(other.name()).stream()
+                    .skip(1)
+                    .anyMatch(needed -> needed.id().equals(service.id())))
         .map(Service::name)
         .toList();
   }

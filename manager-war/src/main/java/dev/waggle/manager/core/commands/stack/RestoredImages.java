@@ -25,10 +25,9 @@ public record RestoredImages(Stack stack, StackPlan plan, SentLogins logins) {
         stack.revisions().stream()
             .filter(revision -> plan.target().equals(Optional.of(revision.number())))
             .flatMap(revision -> revision.content().services().stream())
-            .filter(
-                spec ->
-                    changed.contains(spec.nameOrEmpty())
-                        && ImageReference.hasDigest(spec.imageOrEmpty()))
+            .filter(spec ->
+                changed.contains(spec.nameOrEmpty())
+                    && ImageReference.hasDigest(spec.imageOrEmpty()))
             .toList();
     StackSpecs specs = new StackSpecs(restored, List.of(), List.of(), List.of());
     return new ImagePins(

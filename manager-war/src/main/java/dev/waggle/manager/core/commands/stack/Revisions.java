@@ -113,11 +113,10 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
     RolloutScope scope = RolloutScope.of(before);
     List<String> unproven =
         before.newest().stream()
-            .flatMap(
-                newest ->
-                    Stream.concat(
-                        newest.leftOver().stream(),
-                        Drift.of(before, newest).stream().map(StackPlan.Change::name)))
+            .flatMap(newest ->
+                Stream.concat(
+                    newest.leftOver().stream(),
+                    Drift.of(before, newest).stream().map(StackPlan.Change::name)))
             .toList();
     List<Service> judged =
         before.services().stream()
@@ -220,14 +219,13 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
   /** Returns deletable revisions, oldest first: never a stack's newest or its rollback target. */
   private List<StackRevision> deletable(Stream<StackRevision> revisions) {
     return revisions
-        .filter(
-            revision -> {
-              List<StackRevision> all = draft.state().revisionsOf(revision.stack());
-              return all.get(0).number() != revision.number()
-                  && Stack.lastGood(all)
-                      .filter(target -> target.number() == revision.number())
-                      .isEmpty();
-            })
+        .filter(revision -> {
+          List<StackRevision> all = draft.state().revisionsOf(revision.stack());
+          return all.get(0).number() != revision.number()
+              && Stack.lastGood(all)
+                  .filter(target -> target.number() == revision.number())
+                  .isEmpty();
+        })
         .sorted(
             Comparator.comparingLong(StackRevision::createdMillis)
                 .thenComparing(revision -> revision.key()))

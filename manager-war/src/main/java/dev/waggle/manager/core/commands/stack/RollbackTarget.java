@@ -47,19 +47,17 @@ final class RollbackTarget {
         request
             .revision()
             .map(number -> stack.revision(number).orThrow())
-            .or(
-                () ->
-                    stack
-                        .newest()
-                        .filter(newest -> request.from().isEmpty() && hasDrifted(stack, newest)))
+            .or(() ->
+                stack
+                    .newest()
+                    .filter(newest -> request.from().isEmpty() && hasDrifted(stack, newest)))
             .or(() -> Stack.lastGood(stack.revisions()))
-            .orElseThrow(
-                () ->
-                    new RejectedException(
-                        Rejection.badParameter(
-                            "stack "
-                                + stack.name()
-                                + " has no earlier revision that worked: deploy another file, or remove the stack with \"docker stack rm\"")));
+            .orElseThrow(() ->
+                new RejectedException(
+                    Rejection.badParameter(
+                        "stack "
+                            + stack.name()
+                            + " has no earlier revision that worked: deploy another file, or remove the stack with \"docker stack rm\"")));
     List<Note> notes =
         new ArrayList<>(List.of(Note.info("data in volumes is not restored, and no job runs")));
     if (!target.hasConverged()) {
@@ -77,16 +75,14 @@ final class RollbackTarget {
     }
     List<ServiceSpec> services =
         content.services().stream().filter(spec -> !spared.contains(spec.nameOrEmpty())).toList();
-    services.forEach(
-        spec ->
-            UsedPayloads.missing(stack.state(), PayloadReferences.resolved(stack.state(), spec))
-                .ifPresent(
-                    missing -> {
-                      throw new RejectedException(
-                          Rejection.badParameter(
-                              "revision %s cannot be restored: %s. Deploy its files again, or choose another revision"
-                                  .formatted(target.number(), missing.reason())));
-                    }));
+    services.forEach(spec ->
+        UsedPayloads.missing(stack.state(), PayloadReferences.resolved(stack.state(), spec))
+            .ifPresent(missing -> {
+              throw new RejectedException(
+                  Rejection.badParameter(
+                      "revision %s cannot be restored: %s. Deploy its files again, or choose another revision"
+                          .formatted(target.number(), missing.reason())));
+            }));
     Optional<String> project = Optional.ofNullable(Stack.memoryOf(target).directories().get("."));
     if (project.isPresent()
         && services.stream()
@@ -135,11 +131,10 @@ final class RollbackTarget {
             .map(StackPlan.Change::name)
             .toList();
     return target.leftOver().stream()
-        .filter(
-            name ->
-                stack.service(name).isPresent()
-                    ? !changed.contains(name)
-                    : !wasPruned(stack, target, name))
+        .filter(name ->
+            stack.service(name).isPresent()
+                ? !changed.contains(name)
+                : !wasPruned(stack, target, name))
         .toList();
   }
 
@@ -147,10 +142,8 @@ final class RollbackTarget {
   private static boolean wasPruned(Stack stack, StackRevision target, String name) {
     return stack.revisions().stream()
         .filter(later -> later.number() > target.number())
-        .filter(
-            later ->
-                later.content().services().stream()
-                    .noneMatch(spec -> spec.nameOrEmpty().equals(name)))
+        .filter(later ->
+            later.content().services().stream().noneMatch(spec -> spec.nameOrEmpty().equals(name)))
         .min(Comparator.comparingLong(StackRevision::number))
         .filter(first -> first.summary().origin() != RevisionSummary.Origin.FOUND)
         .isPresent();
@@ -160,8 +153,7 @@ final class RollbackTarget {
   private static boolean hasDrifted(Stack stack, StackRevision newest) {
     return newest.hasWorked()
         && Drift.of(stack, newest).stream()
-            .anyMatch(
-                change ->
-                    Drift.isBeyondScaling(change) && !newest.leftOver().contains(change.name()));
+            .anyMatch(change ->
+                Drift.isBeyondScaling(change) && !newest.leftOver().contains(change.name()));
   }
 }

@@ -116,10 +116,8 @@ record ServicesWriter(
     List<Step> steps =
         wanted.services().stream()
             .sorted(Comparator.comparing(ServiceSpec::nameOrEmpty))
-            .map(
-                spec ->
-                    wanted.attempt(
-                        "service", spec.nameOrEmpty(), () -> Verdict.accepted(step(spec))))
+            .map(spec ->
+                wanted.attempt("service", spec.nameOrEmpty(), () -> Verdict.accepted(step(spec))))
             .toList();
     boolean changed =
         !changes.isEmpty() || steps.stream().anyMatch(step -> !step.fields().isEmpty());

@@ -82,13 +82,12 @@ record SiteOwners(Stack before, DesiredStack wanted) {
     for (Service service : proxy.isEmpty() ? List.<Service>of() : after.services()) {
       TraefikLabels.of(service.spec())
           .rules()
-          .forEach(
-              (router, rule) -> {
-                if (!new Rule(rule).isReadable() && proxy.orElseThrow().serves(service.spec())) {
-                  String shown = text.formatted(Printable.line(Printable.cut(router, MAX_SHOWN)));
-                  notes.add(note(service.name(), TraefikLabels.ruleKey(router), shown).asAdvice());
-                }
-              });
+          .forEach((router, rule) -> {
+            if (!new Rule(rule).isReadable() && proxy.orElseThrow().serves(service.spec())) {
+              String shown = text.formatted(Printable.line(Printable.cut(router, MAX_SHOWN)));
+              notes.add(note(service.name(), TraefikLabels.ruleKey(router), shown).asAdvice());
+            }
+          });
     }
     return notes.stream().limit(MAX_UNREADABLE).toList();
   }

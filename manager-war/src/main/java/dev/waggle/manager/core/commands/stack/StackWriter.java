@@ -136,12 +136,10 @@ record StackWriter(
   private void noteMissingTunnels(String network) {
     List<Node> lacking =
         draft.state().nodes().stream()
-            .filter(
-                node ->
-                    node.bookkeeping().network().stream()
-                        .anyMatch(
-                            part ->
-                                part.reported().overlayReady() && !part.reported().canEncrypt()))
+            .filter(node ->
+                node.bookkeeping().network().stream()
+                    .anyMatch(
+                        part -> part.reported().overlayReady() && !part.reported().canEncrypt()))
             .toList();
     if (!lacking.isEmpty()) {
       notes.add(

@@ -50,45 +50,42 @@ public final class VolumeCommands {
         VolumeId::new,
         (draft, context) ->
             secrets(draft.state(), spec)
-                .then(
-                    secrets -> {
-                      Optional<Rejection> refusal =
-                          refusal(draft.state(), sent.name(), spec)
-                              .or(() -> Features.require(draft, context, Feature.CLUSTER_VOLUMES));
-                      if (refusal.isPresent()) {
-                        return Verdict.refused(refusal.get());
-                      }
-                      Driver driver =
-                          new Driver(
-                              Optional.of(sent.driver()),
-                              Optional.of(sent.driverOpts()),
-                              Extra.NONE);
-                      Volume.Bookkeeping bookkeeping =
-                          new Volume.Bookkeeping(
-                              sent.name(),
-                              sent.labels(),
-                              Optional.of(driver),
-                              false,
-                              secrets,
-                              VolumeReconciler.epoch(draft.state()),
-                              List.of(),
-                              Optional.empty(),
-                              OptionalLong.empty(),
-                              Optional.empty());
-                      Instant now = context.wallClock();
-                      return put(
-                          draft,
-                          new Volume(
-                              new VolumeId(context.freshId()),
-                              Version.NONE,
-                              now,
-                              now,
-                              spec,
-                              Optional.empty(),
-                              Optional.empty(),
-                              bookkeeping),
-                          context);
-                    }));
+                .then(secrets -> {
+                  Optional<Rejection> refusal =
+                      refusal(draft.state(), sent.name(), spec)
+                          .or(() -> Features.require(draft, context, Feature.CLUSTER_VOLUMES));
+                  if (refusal.isPresent()) {
+                    return Verdict.refused(refusal.get());
+                  }
+                  Driver driver =
+                      new Driver(
+                          Optional.of(sent.driver()), Optional.of(sent.driverOpts()), Extra.NONE);
+                  Volume.Bookkeeping bookkeeping =
+                      new Volume.Bookkeeping(
+                          sent.name(),
+                          sent.labels(),
+                          Optional.of(driver),
+                          false,
+                          secrets,
+                          VolumeReconciler.epoch(draft.state()),
+                          List.of(),
+                          Optional.empty(),
+                          OptionalLong.empty(),
+                          Optional.empty());
+                  Instant now = context.wallClock();
+                  return put(
+                      draft,
+                      new Volume(
+                          new VolumeId(context.freshId()),
+                          Version.NONE,
+                          now,
+                          now,
+                          spec,
+                          Optional.empty(),
+                          Optional.empty(),
+                          bookkeeping),
+                      context);
+                }));
   }
 
   private static Optional<Rejection> refusal(ClusterState state, String name, VolumeSpec spec) {
@@ -109,17 +106,15 @@ public final class VolumeCommands {
     return state.tasks().stream()
         .filter(task -> task.volumes().isPresent() && !task.state().isTerminal())
         .filter(task -> !task.volumeIds().stream().allMatch(state.volumes()::contains))
-        .filter(
-            task ->
-                task.volumes().orElseThrow().stream()
-                    .anyMatch(used -> sources.contains(used.source().orElse(""))))
+        .filter(task ->
+            task.volumes().orElseThrow().stream()
+                .anyMatch(used -> sources.contains(used.source().orElse(""))))
         .findFirst()
-        .map(
-            task ->
-                Rejection.failedPrecondition(
-                    "task "
-                        + task.id()
-                        + " still uses a removed volume of this name or group: stop it first"));
+        .map(task ->
+            Rejection.failedPrecondition(
+                "task "
+                    + task.id()
+                    + " still uses a removed volume of this name or group: stop it first"));
   }
 
   /** Resolves secrets by id or name. Docker accepts only ids, although its manual shows names. */
@@ -197,13 +192,9 @@ public final class VolumeCommands {
               for (Publication publication : volume.publications()) {
                 VolumeReconciler.users(draft.state(), volume, publication).stream()
                     .filter(task -> task.state().isBefore(TaskState.RUNNING))
-                    .forEach(
-                        task ->
-                            VolumeReconciler.evict(
-                                draft,
-                                task,
-                                "its volume " + volume.name() + " was removed",
-                                context));
+                    .forEach(task ->
+                        VolumeReconciler.evict(
+                            draft, task, "its volume " + volume.name() + " was removed", context));
               }
               draft.remove(volume);
               return Verdict.accepted(volume.id());

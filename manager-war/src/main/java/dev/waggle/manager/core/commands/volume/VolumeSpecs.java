@@ -49,10 +49,9 @@ final class VolumeSpecs {
         spec.capacityRange().map(VolumeSpecs::range),
         nonEmptyList(spec.secrets()),
         spec.accessibilityRequirements()
-            .map(
-                all ->
-                    new TopologyRequirement(
-                        nonEmptyList(all.requisite()), nonEmptyList(all.preferred()), Extra.NONE)),
+            .map(all ->
+                new TopologyRequirement(
+                    nonEmptyList(all.requisite()), nonEmptyList(all.preferred()), Extra.NONE)),
         availability(spec.availability()),
         Extra.NONE);
   }
@@ -69,10 +68,9 @@ final class VolumeSpecs {
         keyword("Scope", sent.scope(), List.of("single", "multi")),
         keyword("Sharing", sent.sharing(), Stream.of(Sharing.values()).map(Sharing::word).toList()),
         sent.mountVolume()
-            .map(
-                mount ->
-                    new MountVolume(
-                        nonEmpty(mount.fsType()), nonEmptyList(mount.mountFlags()), Extra.NONE)),
+            .map(mount ->
+                new MountVolume(
+                    nonEmpty(mount.fsType()), nonEmptyList(mount.mountFlags()), Extra.NONE)),
         sent.mountVolume().isEmpty() ? sent.blockVolume() : Optional.empty(),
         Extra.NONE);
   }

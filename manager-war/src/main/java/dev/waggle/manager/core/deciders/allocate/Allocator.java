@@ -155,11 +155,8 @@ public final class Allocator implements Decider {
                     (Network network) -> NetworkAllocation.requestedPools(network).isEmpty())
                 .thenComparing(network -> !network.spec().isIngress()))
         .toList()
-        .forEach(
-            network ->
-                allocation
-                    .reconcile(network)
-                    .ifPresent(why -> waitingNetworks.put(network.id(), why)));
+        .forEach(network ->
+            allocation.reconcile(network).ifPresent(why -> waitingNetworks.put(network.id(), why)));
   }
 
   /** Updates the set of subnets that the hosts use. Returns whether it may have changed. */
@@ -226,14 +223,13 @@ public final class Allocator implements Decider {
         waitReasonsChanged
             || !networks.isEmpty()
             || (!freedSpaces.isEmpty() && !draft.changedNodes().isEmpty());
-    waitingServices.forEach(
-        (id, spaces) -> {
-          if (retryAll
-              || !Collections.disjoint(spaces, freedSpaces)
-              || state.services().get(id).map(draft::hasChanged).orElse(true)) {
-            toCheck.add(id);
-          }
-        });
+    waitingServices.forEach((id, spaces) -> {
+      if (retryAll
+          || !Collections.disjoint(spaces, freedSpaces)
+          || state.services().get(id).map(draft::hasChanged).orElse(true)) {
+        toCheck.add(id);
+      }
+    });
     return toCheck;
   }
 
@@ -302,10 +298,9 @@ public final class Allocator implements Decider {
         .forEach(task -> toCheck.add(task.id()));
     draft.changedNodes().stream()
         .flatMap(node -> state.tasksOn(node).stream())
-        .filter(
-            task ->
-                task.networksAttachments().isPresent()
-                    && task.desiredState().isAfter(TaskState.COMPLETE))
+        .filter(task ->
+            task.networksAttachments().isPresent()
+                && task.desiredState().isAfter(TaskState.COMPLETE))
         .forEach(task -> toCheck.add(task.id()));
     return toCheck.stream()
         .flatMap(id -> state.tasks().get(id).stream())

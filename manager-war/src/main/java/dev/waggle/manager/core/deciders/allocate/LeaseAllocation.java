@@ -67,31 +67,28 @@ record LeaseAllocation(Draft draft, Pools pools) {
     }
     List<Claim> unmet = new ArrayList<>();
     Set<Claim> inUse = inUse(nodeNet);
-    staticClaims.forEach(
-        (address, request) -> {
-          if (!leases.containsKey(address) && overlay(address).isPresent()) {
-            if (isGrantable(address, inUse.contains(address))) {
-              leases.put(
-                  address, new Lease(address.network(), address.ip().orElseThrow(), request));
-            } else {
-              unmet.add(address);
-            }
-          }
-        });
+    staticClaims.forEach((address, request) -> {
+      if (!leases.containsKey(address) && overlay(address).isPresent()) {
+        if (isGrantable(address, inUse.contains(address))) {
+          leases.put(address, new Lease(address.network(), address.ip().orElseThrow(), request));
+        } else {
+          unmet.add(address);
+        }
+      }
+    });
     put(id, leases);
     leases.values().forEach(lease -> requests.remove(lease.request()));
     for (Request request : claims.requests()) {
       if (request.ip().isEmpty() && requests.contains(request.id())) {
         overlay(Claim.by(request))
-            .ifPresent(
-                overlay ->
-                    pools
-                        .addresses(overlay)
-                        .take()
-                        .map(address -> new Lease(overlay.id(), Ipv4.text(address), request.id()))
-                        .ifPresentOrElse(
-                            lease -> leases.put(Claim.of(lease.network(), lease.ip()), lease),
-                            () -> unmet.add(Claim.by(request))));
+            .ifPresent(overlay ->
+                pools
+                    .addresses(overlay)
+                    .take()
+                    .map(address -> new Lease(overlay.id(), Ipv4.text(address), request.id()))
+                    .ifPresentOrElse(
+                        lease -> leases.put(Claim.of(lease.network(), lease.ip()), lease),
+                        () -> unmet.add(Claim.by(request))));
       }
     }
     put(id, leases);

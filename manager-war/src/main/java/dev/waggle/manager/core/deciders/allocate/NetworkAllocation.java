@@ -93,12 +93,11 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
     Subnet subnet = new OverlayPools(requested).span().orElseThrow();
     return subnets
         .networkOverlap(subnet)
-        .map(
-            other ->
-                subnet
-                    + " overlaps "
-                    + other
-                    + ", which another network holds until it is removed and its tasks have stopped")
+        .map(other ->
+            subnet
+                + " overlaps "
+                + other
+                + ", which another network holds until it is removed and its tasks have stopped")
         .or(() -> allocate(network, subnet));
   }
 

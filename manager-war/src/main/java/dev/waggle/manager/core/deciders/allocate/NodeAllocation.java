@@ -35,10 +35,9 @@ record NodeAllocation(Draft draft, Pools pools) {
     Map<String, String> shares = new TreeMap<>(nodeNet.shares());
     shares
         .keySet()
-        .removeIf(
-            id ->
-                allocations.overlaysOnAllNodes().contains(new NetworkId(id))
-                    || allocations.tasksOn(new NetworkId(id)).findAny().isEmpty());
+        .removeIf(id ->
+            allocations.overlaysOnAllNodes().contains(new NetworkId(id))
+                || allocations.tasksOn(new NetworkId(id)).findAny().isEmpty());
     boolean complete = shares.isEmpty();
     List<NetworkId> recalled =
         nodeNet.recalled().stream().filter(id -> isRecallNeeded(allocations, nodeNet, id)).toList();
@@ -89,12 +88,10 @@ record NodeAllocation(Draft draft, Pools pools) {
     return allocations
         .overlaysOnAllNodes()
         .get(id)
-        .filter(
-            overlay ->
-                nodeNet.shareOf(id).isPresent()
-                    || isReturned(nodeNet, id)
-                    || allocations.count(AllocatedNumber.addresses(id))
-                        > overlay.range().size() / 4)
+        .filter(overlay ->
+            nodeNet.shareOf(id).isPresent()
+                || isReturned(nodeNet, id)
+                || allocations.count(AllocatedNumber.addresses(id)) > overlay.range().size() / 4)
         .isPresent();
   }
 

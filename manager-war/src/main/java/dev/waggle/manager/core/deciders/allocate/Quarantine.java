@@ -48,12 +48,11 @@ final class Quarantine {
         .flatMap(event -> event.before().stream())
         .flatMap(former -> AllocatedNumber.of(former).stream())
         .filter(held -> !draft.base().allocations().isHeld(held.space(), held.number()))
-        .forEach(
-            freed -> {
-              freedMillis.remove(freed);
-              freedMillis.put(freed, nowMillis);
-              spaces.add(freed.space());
-            });
+        .forEach(freed -> {
+          freedMillis.remove(freed);
+          freedMillis.put(freed, nowMillis);
+          spaces.add(freed.space());
+        });
     return spaces;
   }
 

@@ -54,15 +54,14 @@ record ServiceAllocation(Draft draft, Pools pools) {
     return !draft.hasChanged(service)
         && service.endpoint().portsOrEmpty().stream().noneMatch(PortConfig::isDynamic)
         && service.endpoint().virtualIpsOrEmpty().stream()
-            .allMatch(
-                vip ->
-                    draft
-                        .state()
-                        .networks()
-                        .get(new NetworkId(vip.networkId()))
-                        .flatMap(Overlay::of)
-                        .filter(overlay -> vip.addr().filter(overlay::has).isEmpty())
-                        .isEmpty());
+            .allMatch(vip ->
+                draft
+                    .state()
+                    .networks()
+                    .get(new NetworkId(vip.networkId()))
+                    .flatMap(Overlay::of)
+                    .filter(overlay -> vip.addr().filter(overlay::has).isEmpty())
+                    .isEmpty());
   }
 
   /** Returns the ingress network on which the service has a VIP, or can get one. */
@@ -76,19 +75,18 @@ record ServiceAllocation(Draft draft, Pools pools) {
 
   private Optional<String> vip(Service service, Network network, List<Shortage> shortages) {
     return Overlay.of(network)
-        .flatMap(
-            overlay -> {
-              Optional<String> vip =
-                  service
-                      .endpoint()
-                      .vipOn(network.id())
-                      .filter(overlay::has)
-                      .or(() -> pools.addresses(overlay).take(service.id()).map(overlay::cidr));
-              if (vip.isEmpty()) {
-                shortages.add(Shortage.ofAddresses(overlay, pools.addresses(overlay)));
-              }
-              return vip;
-            });
+        .flatMap(overlay -> {
+          Optional<String> vip =
+              service
+                  .endpoint()
+                  .vipOn(network.id())
+                  .filter(overlay::has)
+                  .or(() -> pools.addresses(overlay).take(service.id()).map(overlay::cidr));
+          if (vip.isEmpty()) {
+            shortages.add(Shortage.ofAddresses(overlay, pools.addresses(overlay)));
+          }
+          return vip;
+        });
   }
 
   /** Whether the port has no number, or a duplicate, which an older manager may have allowed. */

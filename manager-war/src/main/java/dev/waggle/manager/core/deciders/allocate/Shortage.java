@@ -26,12 +26,11 @@ record Shortage(String space, String text) {
     String advice =
         exhaustedPool
             .pinnedBy()
-            .map(
-                node ->
-                    "the absent node "
-                        + node
-                        + " may still send traffic to the unused ones: start or unlock it, or remove"
-                        + " it with docker node rm")
+            .map(node ->
+                "the absent node "
+                    + node
+                    + " may still send traffic to the unused ones: start or unlock it, or remove"
+                    + " it with docker node rm")
             .map(text -> isIngress ? text + ", or " + IngressExtensions.ADVICE : text)
             .orElse(
                 isIngress

@@ -51,25 +51,23 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> hostSubnets)
    */
   Optional<Subnet> freeDespiteWorkers(Network network) {
     return freeFor(network)
-        .or(
-            () -> {
-              List<Node> workers =
-                  draft.state().nodes().stream()
-                      .filter(
-                          node -> node.role() != Role.MANAGER && usedBy(node).findAny().isPresent())
-                      .sorted(
-                          Comparator.comparingLong(SubnetChoice::addressesUsed)
-                              .reversed()
-                              .thenComparing(Node::id))
-                      .toList();
-              if (ignoring(workers).freeFor(network).isEmpty()) {
-                return Optional.empty();
-              }
-              return IntStream.rangeClosed(1, workers.size())
-                  .mapToObj(count -> ignoring(workers.subList(0, count)).freeFor(network))
-                  .flatMap(Optional::stream)
-                  .findFirst();
-            });
+        .or(() -> {
+          List<Node> workers =
+              draft.state().nodes().stream()
+                  .filter(node -> node.role() != Role.MANAGER && usedBy(node).findAny().isPresent())
+                  .sorted(
+                      Comparator.comparingLong(SubnetChoice::addressesUsed)
+                          .reversed()
+                          .thenComparing(Node::id))
+                  .toList();
+          if (ignoring(workers).freeFor(network).isEmpty()) {
+            return Optional.empty();
+          }
+          return IntStream.rangeClosed(1, workers.size())
+              .mapToObj(count -> ignoring(workers.subList(0, count)).freeFor(network))
+              .flatMap(Optional::stream)
+              .findFirst();
+        });
   }
 
   private SubnetChoice ignoring(List<Node> workers) {

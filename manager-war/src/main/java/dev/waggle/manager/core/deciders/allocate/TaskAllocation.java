@@ -108,16 +108,14 @@ record TaskAllocation(
     Optional<Shortage> shortage =
         missingNetwork(configs, spec.endpoint())
             .or(() -> serviceShortage)
-            .or(
-                () ->
-                    wanted.stream()
-                        .flatMap(on -> Overlay.of(on.network()).stream())
-                        .filter(
-                            overlay ->
-                                allocatedOn(task, overlay).isEmpty()
-                                    && !pools.addresses(overlay).hasNext(spec.serviceId()))
-                        .findFirst()
-                        .map(overlay -> Shortage.ofAddresses(overlay, pools.addresses(overlay))));
+            .or(() ->
+                wanted.stream()
+                    .flatMap(on -> Overlay.of(on.network()).stream())
+                    .filter(overlay ->
+                        allocatedOn(task, overlay).isEmpty()
+                            && !pools.addresses(overlay).hasNext(spec.serviceId()))
+                    .findFirst()
+                    .map(overlay -> Shortage.ofAddresses(overlay, pools.addresses(overlay))));
     if (shortage.isPresent()) {
       draft.put(
           withMessage(
@@ -142,10 +140,9 @@ record TaskAllocation(
         .filter(overlay -> allocatedOn(task, overlay).isPresent())
         .findFirst()
         .or(() -> pools.ingress(Optional.of(spec.serviceId())))
-        .map(
-            overlay ->
-                new NetworkAttachment(
-                    overlay.network(), List.of(), first.aliases(), first.driverOpts()))
+        .map(overlay ->
+            new NetworkAttachment(
+                overlay.network(), List.of(), first.aliases(), first.driverOpts()))
         .orElse(first);
   }
 
@@ -155,25 +152,23 @@ record TaskAllocation(
     ClusterState state = draft.state();
     Stream<Optional<String>> ingress =
         endpoint.filter(EndpointSpec::needsIngress).stream()
-            .map(
-                needs ->
-                    fault(
-                        state.allocations().ingress(),
-                        Features.isEnabled(state, Feature.OVERLAY_NETWORKS)
-                            ? "no ingress network is present: create one with \"docker network"
-                                + " create --driver overlay --ingress ingress\""
-                            : OLDER_MANAGERS));
+            .map(needs ->
+                fault(
+                    state.allocations().ingress(),
+                    Features.isEnabled(state, Feature.OVERLAY_NETWORKS)
+                        ? "no ingress network is present: create one with \"docker network"
+                            + " create --driver overlay --ingress ingress\""
+                        : OLDER_MANAGERS));
     Stream<Optional<String>> others =
         configs.stream()
             .filter(config -> !NetworkTargets.isBuiltIn(config))
-            .map(
-                config ->
-                    fault(
-                        NetworkTargets.find(state, config),
-                        ReportLimits.text(
-                            "network "
-                                + config.target().orElse("")
-                                + " not found: create it, then update the service")));
+            .map(config ->
+                fault(
+                    NetworkTargets.find(state, config),
+                    ReportLimits.text(
+                        "network "
+                            + config.target().orElse("")
+                            + " not found: create it, then update the service")));
     return Stream.concat(ingress, others)
         .flatMap(Optional::stream)
         .findFirst()
@@ -201,18 +196,14 @@ record TaskAllocation(
 
   private NetworkAttachment withAddress(Task task, ServiceId service, NetworkAttachment wanted) {
     return Overlay.of(wanted.network())
-        .map(
-            overlay ->
-                allocatedOn(task, overlay)
-                    .orElseGet(
-                        () ->
-                            new NetworkAttachment(
-                                wanted.network(),
-                                List.of(
-                                    overlay.cidr(
-                                        pools.addresses(overlay).take(service).orElseThrow())),
-                                wanted.aliases(),
-                                wanted.driverOpts())))
+        .map(overlay ->
+            allocatedOn(task, overlay)
+                .orElseGet(() ->
+                    new NetworkAttachment(
+                        wanted.network(),
+                        List.of(overlay.cidr(pools.addresses(overlay).take(service).orElseThrow())),
+                        wanted.aliases(),
+                        wanted.driverOpts())))
         .or(() -> attachment(task, wanted.network().id()))
         .orElse(wanted);
   }

@@ -19,10 +19,9 @@ final class NodePlugins {
   /** Finds the plugin. Skips entries without a node id: in CSI an empty id means all nodes. */
   static Optional<CsiInfo> of(Node node, Volume volume) {
     return node.description().csiInfo().orElse(List.of()).stream()
-        .filter(
-            one ->
-                one.pluginName().equals(Optional.of(volume.plugin()))
-                    && !one.nodeId().orElse("").isEmpty())
+        .filter(one ->
+            one.pluginName().equals(Optional.of(volume.plugin()))
+                && !one.nodeId().orElse("").isEmpty())
         .findFirst();
   }
 
@@ -39,11 +38,10 @@ final class NodePlugins {
     return nodeSegments.isEmpty()
         || topologies.isEmpty()
         || topologies.stream()
-            .anyMatch(
-                topology ->
-                    nodeSegments
-                        .entrySet()
-                        .containsAll(topology.segments().orElse(Map.of()).entrySet()));
+            .anyMatch(topology ->
+                nodeSegments
+                    .entrySet()
+                    .containsAll(topology.segments().orElse(Map.of()).entrySet()));
   }
 
   /** Whether the node may run the CSI controller. Only managers may, as it gets the secrets. */

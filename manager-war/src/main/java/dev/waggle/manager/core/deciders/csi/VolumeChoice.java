@@ -64,13 +64,12 @@ public final class VolumeChoice {
       Publication publication =
           volume
               .publicationOn(node.id())
-              .orElseGet(
-                  () ->
-                      Publication.of(
-                          node.id(),
-                          NodePlugins.csiNodeId(node, volume).orElseThrow(),
-                          Phase.ATTACHING,
-                          context.freshId()));
+              .orElseGet(() ->
+                  Publication.of(
+                      node.id(),
+                      NodePlugins.csiNodeId(node, volume).orElseThrow(),
+                      Phase.ATTACHING,
+                      context.freshId()));
       if (pick.isExclusive()) {
         publication =
             publication.withHolder(
@@ -85,12 +84,11 @@ public final class VolumeChoice {
     return task.withVolumes(
         Optional.of(
             picks.stream()
-                .map(
-                    pick ->
-                        new VolumeAttachment(
-                            Optional.of(pick.volume().key()),
-                            pick.mount().source(),
-                            pick.mount().target()))
+                .map(pick ->
+                    new VolumeAttachment(
+                        Optional.of(pick.volume().key()),
+                        pick.mount().source(),
+                        pick.mount().target()))
                 .toList()));
   }
 
@@ -149,12 +147,11 @@ public final class VolumeChoice {
     boolean single = volume.spec().isSingleNode();
     boolean exclusive = pick.isExclusive();
     return volume.publications().stream()
-        .filter(
-            one ->
-                exclusive && one.holder().isPresent()
-                    || (one.node().equals(node.id())
-                        ? one.isLeaving()
-                        : single || one.storageNode().equals(machine)))
+        .filter(one ->
+            exclusive && one.holder().isPresent()
+                || (one.node().equals(node.id())
+                    ? one.isLeaving()
+                    : single || one.storageNode().equals(machine)))
         .findFirst()
         .map(one -> VolumeTroubles.heldBy(state, volume, one));
   }

@@ -25,12 +25,11 @@ public record VolumeNeed(Mount mount, List<VolumeId> candidates) {
 
   private static List<VolumeId> named(ClusterState state, String source) {
     return state.volumes().stream()
-        .filter(
-            volume ->
-                source.equals(
-                    source.startsWith(GROUP)
-                        ? GROUP + volume.spec().group().orElse("")
-                        : volume.name()))
+        .filter(volume ->
+            source.equals(
+                source.startsWith(GROUP)
+                    ? GROUP + volume.spec().group().orElse("")
+                    : volume.name()))
         .sorted(Comparator.comparing(Volume::name))
         .map(Volume::id)
         .toList();

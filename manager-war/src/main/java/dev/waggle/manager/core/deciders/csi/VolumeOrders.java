@@ -61,16 +61,15 @@ public final class VolumeOrders {
       return Stream.of(new Work(action, action + volume.key(), Optional.empty()));
     }
     return volume.publications().stream()
-        .flatMap(
-            pub ->
-                switch (pub.phase()) {
-                  case ATTACHING, REATTACHING ->
-                      conflict(volume, pub).isEmpty()
-                          ? Stream.of(new Work(Action.ATTACH, pub))
-                          : Stream.empty();
-                  case DETACHING -> Stream.of(new Work(Action.DETACH, pub));
-                  case PUBLISHED, UNMOUNTING -> Stream.empty();
-                });
+        .flatMap(pub ->
+            switch (pub.phase()) {
+              case ATTACHING, REATTACHING ->
+                  conflict(volume, pub).isEmpty()
+                      ? Stream.of(new Work(Action.ATTACH, pub))
+                      : Stream.empty();
+              case DETACHING -> Stream.of(new Work(Action.DETACH, pub));
+              case PUBLISHED, UNMOUNTING -> Stream.empty();
+            });
   }
 
   private static Stream<Work> nodeWork(Publication pub) {

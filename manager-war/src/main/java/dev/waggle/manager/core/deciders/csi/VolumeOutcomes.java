@@ -62,12 +62,11 @@ public final class VolumeOutcomes {
     return state
         .volumes()
         .get(outcome.volume())
-        .flatMap(
-            volume ->
-                VolumeOrders.workOf(state, volume, node)
-                    .filter(work -> work.ticket().equals(outcome.ticket()))
-                    .filter(work -> outcome.isUpdateFor(VolumeOrders.order(state, volume, work)))
-                    .findFirst());
+        .flatMap(volume ->
+            VolumeOrders.workOf(state, volume, node)
+                .filter(work -> work.ticket().equals(outcome.ticket()))
+                .filter(work -> outcome.isUpdateFor(VolumeOrders.order(state, volume, work)))
+                .findFirst());
   }
 
   private static void apply(

@@ -73,13 +73,12 @@ public final class VolumeReconciler implements Decider {
       List<Publication> next =
           current.publications().stream()
               .filter(pub -> !sharesAttachment(current, pub))
-              .map(
-                  pub ->
-                      all
-                              || changedNodes.contains(pub.node())
-                              || !draft.state().nodes().contains(pub.node())
-                          ? advance(draft, current, pub, context)
-                          : pub)
+              .map(pub ->
+                  all
+                          || changedNodes.contains(pub.node())
+                          || !draft.state().nodes().contains(pub.node())
+                      ? advance(draft, current, pub, context)
+                      : pub)
               .toList();
       write(
           draft,
@@ -108,10 +107,8 @@ public final class VolumeReconciler implements Decider {
   private static boolean sharesAttachment(Volume volume, Publication pub) {
     return pub.phase() == Phase.DETACHING
         && volume.publications().stream()
-            .anyMatch(
-                other ->
-                    other.phase() != Phase.DETACHING
-                        && other.storageNode().equals(pub.storageNode()));
+            .anyMatch(other ->
+                other.phase() != Phase.DETACHING && other.storageNode().equals(pub.storageNode()));
   }
 
   private Publication advance(
@@ -167,11 +164,10 @@ public final class VolumeReconciler implements Decider {
     }
     Optional<NodeId> next =
         incumbent
-            .or(
-                () ->
-                    state.nodes().stream()
-                        .filter(canControl)
-                        .max(Comparator.comparing(node -> node.key().equals(context.leaderNode()))))
+            .or(() ->
+                state.nodes().stream()
+                    .filter(canControl)
+                    .max(Comparator.comparing(node -> node.key().equals(context.leaderNode()))))
             .map(Node::id);
     return volume.withBookkeeping(
         bookkeeping
@@ -196,27 +192,22 @@ public final class VolumeReconciler implements Decider {
     if (volume.info().isPresent() && (oneWriter || volume.spec().isSingleNode())) {
       for (Node node : state.nodes()) {
         NodePlugins.csiNodeId(node, volume)
-            .ifPresent(
-                id ->
-                    all.put(
-                        node.id(),
-                        Publication.of(node.id(), id, Phase.UNMOUNTING, context.freshId())));
+            .ifPresent(id ->
+                all.put(
+                    node.id(), Publication.of(node.id(), id, Phase.UNMOUNTING, context.freshId())));
       }
     }
     volume
         .publications()
-        .forEach(
-            pub ->
-                all.put(
-                    pub.node(),
-                    pub.inPhase(
-                        pub.isLeaving() ? Phase.UNMOUNTING : Phase.REATTACHING,
-                        context.freshId())));
-    all.replaceAll(
-        (node, pub) ->
-            oneWriter && pub.holder().isEmpty()
-                ? pub.withHolder(Optional.of(new Holder(Optional.empty(), context.freshId(), true)))
-                : pub);
+        .forEach(pub ->
+            all.put(
+                pub.node(),
+                pub.inPhase(
+                    pub.isLeaving() ? Phase.UNMOUNTING : Phase.REATTACHING, context.freshId())));
+    all.replaceAll((node, pub) ->
+        oneWriter && pub.holder().isEmpty()
+            ? pub.withHolder(Optional.of(new Holder(Optional.empty(), context.freshId(), true)))
+            : pub);
     return volume.withBookkeeping(
         volume.bookkeeping().withEpoch(epoch(state)).withPublications(List.copyOf(all.values())));
   }

@@ -16,25 +16,20 @@ public final class VolumeTroubles {
   public static Optional<String> of(ClusterState state, Volume volume) {
     return ofController(state, volume)
         .or(volume.bookkeeping()::failure)
-        .or(
-            () ->
-                volume.publications().stream()
-                    .filter(
-                        publication ->
-                            publication.failure().isPresent()
-                                || NodeConditions.isLost(state, publication.node()))
-                    .findFirst()
-                    .map(publication -> "it " + heldBy(state, volume, publication)));
+        .or(() ->
+            volume.publications().stream()
+                .filter(publication ->
+                    publication.failure().isPresent()
+                        || NodeConditions.isLost(state, publication.node()))
+                .findFirst()
+                .map(publication -> "it " + heldBy(state, volume, publication)));
   }
 
   static Optional<String> ofController(ClusterState state, Volume volume) {
     Optional<NodeId> controller = volume.bookkeeping().controller();
     if (volume.bookkeeping().handoverAtMillis().isPresent()) {
-      return controller.map(
-          id ->
-              "manager "
-                  + name(state, id)
-                  + " is away, and its last call to the plugin must expire");
+      return controller.map(id ->
+          "manager " + name(state, id) + " is away, and its last call to the plugin must expire");
     }
     return controller.isEmpty() && VolumeOrders.needsController(volume)
         ? Optional.of("install and enable the CSI plugin " + volume.plugin() + " on a manager")

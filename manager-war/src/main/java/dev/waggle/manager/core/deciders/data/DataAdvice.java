@@ -64,15 +64,13 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
             coveredVolumes(service.spec())
                 .filter(kept -> coveredVolumes(before).noneMatch(kept::equals)))
         .filter(data -> data.writable() && !keys.contains(data.key()))
-        .flatMap(
-            data ->
-                pins
-                    .holder(data)
-                    .map(
-                        node ->
-                            "it no longer mounts the pinned %s at %s. That data stays on %s"
-                                .formatted(data.kindAndName(), data.target(), node.displayName()))
-                    .stream());
+        .flatMap(data ->
+            pins
+                .holder(data)
+                .map(node ->
+                    "it no longer mounts the pinned %s at %s. That data stays on %s"
+                        .formatted(data.kindAndName(), data.target(), node.displayName()))
+                .stream());
   }
 
   /**
@@ -82,11 +80,10 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
     return spec.taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
         .filter(mount -> !AnonymousVolumes.isAnonymous(mount))
         .flatMap(mount -> mount.target().stream())
-        .map(
-            target -> {
-              String name = AnonymousVolumes.name(spec.nameOrEmpty(), 1, target);
-              return new LocalData(name, name, Optional.empty(), target, true);
-            });
+        .map(target -> {
+          String name = AnonymousVolumes.name(spec.nameOrEmpty(), 1, target);
+          return new LocalData(name, name, Optional.empty(), target, true);
+        });
   }
 
   private Optional<String> orderWarning() {
@@ -119,53 +116,48 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
     return DataClaims.mounted(service.spec(), 1).stream()
         .filter(data -> overlaps && data.writable())
         .findFirst()
-        .map(
-            data ->
-                "with start-first its new task writes to %s beside the old one, or to another node's: a database needs stop-first"
-                    .formatted(data.kindAndName()));
+        .map(data ->
+            "with start-first its new task writes to %s beside the old one, or to another node's: a database needs stop-first"
+                .formatted(data.kindAndName()));
   }
 
   private Optional<String> writersWarning() {
     boolean autoscaled = service.policies().autoscale().isPresent();
     return pins.pinnedData(service, 1).stream()
-        .filter(
-            data ->
-                data.writable()
-                    && (!service.spec().isSingle() || autoscaled)
-                    && !service.policies().volumeRules().overlap())
+        .filter(data ->
+            data.writable()
+                && (!service.spec().isSingle() || autoscaled)
+                && !service.policies().volumeRules().overlap())
         .filter(pins.pinnedData(service, 2)::contains)
         .findFirst()
-        .map(
-            data ->
-                "its %s replicas run on one node, and all write to %s. %s"
-                    .formatted(
-                        autoscaled ? "autoscaled" : service.spec().replicas(),
-                        data.kindAndName(),
-                        autoscaled
-                            ? "If each node may have its own copy, set the label " + PER_NODE
-                            : "If each needs its own, put {{.Task.Slot}} into the name"));
+        .map(data ->
+            "its %s replicas run on one node, and all write to %s. %s"
+                .formatted(
+                    autoscaled ? "autoscaled" : service.spec().replicas(),
+                    data.kindAndName(),
+                    autoscaled
+                        ? "If each node may have its own copy, set the label " + PER_NODE
+                        : "If each needs its own, put {{.Task.Slot}} into the name"));
   }
 
   private Optional<String> unpinnedWarning() {
     return DataClaims.mounted(service.spec(), 1).stream()
-        .filter(
-            data ->
-                !pins.pinnedData(service, 1).contains(data)
-                    && !service.dataPolicy().ignoresPins()
-                    && pins.isPinned(data))
+        .filter(data ->
+            !pins.pinnedData(service, 1).contains(data)
+                && !service.dataPolicy().ignoresPins()
+                && pins.isPinned(data))
         .findFirst()
-        .map(
-            data ->
-                "%s is pinned to %s, and tasks on other nodes do not get its data. %s, or accept that with the label %s"
-                    .formatted(
-                        data.kindAndName(),
-                        pins.holder(data).map(Node::displayName).orElse("one node"),
-                        !data.isBind()
-                                && !service.dataPolicy().followsPins()
-                                && service.spec().isReplicated()
-                            ? "Keep them there with the label " + Label.VOLUMES.key() + "=pinned"
-                            : "Keep them there with a constraint",
-                        PER_NODE));
+        .map(data ->
+            "%s is pinned to %s, and tasks on other nodes do not get its data. %s, or accept that with the label %s"
+                .formatted(
+                    data.kindAndName(),
+                    pins.holder(data).map(Node::displayName).orElse("one node"),
+                    !data.isBind()
+                            && !service.dataPolicy().followsPins()
+                            && service.spec().isReplicated()
+                        ? "Keep them there with the label " + Label.VOLUMES.key() + "=pinned"
+                        : "Keep them there with a constraint",
+                    PER_NODE));
   }
 
   /** The first reason why a task is without its data, with the remedy. */
@@ -193,12 +185,11 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
     return task.state().isBefore(TaskState.RUNNING)
         && task.status()
             .err()
-            .filter(
-                err ->
-                    (FrozenText.PINNED.begins(err)
-                            && (FrozenText.DATA_GONE.isIn(err) || FrozenText.OLD_COPY.isIn(err)))
-                        || FrozenText.COMPOSE_WRITES.begins(err)
-                        || FrozenText.TWIN.isIn(err))
+            .filter(err ->
+                (FrozenText.PINNED.begins(err)
+                        && (FrozenText.DATA_GONE.isIn(err) || FrozenText.OLD_COPY.isIn(err)))
+                    || FrozenText.COMPOSE_WRITES.begins(err)
+                    || FrozenText.TWIN.isIn(err))
             .isPresent();
   }
 
@@ -215,10 +206,9 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
         return Optional.empty(); // its machine may have joined again, and taken the pin over
       }
       return pins.refusal(pins.pinnedData(task), taskNode)
-          .map(
-              why ->
-                  "a task runs on %s with a copy of its own, but %s, and the next task goes there. To keep this copy, add the label %s and a constraint for its node"
-                      .formatted(taskNode.displayName(), why, PER_NODE));
+          .map(why ->
+              "a task runs on %s with a copy of its own, but %s, and the next task goes there. To keep this copy, add the label %s and a constraint for its node"
+                  .formatted(taskNode.displayName(), why, PER_NODE));
     }
     if (isBlockedByNode(task)) {
       return task.status().err();
@@ -232,13 +222,12 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
       return Optional.empty(); // the task's error says so, and the swarm's own warning
     }
     return pinned.stream()
-        .flatMap(
-            data ->
-                pins
-                    .holder(data)
-                    .filter(node -> NodeConditions.losesTasks(state, node.id()))
-                    .map(node -> waitMessage(node, data))
-                    .stream())
+        .flatMap(data ->
+            pins
+                .holder(data)
+                .filter(node -> NodeConditions.losesTasks(state, node.id()))
+                .map(node -> waitMessage(node, data))
+                .stream())
         .findFirst();
   }
 

@@ -88,9 +88,8 @@ public record DataCopies(
             && silent.isEmpty()
             && compared.values().stream().allMatch(one -> one.content() == Content.MISSING)
             && state.nodes().stream()
-                .noneMatch(
-                    node ->
-                        NodePins.has(node, data.key()) && NodeConditions.hasLeft(state, node.id()));
+                .noneMatch(node ->
+                    NodePins.has(node, data.key()) && NodeConditions.hasLeft(state, node.id()));
     return new DataCopies(data, filled, empty, silent, shared, nowhere);
   }
 

@@ -85,17 +85,15 @@ public final class DataHints implements Decider {
     boolean pinLost =
         draft.changedNodes().stream()
             .flatMap(id -> draft.base().nodes().get(id).stream())
-            .anyMatch(
-                before ->
-                    Labels.pins(before.spec()).stream()
-                        .anyMatch(
-                            key ->
-                                draft
-                                    .state()
-                                    .nodes()
-                                    .get(before.id())
-                                    .filter(after -> NodePins.has(after, key))
-                                    .isEmpty()));
+            .anyMatch(before ->
+                Labels.pins(before.spec()).stream()
+                    .anyMatch(key ->
+                        draft
+                            .state()
+                            .nodes()
+                            .get(before.id())
+                            .filter(after -> NodePins.has(after, key))
+                            .isEmpty()));
     boolean joined =
         draft.changedNodes().stream()
             .anyMatch(
@@ -103,10 +101,9 @@ public final class DataHints implements Decider {
     if (pinLost || (joined && LostData.mayTurnUpAfter(draft.state()).isPresent())) {
       draft.putTasks(
           draft.state().unassignedTasks().stream()
-              .map(
-                  task ->
-                      task.withDataHint(
-                          task.dataHint().withSearched(false).withObstacle(Optional.empty())))
+              .map(task ->
+                  task.withDataHint(
+                      task.dataHint().withSearched(false).withObstacle(Optional.empty())))
               .toList());
     }
   }

@@ -48,9 +48,8 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
     if (!(state.hasUnassignedTasks() || SearchAhead.updating(state).findAny().isPresent())
         || (state.nodes().stream().allMatch(node -> NodePins.oldCopies(node).isEmpty())
             && state.servicesWithPolicies().stream()
-                .noneMatch(
-                    service ->
-                        service.policies().pinned() || service.policies().volumes().isPresent()))) {
+                .noneMatch(service ->
+                    service.policies().pinned() || service.policies().volumes().isPresent()))) {
       return Optional.empty();
     }
     VolumePins pins = VolumePins.of(state);
@@ -131,10 +130,9 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
   public static List<Node> nodesOf(ClusterState state) {
     boolean askAll = Features.isEnabled(state, Feature.LOCAL_DATA);
     return state.nodes().stream()
-        .filter(
-            node ->
-                !NodeConditions.hasLeft(state, node.id())
-                    && (askAll || node.supports(Feature.LOCAL_DATA)))
+        .filter(node ->
+            !NodeConditions.hasLeft(state, node.id())
+                && (askAll || node.supports(Feature.LOCAL_DATA)))
         .toList();
   }
 
@@ -163,10 +161,9 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
   public static boolean covers(DataQuery query, LocalData data) {
     return data.path()
         .map(query.paths()::contains)
-        .orElseGet(
-            () ->
-                !LocalData.isKeyOfPath(data.key())
-                    && query.volumes().stream().anyMatch(data.source()::startsWith));
+        .orElseGet(() ->
+            !LocalData.isKeyOfPath(data.key())
+                && query.volumes().stream().anyMatch(data.source()::startsWith));
   }
 
   /** Returns the command that stores the result, or empty if it would change nothing. */

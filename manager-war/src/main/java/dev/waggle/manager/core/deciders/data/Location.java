@@ -41,10 +41,9 @@ public sealed interface Location {
       found.filled().forEach(data -> LostData.accept(draft, data.key()));
       found
           .data()
-          .forEach(
-              data ->
-                  NodePins.change(
-                      draft, now, found.node().id(), node -> NodePins.withWritten(node, data)));
+          .forEach(data ->
+              NodePins.change(
+                  draft, now, found.node().id(), node -> NodePins.withWritten(node, data)));
     }
   }
 }

@@ -99,11 +99,9 @@ public final class Locator {
   private Optional<Location> onlyOldCopies() {
     List<DataCopies> old =
         sightings.stream()
-            .filter(
-                seen ->
-                    !seen.filled().isEmpty()
-                        && candidates(seen).stream()
-                            .allMatch(node -> oldCopy(node, seen).isPresent()))
+            .filter(seen ->
+                !seen.filled().isEmpty()
+                    && candidates(seen).stream().allMatch(node -> oldCopy(node, seen).isPresent()))
             .toList();
     if (old.isEmpty()) {
       return Optional.empty();
@@ -133,15 +131,14 @@ public final class Locator {
         sightings.stream().filter(seen -> seen.copiesOn(candidates(seen)) > 1).toList();
     return duplicated.stream()
         .findFirst()
-        .map(
-            first ->
-                undecided(
-                    names(state, candidates(first))
-                        + " each have "
-                        + first.data().kindAndName()
-                        + ". Name the node whose copy counts",
-                    duplicated,
-                    false));
+        .map(first ->
+            undecided(
+                names(state, candidates(first))
+                    + " each have "
+                    + first.data().kindAndName()
+                    + ". Name the node whose copy counts",
+                duplicated,
+                false));
   }
 
   private Optional<Location> missingAnswers() {
@@ -149,18 +146,17 @@ public final class Locator {
         sightings.stream().filter(seen -> !silentNodes(seen).isEmpty()).toList();
     return unanswered.stream()
         .findFirst()
-        .map(
-            first ->
-                undecided(
-                    "%s may be on a node that cannot tell (%s)%s. It goes on when that node answers, or when you name the node for the data, which for new data may be any"
-                        .formatted(
-                            first.data().kindAndName(),
-                            Words.names(silentNodes(first)),
-                            first.filled().isEmpty()
-                                ? ""
-                                : "; a copy is on " + names(state, first.filled().keySet())),
-                    unanswered,
-                    true));
+        .map(first ->
+            undecided(
+                "%s may be on a node that cannot tell (%s)%s. It goes on when that node answers, or when you name the node for the data, which for new data may be any"
+                    .formatted(
+                        first.data().kindAndName(),
+                        Words.names(silentNodes(first)),
+                        first.filled().isEmpty()
+                            ? ""
+                            : "; a copy is on " + names(state, first.filled().keySet())),
+                unanswered,
+                true));
   }
 
   private List<String> silentNodes(DataCopies seen) {

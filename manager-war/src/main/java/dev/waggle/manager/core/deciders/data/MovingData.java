@@ -52,10 +52,8 @@ public record MovingData(Node from, DataMove move) {
   public List<Task> users(ClusterState state) {
     return nodes().stream()
         .flatMap(node -> state.tasksOn(node).stream())
-        .filter(
-            task ->
-                Orphaning.mayHaveContainer(state, task, state.clusterMillis())
-                    && affects(state, task))
+        .filter(task ->
+            Orphaning.mayHaveContainer(state, task, state.clusterMillis()) && affects(state, task))
         .sorted(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()))
         .toList();
   }
@@ -67,10 +65,9 @@ public record MovingData(Node from, DataMove move) {
   public List<Task> runningJobs(ClusterState state) {
     return users(state).stream()
         .filter(task -> new TaskData(state, task).service().filter(Service::isVerifier).isEmpty())
-        .filter(
-            task ->
-                task.desiredState() == TaskState.COMPLETE
-                    || new TaskData(state, task).service().filter(Service::isOneOff).isPresent())
+        .filter(task ->
+            task.desiredState() == TaskState.COMPLETE
+                || new TaskData(state, task).service().filter(Service::isOneOff).isPresent())
         .toList();
   }
 

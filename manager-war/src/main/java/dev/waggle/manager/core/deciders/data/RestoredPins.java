@@ -52,11 +52,10 @@ public final class RestoredPins {
         LocalData data = NodePins.data(holder, key);
         answered.stream()
             .filter(id -> !id.equals(holder.id()))
-            .filter(
-                id ->
-                    createdAt(draft.state(), inventory, id, data)
-                        .filter(time -> time.isAfter(restore.takenAt()) && time.isBefore(end))
-                        .isPresent())
+            .filter(id ->
+                createdAt(draft.state(), inventory, id, data)
+                    .filter(time -> time.isAfter(restore.takenAt()) && time.isBefore(end))
+                    .isPresent())
             .findFirst()
             .ifPresent(other -> NewerCopy.note(draft, now, holder.id(), key, Optional.of(other)));
       }
@@ -85,12 +84,11 @@ public final class RestoredPins {
         .filter(restore -> !restore.rehearsal())
         .flatMap(Cluster.Restoration::searched)
         .map(Set::copyOf)
-        .map(
-            searched ->
-                DataSearch.nodesOf(state).stream()
-                    .filter(node -> !searched.contains(node.id()) && !Takeover.isLost(node))
-                    .map(Node::id)
-                    .toList())
+        .map(searched ->
+            DataSearch.nodesOf(state).stream()
+                .filter(node -> !searched.contains(node.id()) && !Takeover.isLost(node))
+                .map(Node::id)
+                .toList())
         .orElse(List.of());
   }
 

@@ -34,13 +34,11 @@ record SearchAhead(Task old, Service service, DataGroup group, List<LocalData> u
 
   static List<SearchAhead> all(ClusterState state, VolumePins pins) {
     return updating(state)
-        .flatMap(
-            service ->
-                state
-                    .streamTasksOf(service.id())
-                    .filter(
-                        old -> DesiredState.isWanted(old) && new TaskData(state, old).followsData())
-                    .flatMap(old -> of(pins, service, old).stream()))
+        .flatMap(service ->
+            state
+                .streamTasksOf(service.id())
+                .filter(old -> DesiredState.isWanted(old) && new TaskData(state, old).followsData())
+                .flatMap(old -> of(pins, service, old).stream()))
         .toList();
   }
 

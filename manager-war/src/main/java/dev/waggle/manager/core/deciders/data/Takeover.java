@@ -33,16 +33,15 @@ record Takeover(Draft draft, Instant now, VolumePins pins, NodeId successor, For
   static void apply(Draft draft, Instant now, DataQuery query, Inventory inventory) {
     inventory
         .reports()
-        .forEach(
-            (id, report) -> {
-              for (FormerNode former : report.formerNodes()) {
-                Map<String, PinNote> notes = notesOf(draft.state(), former.id());
-                if (!notes.isEmpty() && !NodeConditions.isLost(draft.state(), id)) {
-                  new Takeover(draft, now, VolumePins.of(draft.state()), id, former)
-                      .takeAll(query, notes);
-                }
-              }
-            });
+        .forEach((id, report) -> {
+          for (FormerNode former : report.formerNodes()) {
+            Map<String, PinNote> notes = notesOf(draft.state(), former.id());
+            if (!notes.isEmpty() && !NodeConditions.isLost(draft.state(), id)) {
+              new Takeover(draft, now, VolumePins.of(draft.state()), id, former)
+                  .takeAll(query, notes);
+            }
+          }
+        });
   }
 
   /** Whether the node has an old copy that is still marked under the machine's former id. */
@@ -64,20 +63,19 @@ record Takeover(Draft draft, Instant now, VolumePins pins, NodeId successor, For
 
   private void takeAll(DataQuery query, Map<String, PinNote> notes) {
     Optional<Node> old = draft.state().nodes().get(former.id());
-    notes.forEach(
-        (key, note) -> {
-          LocalData data = NodePins.data(key, note);
-          if (!DataSearch.covers(query, data)) {
-            return;
-          }
-          if (old.isEmpty()) {
-            takeFromRemoved(data, note);
-          } else if (note.movedAway()) {
-            takeMark(old.get(), data, note);
-          } else if (isLost(old.get()) && old.get().move().isEmpty()) {
-            takePin(old.get(), data, note);
-          }
-        });
+    notes.forEach((key, note) -> {
+      LocalData data = NodePins.data(key, note);
+      if (!DataSearch.covers(query, data)) {
+        return;
+      }
+      if (old.isEmpty()) {
+        takeFromRemoved(data, note);
+      } else if (note.movedAway()) {
+        takeMark(old.get(), data, note);
+      } else if (isLost(old.get()) && old.get().move().isEmpty()) {
+        takePin(old.get(), data, note);
+      }
+    });
   }
 
   /** Without a pin, the search decides. It may find another copy, as it did before. */

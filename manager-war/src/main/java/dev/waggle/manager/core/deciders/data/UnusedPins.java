@@ -55,14 +55,11 @@ public final class UnusedPins {
   private boolean mayBeNeeded(String key) {
     return AnonymousVolumes.serviceOf(key)
         .flatMap(state::serviceNamed)
-        .filter(
-            service ->
-                state.tasksOf(service.id()).stream()
-                    .noneMatch(
-                        task ->
-                            task.state() == TaskState.RUNNING
-                                && key.startsWith(
-                                    AnonymousVolumes.prefix(service.name(), task.slot()))))
+        .filter(service ->
+            state.tasksOf(service.id()).stream()
+                .noneMatch(task ->
+                    task.state() == TaskState.RUNNING
+                        && key.startsWith(AnonymousVolumes.prefix(service.name(), task.slot()))))
         .isPresent();
   }
 
@@ -70,14 +67,13 @@ public final class UnusedPins {
   public void release(Draft draft, Instant now, DataQuery query, Inventory inventory) {
     inventory
         .reports()
-        .forEach(
-            (id, report) -> {
-              for (LocalData data : state.nodes().get(id).map(this::of).orElse(List.of())) {
-                if (DataSearch.covers(query, data)) {
-                  NodePins.change(draft, now, id, node -> withUpdatedPin(node, data, report));
-                }
-              }
-            });
+        .forEach((id, report) -> {
+          for (LocalData data : state.nodes().get(id).map(this::of).orElse(List.of())) {
+            if (DataSearch.covers(query, data)) {
+              NodePins.change(draft, now, id, node -> withUpdatedPin(node, data, report));
+            }
+          }
+        });
   }
 
   private static Node withUpdatedPin(Node node, LocalData data, DataReport report) {

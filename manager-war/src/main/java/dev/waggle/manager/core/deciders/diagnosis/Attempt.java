@@ -215,11 +215,10 @@ public record Attempt(Task task, Phase phase, List<Task> earlier, Optional<Failu
   /** Returns the error of the slot's latest failure. */
   public Optional<String> lastError(ClusterState state) {
     return lastFailed()
-        .flatMap(
-            failed ->
-                failed.state() == TaskState.COMPLETE
-                    ? Optional.of(FrozenText.EXITED.text())
-                    : Texts.error(state, failed))
+        .flatMap(failed ->
+            failed.state() == TaskState.COMPLETE
+                ? Optional.of(FrozenText.EXITED.text())
+                : Texts.error(state, failed))
         .or(() -> Texts.inheritedError(task));
   }
 

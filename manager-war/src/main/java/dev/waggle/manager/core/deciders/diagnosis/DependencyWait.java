@@ -23,18 +23,15 @@ record DependencyWait(String text, Optional<String> remedy) {
         .updateStatus()
         .map(UpdateStatus::message)
         .filter(FrozenText.WAITS::begins)
-        .or(
-            () ->
-                state
-                    .streamTasksOf(service.id())
-                    .filter(task -> Scheduler.isHeld(task) && DesiredState.isWanted(task))
-                    .findFirst()
-                    .flatMap(task -> task.status().err())
-                    .filter(FrozenText.WAITS::begins))
-        .map(
-            text ->
-                new DependencyWait(
-                    TaskErrors.withoutTemplates(text), remedy(state, service, text)));
+        .or(() ->
+            state
+                .streamTasksOf(service.id())
+                .filter(task -> Scheduler.isHeld(task) && DesiredState.isWanted(task))
+                .findFirst()
+                .flatMap(task -> task.status().err())
+                .filter(FrozenText.WAITS::begins))
+        .map(text ->
+            new DependencyWait(TaskErrors.withoutTemplates(text), remedy(state, service, text)));
   }
 
   private static Optional<String> remedy(ClusterState state, Service service, String text) {
@@ -46,14 +43,12 @@ record DependencyWait(String text, Optional<String> remedy) {
     // A cron job's status does not reflect its dependencies, so check the dependency's own.
     return state
         .serviceNamed(name)
-        .filter(
-            other ->
-                (service.cron().isPresent() ? other : service).isUpdatePaused()
-                    || wantsNoTask(state, other))
-        .map(
-            other ->
-                "Get %s to %s: then %s goes on by itself."
-                    .formatted(name, other.spec().isJob() ? "complete" : "run", service.name()));
+        .filter(other ->
+            (service.cron().isPresent() ? other : service).isUpdatePaused()
+                || wantsNoTask(state, other))
+        .map(other ->
+            "Get %s to %s: then %s goes on by itself."
+                .formatted(name, other.spec().isJob() ? "complete" : "run", service.name()));
   }
 
   private static boolean wantsNoTask(ClusterState state, Service service) {

@@ -72,16 +72,14 @@ public final class SpecSlots {
     return TaskSlot.group(
             service,
             state.tasksOf(service.id()).stream()
-                .filter(
-                    task ->
-                        task.desiredState() != TaskState.REMOVE
-                            && DesiredState.isOfThisRun(service, task))
+                .filter(task ->
+                    task.desiredState() != TaskState.REMOVE
+                        && DesiredState.isOfThisRun(service, task))
                 .filter(
                     task -> service.spec().isJob() || !TaskStaleness.isDirty(state, service, task))
-                .filter(
-                    task ->
-                        !TaskSlot.isGlobal(service)
-                            || task.nodeId().filter(eligible::contains).isPresent())
+                .filter(task ->
+                    !TaskSlot.isGlobal(service)
+                        || task.nodeId().filter(eligible::contains).isPresent())
                 .sorted(BY_AGE)
                 .toList())
         .values();
@@ -135,27 +133,21 @@ public final class SpecSlots {
         .filter(
             task -> task.state().isBefore(TaskState.ASSIGNED) || DataAdvice.isBlockedByNode(task))
         .filter(DesiredState::isWanted)
-        .flatMap(
-            task ->
-                task
-                    .status()
-                    .err()
-                    .map(
-                        err ->
-                            state
-                                .specOf(task)
-                                .map(spec -> TaskErrors.redact(task, err, spec))
-                                .orElse(err))
-                    .stream())
+        .flatMap(task ->
+            task
+                .status()
+                .err()
+                .map(err ->
+                    state.specOf(task).map(spec -> TaskErrors.redact(task, err, spec)).orElse(err))
+                .stream())
         .findFirst()
-        .or(
-            () ->
-                slots.stream()
-                    .filter(slot -> !slot.isReady() && !slot.newest().status().isUnhealthy())
-                    .flatMap(slot -> slot.tasks().stream())
-                    .filter(this::hasFailed)
-                    .max(BY_AGE)
-                    .map(task -> "restarting after " + UpdateFailure.ofTask(state, task)));
+        .or(() ->
+            slots.stream()
+                .filter(slot -> !slot.isReady() && !slot.newest().status().isUnhealthy())
+                .flatMap(slot -> slot.tasks().stream())
+                .filter(this::hasFailed)
+                .max(BY_AGE)
+                .map(task -> "restarting after " + UpdateFailure.ofTask(state, task)));
   }
 
   /**
@@ -168,11 +160,10 @@ public final class SpecSlots {
             task -> task.nodeId().filter(node -> !NodeConditions.isLost(state, node)).isPresent())
         .filter(task -> !step(task).isEmpty())
         .min(Comparator.comparing(Task::state).thenComparing(Task::id))
-        .flatMap(
-            task ->
-                task.nodeId()
-                    .flatMap(state.nodes()::get)
-                    .map(node -> "on " + Texts.name(node) + ": " + step(task)));
+        .flatMap(task ->
+            task.nodeId()
+                .flatMap(state.nodes()::get)
+                .map(node -> "on " + Texts.name(node) + ": " + step(task)));
   }
 
   private String step(Task task) {

@@ -44,8 +44,7 @@ public record Wait(
     }
     return rolloutText
         .map(text -> text + ofTasks.map(why -> ": " + why).orElse(""))
-        .map(
-            text ->
-                remedies.stream().reduce(text, (all, next) -> Texts.sentence(all) + " " + next));
+        .map(text ->
+            remedies.stream().reduce(text, (all, next) -> Texts.sentence(all) + " " + next));
   }
 }

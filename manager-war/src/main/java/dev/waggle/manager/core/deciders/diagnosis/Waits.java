@@ -32,12 +32,11 @@ record Waits(Diagnosis diagnosis, ClusterState state, Service service) {
     long all = Math.max(unhealthy.size(), diagnosis.replicas().wanted());
     return unhealthy.stream()
         .findFirst()
-        .map(
-            first ->
-                Wait.of(
-                    Words.of(unhealthy.size(), all, "task", "is", "are")
-                        + " unhealthy and "
-                        + first.fate()));
+        .map(first ->
+            Wait.of(
+                Words.of(unhealthy.size(), all, "task", "is", "are")
+                    + " unhealthy and "
+                    + first.fate()));
   }
 
   /** It has no text for the deploy, which quotes the status that this was read from. */

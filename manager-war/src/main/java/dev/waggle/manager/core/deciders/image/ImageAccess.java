@@ -28,11 +28,10 @@ public final class ImageAccess {
     return state.images().stream()
         .filter(image -> image.name().hash().equals(hash) && mayRead(state, caller, image))
         .map(StoredImage::content)
-        .flatMap(
-            content ->
-                part.equals(Paths.MANIFEST)
-                    ? Stream.of(content.manifest())
-                    : content.blobs().stream().filter(blob -> blob.digest().equals(part)))
+        .flatMap(content ->
+            part.equals(Paths.MANIFEST)
+                ? Stream.of(content.manifest())
+                : content.blobs().stream().filter(blob -> blob.digest().equals(part)))
         .findFirst();
   }
 
@@ -43,13 +42,12 @@ public final class ImageAccess {
         .images()
         .get(name)
         .filter(image -> !mayRead(draft.state(), node, image))
-        .ifPresent(
-            image ->
-                draft.put(
-                    image.withPullingAhead(
-                        Stream.concat(image.pullingAhead().stream(), Stream.of(node))
-                            .distinct()
-                            .toList())));
+        .ifPresent(image ->
+            draft.put(
+                image.withPullingAhead(
+                    Stream.concat(image.pullingAhead().stream(), Stream.of(node))
+                        .distinct()
+                        .toList())));
   }
 
   private static boolean mayRead(ClusterState state, NodeId caller, StoredImage image) {
@@ -57,12 +55,11 @@ public final class ImageAccess {
     return state
         .nodes()
         .get(caller)
-        .filter(
-            node ->
-                ImageCopies.mayHold(node)
-                    || image.pullingAhead().contains(caller)
-                    || state.tasksOn(caller).stream()
-                        .anyMatch(task -> entitles(state, node, task, name)))
+        .filter(node ->
+            ImageCopies.mayHold(node)
+                || image.pullingAhead().contains(caller)
+                || state.tasksOn(caller).stream()
+                    .anyMatch(task -> entitles(state, node, task, name)))
         .isPresent();
   }
 

@@ -50,12 +50,11 @@ public final class ImageAdmission {
         excluded.computeIfAbsent(why.get(), first -> new ArrayList<>()).add(node);
       }
     }
-    excluded.forEach(
-        (why, nodes) ->
-            warnings.add(
-                Printable.line(
-                    "service %s cannot run on %s: %s"
-                        .formatted(spec.nameOrEmpty(), NodeNames.of(nodes), why))));
+    excluded.forEach((why, nodes) ->
+        warnings.add(
+            Printable.line(
+                "service %s cannot run on %s: %s"
+                    .formatted(spec.nameOrEmpty(), NodeNames.of(nodes), why))));
     return warnings;
   }
 

@@ -137,19 +137,14 @@ public final class IngressExtensions {
     String name =
         IntStream.iterate(2, number -> number + 1)
             .mapToObj(number -> primary.name() + "-" + number)
-            .filter(
-                candidate ->
-                    state.networks().stream()
-                        .map(Network::name)
-                        .noneMatch(candidate::equalsIgnoreCase))
+            .filter(candidate ->
+                state.networks().stream().map(Network::name).noneMatch(candidate::equalsIgnoreCase))
             .findFirst()
             .orElseThrow();
     Optional<List<IpamConfig>> pools =
-        subnet.map(
-            cidr ->
-                List.of(
-                    new IpamConfig(
-                        Optional.of(cidr), Optional.empty(), Optional.empty(), Extra.NONE)));
+        subnet.map(cidr ->
+            List.of(
+                new IpamConfig(Optional.of(cidr), Optional.empty(), Optional.empty(), Extra.NONE)));
     return primary
         .spec()
         .withName(Optional.of(name))

@@ -29,11 +29,10 @@ public final class NewNetworks {
     List<Network> others = draft.state().networks().stream().toList();
     Optional<Rejection> refusal =
         subnetTaken(others, spec)
-            .or(
-                () ->
-                    NetworkSpecs.hasHostDriver(spec)
-                        ? Optional.empty()
-                        : PoolSpecs.ipv6Holder(draft.state(), spec).map(NewNetworks::overlap))
+            .or(() ->
+                NetworkSpecs.hasHostDriver(spec)
+                    ? Optional.empty()
+                    : PoolSpecs.ipv6Holder(draft.state(), spec).map(NewNetworks::overlap))
             .or(() -> vxlanIdTaken(others, spec))
             .or(() -> overLimit(others));
     if (refusal.isEmpty() && NetworkSpecs.needsPools(spec)) {

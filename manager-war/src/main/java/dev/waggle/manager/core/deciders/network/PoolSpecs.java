@@ -77,25 +77,21 @@ final class PoolSpecs {
   /** Describes the network or node that already uses addresses in the spec's IPv6 subnet. */
   static Optional<String> ipv6Holder(ClusterState state, NetworkSpec spec) {
     return ipv6Subnets(spec.ipamOptions())
-        .flatMap(
-            ours ->
-                Stream.concat(
-                    state.networks().stream()
-                        .flatMap(
-                            other ->
-                                ipv6Subnets(other.ipamOptions().or(other.spec()::ipamOptions))
-                                    .filter(ours::overlaps)
-                                    .map(
-                                        held -> "network " + other.name() + " has " + held.text())),
-                    state.nodes().stream()
-                        .flatMap(
-                            node ->
-                                node
-                                    .status()
-                                    .addr()
-                                    .filter(ours::has)
-                                    .map(ip -> "node " + node.id() + " has " + ip)
-                                    .stream())))
+        .flatMap(ours ->
+            Stream.concat(
+                state.networks().stream()
+                    .flatMap(other ->
+                        ipv6Subnets(other.ipamOptions().or(other.spec()::ipamOptions))
+                            .filter(ours::overlaps)
+                            .map(held -> "network " + other.name() + " has " + held.text())),
+                state.nodes().stream()
+                    .flatMap(node ->
+                        node
+                            .status()
+                            .addr()
+                            .filter(ours::has)
+                            .map(ip -> "node " + node.id() + " has " + ip)
+                            .stream())))
         .findFirst();
   }
 
@@ -107,30 +103,27 @@ final class PoolSpecs {
   private static void checkPool(IpamConfig pool) {
     Subnet subnet = parseChecked("subnet", pool.subnet().orElse(""));
     ReservedSubnets.overlapping(subnet)
-        .ifPresent(
-            reserved -> {
-              throw new RejectedException(
-                  Rejection.badParameter(
-                      "subnet "
-                          + subnet
-                          + " overlaps the reserved range "
-                          + reserved
-                          + ": choose another"));
-            });
+        .ifPresent(reserved -> {
+          throw new RejectedException(
+              Rejection.badParameter(
+                  "subnet "
+                      + subnet
+                      + " overlaps the reserved range "
+                      + reserved
+                      + ": choose another"));
+        });
     pool.range()
-        .ifPresent(
-            range ->
-                require(
-                    parseChecked("range", range).length() >= subnet.length(),
-                    "subnet " + subnet + " does not contain range " + range));
+        .ifPresent(range ->
+            require(
+                parseChecked("range", range).length() >= subnet.length(),
+                "subnet " + subnet + " does not contain range " + range));
     pool.gateway()
-        .ifPresent(
-            gateway -> {
-              long address = Ipv4.parse(gateway).orElse(-1);
-              require(
-                  subnet.hasHost(address),
-                  "gateway " + gateway + " is not a host address of subnet " + subnet);
-            });
+        .ifPresent(gateway -> {
+          long address = Ipv4.parse(gateway).orElse(-1);
+          require(
+              subnet.hasHost(address),
+              "gateway " + gateway + " is not a host address of subnet " + subnet);
+        });
   }
 
   private static Subnet parseChecked(String field, String cidr) {

@@ -65,13 +65,11 @@ public record OneOffNode(ClusterState state, Service service, Optional<Inventory
         DataSearch.nodesOf(state).stream()
             .filter(suits.and(isSilent))
             .findFirst()
-            .map(
-                node ->
-                    Rejection.conflict(
-                        "%s, and may have %s: bring that node back, or remove it"
-                            .formatted(
-                                inventory.orElseThrow().whySilent(node),
-                                data.get(0).kindAndName()))));
+            .map(node ->
+                Rejection.conflict(
+                    "%s, and may have %s: bring that node back, or remove it"
+                        .formatted(
+                            inventory.orElseThrow().whySilent(node), data.get(0).kindAndName()))));
   }
 
   private Stream<Node> formerNodes() {

@@ -186,19 +186,15 @@ public record OneOffSpec(ClusterState state, Service service, RunRequest request
   public Optional<String> contestedData() {
     List<String> served = servedData();
     return state.tasks().stream()
-        .filter(
-            task ->
-                !task.state().isTerminal()
-                    || (DesiredState.isWanted(task) && task.jobIteration().isEmpty()))
-        .flatMap(
-            task ->
-                state.specOf(task).stream()
-                    .flatMap(
-                        spec ->
-                            writableData(spec.serviceName(), spec.taskTemplate(), task.slot())
-                                .stream()
-                                .filter(data -> served.contains(data) && runsSameProgram(spec))
-                                .map(data -> spec.serviceName() + " is using " + data)))
+        .filter(task ->
+            !task.state().isTerminal()
+                || (DesiredState.isWanted(task) && task.jobIteration().isEmpty()))
+        .flatMap(task ->
+            state.specOf(task).stream()
+                .flatMap(spec ->
+                    writableData(spec.serviceName(), spec.taskTemplate(), task.slot()).stream()
+                        .filter(data -> served.contains(data) && runsSameProgram(spec))
+                        .map(data -> spec.serviceName() + " is using " + data)))
         .findFirst();
   }
 
@@ -236,9 +232,8 @@ public record OneOffSpec(ClusterState state, Service service, RunRequest request
   private static List<String> writableData(String service, TaskSpec task, long slot) {
     return task.containerOrEmpty().mountsOrEmpty().stream()
         .filter(Mount::isWritable)
-        .filter(
-            mount ->
-                !MountKind.of(mount).isBind() || LocalData.of(service, mount, slot).isPresent())
+        .filter(mount ->
+            !MountKind.of(mount).isBind() || LocalData.of(service, mount, slot).isPresent())
         .map(mount -> LocalData.sourceOf(service, mount, slot))
         .filter(source -> !source.isEmpty())
         .toList();

@@ -118,21 +118,17 @@ public final class Verifier implements Decider {
   private static Optional<String> failure(
       ClusterState state, Service run, JobProgress progress, Instant lateIfBefore) {
     return run.runFailure()
-        .or(
-            () ->
-                progress
-                    .failed()
-                    .filter(RestartRule::hasEndedByItself)
-                    .map(task -> UpdateFailure.ofRun(state, task)))
-        .or(
-            () ->
-                JobProgress.remaining(state, run).stream()
-                    .filter(
-                        task ->
-                            JobProgress.cannotStart(task)
-                                && task.createdAt().isBefore(lateIfBefore))
-                    .findFirst()
-                    .map(task -> UpdateFailure.ofUnstarted(state, task)));
+        .or(() ->
+            progress
+                .failed()
+                .filter(RestartRule::hasEndedByItself)
+                .map(task -> UpdateFailure.ofRun(state, task)))
+        .or(() ->
+            JobProgress.remaining(state, run).stream()
+                .filter(task ->
+                    JobProgress.cannotStart(task) && task.createdAt().isBefore(lateIfBefore))
+                .findFirst()
+                .map(task -> UpdateFailure.ofUnstarted(state, task)));
   }
 
   private static Verification start(

@@ -50,13 +50,11 @@ public final class ConstraintEnforcer implements Decider {
         service -> cache.computeIfAbsent(service, id -> hasNodeRequirements(draft.state(), id));
     List<NodeId> nodes =
         draft.changedNodes().stream()
-            .filter(
-                id ->
-                    draft.state().tasksOn(id).stream()
-                        .anyMatch(
-                            task ->
-                                !assignedResources(task).isEmpty()
-                                    || task.serviceId().filter(hasRequirements).isPresent()))
+            .filter(id ->
+                draft.state().tasksOn(id).stream()
+                    .anyMatch(task ->
+                        !assignedResources(task).isEmpty()
+                            || task.serviceId().filter(hasRequirements).isPresent()))
             .toList();
     for (NodeId id : nodes) {
       draft.state().nodes().get(id).ifPresent(node -> enforceRunOptions(draft, context, node));
@@ -79,10 +77,9 @@ public final class ConstraintEnforcer implements Decider {
             .isPresent()
         || state
             .specsOf(id)
-            .anyMatch(
-                spec ->
-                    hasNodeRequirements(spec.taskTemplate())
-                        || spec.policiesOrNone().run().isPresent());
+            .anyMatch(spec ->
+                hasNodeRequirements(spec.taskTemplate())
+                    || spec.policiesOrNone().run().isPresent());
   }
 
   private static boolean hasNodeRequirements(TaskSpec spec) {
@@ -99,11 +96,10 @@ public final class ConstraintEnforcer implements Decider {
             .specOf(task)
             .flatMap(spec -> RunFilter.refusal(node, spec.policiesOrNone()))
             // Shut a global task down instead: a rejection would count as a failed restart.
-            .map(
-                why ->
-                    isGlobal(state, task)
-                        ? TaskTransitions.desired(task, TaskState.SHUTDOWN, context)
-                        : evicted(task, why, context))
+            .map(why ->
+                isGlobal(state, task)
+                    ? TaskTransitions.desired(task, TaskState.SHUTDOWN, context)
+                    : evicted(task, why, context))
             .ifPresent(draft::put);
       }
     }

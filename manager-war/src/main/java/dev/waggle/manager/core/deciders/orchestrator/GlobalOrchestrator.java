@@ -64,15 +64,12 @@ public final class GlobalOrchestrator implements Decider {
     } else {
       draft
           .changedNodes()
-          .forEach(
-              node ->
-                  taskSlots.computeIfAbsent(
-                      TaskSlot.onNode(node), taskSlot -> taskSlot.tasks(state, service.id())));
+          .forEach(node ->
+              taskSlots.computeIfAbsent(
+                  TaskSlot.onNode(node), taskSlot -> taskSlot.tasks(state, service.id())));
     }
-    taskSlots.forEach(
-        (taskSlot, tasks) ->
-            reconcileNode(
-                draft, context, service, eligible, taskSlot, NodeSlot.of(service, tasks)));
+    taskSlots.forEach((taskSlot, tasks) ->
+        reconcileNode(draft, context, service, eligible, taskSlot, NodeSlot.of(service, tasks)));
   }
 
   private void reconcile(

@@ -43,11 +43,10 @@ public record JobProgress(boolean isOver, long completed, Optional<Task> failed)
                 .map(TaskSlot::inSlot)
             : eligibleNodes(state, job).stream()
                 .map(TaskSlot::onNode)
-                .filter(
-                    taskSlot ->
-                        NodeSlot.of(job, taskSlots.getOrDefault(taskSlot, List.of()))
-                            .occupants(state, job, RULE, nowMillis)
-                            .isEmpty());
+                .filter(taskSlot ->
+                    NodeSlot.of(job, taskSlots.getOrDefault(taskSlot, List.of()))
+                        .occupants(state, job, RULE, nowMillis)
+                        .isEmpty());
     boolean isOver =
         unfinished.stream().noneMatch(DesiredState::isWanted)
             && toFill.noneMatch(taskSlot -> mayGetTask(job, taskSlot));
@@ -112,14 +111,11 @@ public record JobProgress(boolean isOver, long completed, Optional<Task> failed)
         && service.runFailure().isEmpty()
         && service
             .cron()
-            .map(
-                cron ->
-                    cron.run()
-                        .filter(
-                            run ->
-                                !run.restored()
-                                    && taskSlot.node().map(run.nodes()::contains).orElse(true))
-                        .isPresent())
+            .map(cron ->
+                cron.run()
+                    .filter(run ->
+                        !run.restored() && taskSlot.node().map(run.nodes()::contains).orElse(true))
+                    .isPresent())
             .orElse(true);
   }
 }

@@ -40,10 +40,9 @@ public final class OutdatedJobTasks implements Decider {
     List<Task> outdated =
         DirtySlots.tasks(draft, job.id()).stream()
             .filter(task -> DesiredState.isOfThisRun(job, task) && DesiredState.isWanted(task))
-            .filter(
-                task ->
-                    isOutdated(state, live, task)
-                        && JobProgress.mayGetTask(job, TaskSlot.of(job, task)))
+            .filter(task ->
+                isOutdated(state, live, task)
+                    && JobProgress.mayGetTask(job, TaskSlot.of(job, task)))
             .toList();
     if (!TaskSlot.isGlobal(job)) {
       outdated.forEach(task -> replacement.replaceUnstarted(draft, context, job, task));

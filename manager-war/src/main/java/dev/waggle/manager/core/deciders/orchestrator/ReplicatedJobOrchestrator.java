@@ -65,11 +65,10 @@ public final class ReplicatedJobOrchestrator implements Decider {
             .map(Task::slot)
             .collect(Collectors.toSet());
     ofThisRun(service, tasks).stream()
-        .filter(
-            task ->
-                DesiredState.isWanted(task)
-                    && !DesiredState.isJobDone(task)
-                    && completedSlots.contains(task.slot()))
+        .filter(task ->
+            DesiredState.isWanted(task)
+                && !DesiredState.isJobDone(task)
+                && completedSlots.contains(task.slot()))
         .forEach(task -> draft.put(TaskTransitions.desired(task, TaskState.SHUTDOWN, context)));
   }
 

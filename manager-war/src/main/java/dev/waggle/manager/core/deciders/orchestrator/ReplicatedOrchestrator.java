@@ -73,11 +73,10 @@ public final class ReplicatedOrchestrator implements Decider {
             : new ServingRelease(draft.state(), service).forEmpty(TaskSlot.inSlot(1), List.of());
     refilled.stream()
         .limit(draft.isBacklogged() ? MAX_WHEN_BUSY : refilled.size())
-        .forEach(
-            slot ->
-                draft.put(
-                    replacement.newTask(
-                        draft, context, release, TaskSlot.inSlot(slot), slots.tasksIn(slot))));
+        .forEach(slot ->
+            draft.put(
+                replacement.newTask(
+                    draft, context, release, TaskSlot.inSlot(slot), slots.tasksIn(slot))));
     // A slot that starts anew owns no data, but its history would say so: see DataOwners.
     refilled.stream()
         .flatMap(slot -> slots.tasksIn(slot).stream())

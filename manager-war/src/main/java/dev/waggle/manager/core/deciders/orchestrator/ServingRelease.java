@@ -44,12 +44,10 @@ public record ServingRelease(ClusterState state, Service service) {
         .node()
         .flatMap(any -> lastToServe(earlier))
         .map(this::after)
-        .or(
-            () ->
-                lastGood()
-                    .filter(
-                        good ->
-                            TaskStaleness.hasDirtyTask(state, newest()) && canRun(good, taskSlot)))
+        .or(() ->
+            lastGood()
+                .filter(
+                    good -> TaskStaleness.hasDirtyTask(state, newest()) && canRun(good, taskSlot)))
         .orElseGet(this::newest);
   }
 
@@ -98,14 +96,13 @@ public record ServingRelease(ClusterState state, Service service) {
     }
     return older
         // A later release may have upgraded the slot's data.
-        .flatMap(
-            good ->
-                old.bookkeeping().specVersion() > good.bookkeeping().specVersion()
-                    ? state
-                        .specOf(old)
-                        .map(own -> TaskFactory.withRetained(service, own))
-                        .filter(this::isComplete)
-                    : Optional.of(good))
+        .flatMap(good ->
+            old.bookkeeping().specVersion() > good.bookkeeping().specVersion()
+                ? state
+                    .specOf(old)
+                    .map(own -> TaskFactory.withRetained(service, own))
+                    .filter(this::isComplete)
+                : Optional.of(good))
         .filter(release -> canRun(release, TaskSlot.of(service, old)));
   }
 
@@ -115,11 +112,9 @@ public record ServingRelease(ClusterState state, Service service) {
         && state
             .streamTasksOf(service.id())
             .filter(task -> DesiredState.isWanted(task) && !isOutdated(task) && !waitsForNode(task))
-            .anyMatch(
-                task ->
-                    TaskSlot.of(service, task).equals(TaskSlot.of(service, old))
-                        || (task.status().isConfirmedRunning()
-                            && CrashLoop.of(state, task).isEmpty()));
+            .anyMatch(task ->
+                TaskSlot.of(service, task).equals(TaskSlot.of(service, old))
+                    || (task.status().isConfirmedRunning() && CrashLoop.of(state, task).isEmpty()));
   }
 
   /** False if only the new spec has a node to run on. */
@@ -183,12 +178,8 @@ public record ServingRelease(ClusterState state, Service service) {
   private boolean isMonitored(Task task) {
     return task.bookkeeping()
         .monitorPeriod()
-        .flatMap(
-            monitorPeriod ->
-                service
-                    .bookkeeping()
-                    .updateRun()
-                    .filter(run -> run.number() == monitorPeriod.run()))
+        .flatMap(monitorPeriod ->
+            service.bookkeeping().updateRun().filter(run -> run.number() == monitorPeriod.run()))
         .isPresent();
   }
 
@@ -214,9 +205,8 @@ public record ServingRelease(ClusterState state, Service service) {
         .streamTasksOf(service.id())
         .filter(task -> !Scheduler.lacksImage(task))
         .flatMap(task -> task.bookkeeping().monitorPeriod().stream())
-        .anyMatch(
-            monitorPeriod ->
-                monitorPeriod.run() == run.number()
-                    && (continues || monitorPeriod.ranAtMillis().isPresent()));
+        .anyMatch(monitorPeriod ->
+            monitorPeriod.run() == run.number()
+                && (continues || monitorPeriod.ranAtMillis().isPresent()));
   }
 }

@@ -43,15 +43,12 @@ final class SlotRestarter {
     candidates(draft)
         .filter(task -> replacement.needsReplacing(draft.state(), task, context.clusterMillis()))
         .distinct()
-        .forEach(
-            task ->
-                task.serviceId()
-                    .ifPresent(
-                        id -> toReplace.computeIfAbsent(id, s -> new ArrayList<>()).add(task)));
-    toReplace.forEach(
-        (id, tasks) ->
-            managedService(draft.state(), id)
-                .ifPresent(service -> replace(draft, context, service, tasks)));
+        .forEach(task ->
+            task.serviceId()
+                .ifPresent(id -> toReplace.computeIfAbsent(id, s -> new ArrayList<>()).add(task)));
+    toReplace.forEach((id, tasks) ->
+        managedService(draft.state(), id)
+            .ifPresent(service -> replace(draft, context, service, tasks)));
   }
 
   private Stream<Task> candidates(Draft draft) {

@@ -46,25 +46,21 @@ public final class StrandedTasks implements Decider {
   public void decide(Draft draft, DecisionContext context) {
     ClusterState state = draft.state();
     impairedNodes.addAll(draft.changedNodes());
-    impairedNodes.removeIf(
-        id ->
-            state
-                .nodes()
-                .get(id)
-                .filter(
-                    node -> !Impairment.of(node).broken().isEmpty() || Impairment.lacksRoom(node))
-                .isEmpty());
+    impairedNodes.removeIf(id ->
+        state
+            .nodes()
+            .get(id)
+            .filter(node -> !Impairment.of(node).broken().isEmpty() || Impairment.lacksRoom(node))
+            .isEmpty());
     // Skip nodes that do not respond: their last report may be stale. A node with a full disk
     // responds, but takes no tasks.
     List<Task> stranded =
         impairedNodes.stream()
-            .flatMap(
-                node ->
-                    state.tasksOn(node).stream()
-                        .filter(
-                            task ->
-                                takesTasks.test(node)
-                                    || (task.awaitsDisk() && task.jobIteration().isEmpty())))
+            .flatMap(node ->
+                state.tasksOn(node).stream()
+                    .filter(task ->
+                        takesTasks.test(node)
+                            || (task.awaitsDisk() && task.jobIteration().isEmpty())))
             .filter(task -> isStranded(state, task))
             .toList();
     if (stranded.isEmpty()) {
@@ -103,10 +99,9 @@ public final class StrandedTasks implements Decider {
     return waits
         && task.attachmentsOrEmpty().stream()
             .map(NetworkAttachment::network)
-            .anyMatch(
-                network ->
-                    node.broken().contains(network.id())
-                        && awaited.equals(Optional.of(network.name())));
+            .anyMatch(network ->
+                node.broken().contains(network.id())
+                    && awaited.equals(Optional.of(network.name())));
   }
 
   private static boolean fitsAnywhere(ClusterState state, NodeChecks checks, Service service) {

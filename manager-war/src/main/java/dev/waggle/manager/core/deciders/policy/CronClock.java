@@ -120,9 +120,8 @@ public final class CronClock implements Decider {
   private static Service withoutStuckRun(ClusterState state, Service job, DecisionContext context) {
     return CronRuns.stuckTasks(state, job).stream()
         .findFirst()
-        .map(
-            task ->
-                CronRuns.endRun(job, Optional.of(UpdateFailure.ofUnstarted(state, task)), context))
+        .map(task ->
+            CronRuns.endRun(job, Optional.of(UpdateFailure.ofUnstarted(state, task)), context))
         .orElse(job);
   }
 

@@ -65,15 +65,14 @@ public record Dependencies(
   public Optional<Unready> blockerOfHold(Service service) {
     List<String> unwritten = service.hold().map(Hold::unwritten).orElse(List.of());
     return service.policies().dependsOn().stream()
-        .flatMap(
-            name ->
-                (unwritten.contains(name)
-                        ? duringDeploy(name)
-                        : rolledBack(name, service)
-                            .or(() -> of(name))
-                            .or(() -> heldSpec(name))
-                            .or(() -> outdatedRun(name)))
-                    .stream())
+        .flatMap(name ->
+            (unwritten.contains(name)
+                    ? duringDeploy(name)
+                    : rolledBack(name, service)
+                        .or(() -> of(name))
+                        .or(() -> heldSpec(name))
+                        .or(() -> outdatedRun(name)))
+                .stream())
         .max(Comparator.comparing(Unready::failed));
   }
 
@@ -82,22 +81,19 @@ public record Dependencies(
     long since = held.hold().map(Hold::writtenAtMillis).orElse(Long.MAX_VALUE);
     return state
         .serviceNamed(name)
-        .filter(
-            other ->
-                (held.cron().isEmpty() || held.previousSpecServes())
-                    && UpdateFailure.wasRolledBack(other))
-        .filter(
-            other ->
-                (UpdateFailure.wasRolledBackForDependency(other)
-                        && held.hold()
-                            .filter(hold -> !rolledBackAt(other).isBefore(hold.since()))
-                            .isPresent())
-                    || state.tasksOf(other.id()).stream()
-                        .anyMatch(
-                            task ->
-                                RestartRule.hasEndedByItself(task)
-                                    && task.bookkeeping().statusAppliedAtMillis() > since
-                                    && TaskStaleness.isDirty(state, other, task)))
+        .filter(other ->
+            (held.cron().isEmpty() || held.previousSpecServes())
+                && UpdateFailure.wasRolledBack(other))
+        .filter(other ->
+            (UpdateFailure.wasRolledBackForDependency(other)
+                    && held.hold()
+                        .filter(hold -> !rolledBackAt(other).isBefore(hold.since()))
+                        .isPresent())
+                || state.tasksOf(other.id()).stream()
+                    .anyMatch(task ->
+                        RestartRule.hasEndedByItself(task)
+                            && task.bookkeeping().statusAppliedAtMillis() > since
+                            && TaskStaleness.isDirty(state, other, task)))
         .map(other -> new Unready(name, "its update was rolled back", true));
   }
 
@@ -118,21 +114,18 @@ public record Dependencies(
     return state
         .serviceNamed(name)
         .filter(job -> job.policies().cron().filter(Schedule::isManual).isPresent())
-        .filter(
-            job ->
-                state
-                    .streamTasksOf(job.id())
-                    .anyMatch(
-                        task ->
-                            DesiredState.isOfThisRun(job, task)
-                                && DesiredState.isJobDone(task)
-                                && !hasSpecOf(job, task)))
-        .map(
-            job ->
-                new Unready(
-                    name,
-                    "its new spec has not run yet: docker service update --force " + name,
-                    false));
+        .filter(job ->
+            state
+                .streamTasksOf(job.id())
+                .anyMatch(task ->
+                    DesiredState.isOfThisRun(job, task)
+                        && DesiredState.isJobDone(task)
+                        && !hasSpecOf(job, task)))
+        .map(job ->
+            new Unready(
+                name,
+                "its new spec has not run yet: docker service update --force " + name,
+                false));
   }
 
   /** Ignores the counter of --force, which some clients reset. */
@@ -151,10 +144,9 @@ public record Dependencies(
         job.cron().flatMap(CronState::run).isPresent()
             && state
                 .streamTasksOf(job.id())
-                .allMatch(
-                    task ->
-                        !DesiredState.isOfThisRun(job, task)
-                            || task.state().isBefore(TaskState.ASSIGNED));
+                .allMatch(task ->
+                    !DesiredState.isOfThisRun(job, task)
+                        || task.state().isBefore(TaskState.ASSIGNED));
     return TaskFactory.effective(job).policies().dependsOn().stream()
         .filter(name -> begins && state.serviceNamed(name).filter(this::allowsRun).isEmpty())
         .flatMap(name -> of(name).stream())
@@ -240,13 +232,10 @@ public record Dependencies(
   private String lostNeed(Service job) {
     return job.policies().dependsOn().stream()
         .flatMap(name -> state.serviceNamed(name).stream())
-        .flatMap(
-            other ->
-                lostNode(other)
-                    .map(
-                        node ->
-                            ", and needs %s, whose node %s is Down".formatted(other.name(), node))
-                    .stream())
+        .flatMap(other ->
+            lostNode(other)
+                .map(node -> ", and needs %s, whose node %s is Down".formatted(other.name(), node))
+                .stream())
         .findFirst()
         .orElse("");
   }
@@ -309,9 +298,8 @@ public record Dependencies(
     return service.policies().dependsOn().stream()
         .flatMap(name -> state.serviceNamed(name).stream())
         .filter(other -> other.spec().isGlobal() || other.spec().replicas() > 0)
-        .flatMap(
-            other ->
-                whyNotServing(other).map(why -> new Unready(other.name(), why, false)).stream())
+        .flatMap(other ->
+            whyNotServing(other).map(why -> new Unready(other.name(), why, false)).stream())
         .findFirst();
   }
 }

@@ -40,31 +40,28 @@ final class DependencyHealth {
     unready = services.stream().filter(this::isUnready).toList();
     lastReturn =
         services.stream()
-            .flatMap(
-                service ->
-                    state
-                        .streamTasksOf(service.id())
-                        .filter(task -> serves(task) || DesiredState.isJobDone(task))
-                        .map(task -> OptionalLong.of(task.bookkeeping().statusAppliedAtMillis()))
-                        .map(millis -> new Outage(service.name(), millis)))
+            .flatMap(service ->
+                state
+                    .streamTasksOf(service.id())
+                    .filter(task -> serves(task) || DesiredState.isJobDone(task))
+                    .map(task -> OptionalLong.of(task.bookkeeping().statusAppliedAtMillis()))
+                    .map(millis -> new Outage(service.name(), millis)))
             .max(Comparator.comparingLong(outage -> outage.endedMillis().orElse(0)));
     lastLoss =
         services.stream()
             .filter(service -> !service.spec().isJob())
-            .flatMap(
-                service ->
-                    state
-                        .streamTasksOf(service.id())
-                        .flatMapToLong(task -> lostAt(task, now))
-                        .mapToObj(millis -> new Loss(service.name(), millis)))
+            .flatMap(service ->
+                state
+                    .streamTasksOf(service.id())
+                    .flatMapToLong(task -> lostAt(task, now))
+                    .mapToObj(millis -> new Loss(service.name(), millis)))
             .max(Comparator.comparingLong(Loss::millis));
     state
         .streamTasksOf(of.id())
         .filter(task -> serves(task) && task.status().isConfirmedRunning())
-        .forEach(
-            task ->
-                healthySince.merge(
-                    state.templateOf(task), task.bookkeeping().statusAppliedAtMillis(), Math::min));
+        .forEach(task ->
+            healthySince.merge(
+                state.templateOf(task), task.bookkeeping().statusAppliedAtMillis(), Math::min));
   }
 
   private static List<Service> behind(ClusterState state, Service of) {
@@ -86,15 +83,12 @@ final class DependencyHealth {
    */
   Optional<String> unready(long sinceMillis) {
     return unready.stream()
-        .filter(
-            service ->
-                service.cron().isEmpty()
-                    || state
-                        .streamTasksOf(service.id())
-                        .anyMatch(
-                            task ->
-                                serves(task)
-                                    && task.bookkeeping().runningSinceMillis() <= sinceMillis))
+        .filter(service ->
+            service.cron().isEmpty()
+                || state
+                    .streamTasksOf(service.id())
+                    .anyMatch(task ->
+                        serves(task) && task.bookkeeping().runningSinceMillis() <= sinceMillis))
         .map(Service::name)
         .reduce((a, b) -> b);
   }
@@ -117,16 +111,13 @@ final class DependencyHealth {
   /** How long their own checks take to fail; empty without dependencies. */
   OptionalLong noticeMillis() {
     return services.stream()
-        .mapToLong(
-            service ->
-                service.spec().isJob()
-                    ? 0
-                    : service.spec().taskTemplateOrEmpty().containerOrEmpty().healthcheck().stream()
-                        .mapToLong(
-                            check ->
-                                check.intervalOrDefault().toMillis()
-                                    * (check.retriesOrDefault() + 1))
-                        .sum())
+        .mapToLong(service ->
+            service.spec().isJob()
+                ? 0
+                : service.spec().taskTemplateOrEmpty().containerOrEmpty().healthcheck().stream()
+                    .mapToLong(check ->
+                        check.intervalOrDefault().toMillis() * (check.retriesOrDefault() + 1))
+                    .sum())
         .max();
   }
 

@@ -46,9 +46,8 @@ public final class ManualRuns implements Decider {
   private static boolean hasSucceeded(ClusterState state, Service run) {
     return state
         .streamTasksOf(run.id())
-        .anyMatch(
-            task ->
-                task.state() == TaskState.COMPLETE && task.desiredState() == TaskState.COMPLETE);
+        .anyMatch(task ->
+            task.state() == TaskState.COMPLETE && task.desiredState() == TaskState.COMPLETE);
   }
 
   private static void count(Draft draft, Service run, Service job, DecisionContext context) {

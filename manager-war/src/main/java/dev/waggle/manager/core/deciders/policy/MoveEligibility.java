@@ -117,12 +117,9 @@ public record MoveEligibility(ClusterState state, Service service) {
     }
     List<Task> live =
         state.tasksOf(service.id()).stream()
-            .filter(
-                task ->
-                    !task.state().isTerminal()
-                        && task.nodeId()
-                            .filter(node -> NodeConditions.isLost(state, node))
-                            .isEmpty())
+            .filter(task ->
+                !task.state().isTerminal()
+                    && task.nodeId().filter(node -> NodeConditions.isLost(state, node)).isEmpty())
             .toList();
     if (live.stream().anyMatch(state::isMovingAway)) {
       return Optional.of("a move is under way");

@@ -30,10 +30,9 @@ final class NeedWindow {
 
   void add(ReplicaNeed need, long nowMillis) {
     long replicas = policy.clamp((long) Math.ceil(need.max()));
-    maxima.removeIf(
-        sample ->
-            sample.replicas() <= replicas
-                || nowMillis - sample.atMillis() > policy.downAfter().toMillis());
+    maxima.removeIf(sample ->
+        sample.replicas() <= replicas
+            || nowMillis - sample.atMillis() > policy.downAfter().toMillis());
     maxima.add(new Sample(nowMillis, replicas));
     if (!need.exceeds(policy.max())) {
       lastWithinMaxMillis = nowMillis;

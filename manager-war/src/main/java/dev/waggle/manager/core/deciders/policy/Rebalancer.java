@@ -78,20 +78,17 @@ public final class Rebalancer implements Decider {
   private static Stream<Service> enabledServices(ClusterState state) {
     return (MoveEligibility.isOnForSwarm(state) ? state.services() : state.servicesWithPolicies())
         .stream()
-            .filter(
-                service ->
-                    service.spec().isReplicated()
-                        && new MoveEligibility(state, service).isEnabled());
+            .filter(service ->
+                service.spec().isReplicated() && new MoveEligibility(state, service).isEnabled());
   }
 
   /** Tracks since when each node is available. Returns whether a node became available. */
   private boolean observe(ClusterState state, long nowMillis) {
     Set<NodeId> available =
         state.nodes().stream()
-            .filter(
-                node ->
-                    node.spec().availabilityOrDefault() == Availability.ACTIVE
-                        && node.status().state() == NodeState.READY)
+            .filter(node ->
+                node.spec().availabilityOrDefault() == Availability.ACTIVE
+                    && node.status().state() == NodeState.READY)
             .map(Node::id)
             .filter(takesTasks)
             .collect(Collectors.toSet());

@@ -92,13 +92,12 @@ public final class RegistrySecrets {
     return Labels.registry(spec)
         .flatMap(state::registrySecret)
         .filter(other -> !other.name().equals(spec.nameOrEmpty()))
-        .map(
-            other ->
-                LabelFault.of(
-                    Label.REGISTRY,
-                    "the secret "
-                        + other.name()
-                        + " already serves these images for all services: replace or remove it, or name a longer path"));
+        .map(other ->
+            LabelFault.of(
+                Label.REGISTRY,
+                "the secret "
+                    + other.name()
+                    + " already serves these images for all services: replace or remove it, or name a longer path"));
   }
 
   /** Why a secret that an older version has stored has no effect. */

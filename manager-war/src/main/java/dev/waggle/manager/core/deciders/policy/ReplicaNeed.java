@@ -36,23 +36,21 @@ public record ReplicaNeed(double min, double max, String figures) {
             service.spec().replicas()
                 - tasks.stream().filter(task -> CrashLoop.of(state, task).isEmpty()).count());
     return policy.measures().stream()
-        .map(
-            measure ->
-                forMeasure(
-                    measure,
-                    measure.of(policy.target()).orElseThrow(),
-                    service,
-                    tasks,
-                    failingSlots,
-                    usage))
-        .reduce(
-            (one, other) ->
-                new ReplicaNeed(
-                    Math.max(one.min, other.min),
-                    Math.max(one.max, other.max),
-                    one.figures.equals(other.figures)
-                        ? one.figures
-                        : one.figures + "; " + other.figures))
+        .map(measure ->
+            forMeasure(
+                measure,
+                measure.of(policy.target()).orElseThrow(),
+                service,
+                tasks,
+                failingSlots,
+                usage))
+        .reduce((one, other) ->
+            new ReplicaNeed(
+                Math.max(one.min, other.min),
+                Math.max(one.max, other.max),
+                one.figures.equals(other.figures)
+                    ? one.figures
+                    : one.figures + "; " + other.figures))
         .orElseThrow();
   }
 
@@ -79,12 +77,10 @@ public record ReplicaNeed(double min, double max, String figures) {
     DoubleSummaryStatistics used =
         tasks.stream()
             .filter(task -> task.status().isServing()) // an unhealthy one idles under any load
-            .flatMapToDouble(
-                task ->
-                    usage
-                        .mean(
-                            task, measure, task.bookkeeping().runningSinceMillis() + WARM_UP_MILLIS)
-                        .stream())
+            .flatMapToDouble(task ->
+                usage
+                    .mean(task, measure, task.bookkeeping().runningSinceMillis() + WARM_UP_MILLIS)
+                    .stream())
             .summaryStatistics();
     if (used.getCount() == 0) {
       return new ReplicaNeed(

@@ -33,11 +33,10 @@ public record RunningMove(ClusterState state, Service service, Task old, Task ne
         .move()
         .flatMap(move -> state.tasks().get(move.from()))
         .filter(DesiredState::isWanted)
-        .flatMap(
-            old ->
-                next.serviceId()
-                    .flatMap(state.services()::get)
-                    .map(service -> new RunningMove(state, service, old, next)));
+        .flatMap(old ->
+            next.serviceId()
+                .flatMap(state.services()::get)
+                .map(service -> new RunningMove(state, service, old, next)));
   }
 
   public static List<RunningMove> all(ClusterState state) {

@@ -112,11 +112,10 @@ public final class StartGate implements Decider {
     return dependencies
         .blockerOfRun(service)
         .map(unready -> Wait.endless(unready.text()))
-        .or(
-            () ->
-                dependencies
-                    .blockerOfNewTask(TaskFactory.effective(service))
-                    .map(unready -> new Wait(unready.text(), StartGate::deadline)));
+        .or(() ->
+            dependencies
+                .blockerOfNewTask(TaskFactory.effective(service))
+                .map(unready -> new Wait(unready.text(), StartGate::deadline)));
   }
 
   /** Keeps two runs of a job apart, whatever their slots and nodes. */

@@ -45,11 +45,10 @@ public final class StartOrder implements Decider {
             for (Service service : draft.state().servicesWithPolicies()) {
               service
                   .hold()
-                  .map(
-                      hold ->
-                          Holds.withHold(
-                              service,
-                              hold.withUnwritten(notYetDeployed(draft, context, service, hold))))
+                  .map(hold ->
+                      Holds.withHold(
+                          service,
+                          hold.withUnwritten(notYetDeployed(draft, context, service, hold))))
                   .ifPresent(held -> advance(draft, context, held, dependencies));
             }
           });
@@ -67,14 +66,13 @@ public final class StartOrder implements Decider {
     List<String> awaited = context.clusterMillis() < end ? hold.unwritten() : List.of();
     List<String> remaining =
         awaited.stream()
-            .filter(
-                name ->
-                    draft
-                        .state()
-                        .serviceNamed(name)
-                        .map(Service::id)
-                        .filter(draft.writtenServices()::contains)
-                        .isEmpty())
+            .filter(name ->
+                draft
+                    .state()
+                    .serviceNamed(name)
+                    .map(Service::id)
+                    .filter(draft.writtenServices()::contains)
+                    .isEmpty())
             .toList();
     nextMillis = remaining.isEmpty() ? nextMillis : Math.min(nextMillis, end);
     return remaining;

@@ -92,12 +92,11 @@ public final class UnhealthyTasks implements Decider {
         behind
             .unready(since)
             .map(name -> new Outage(name, OptionalLong.empty()))
-            .or(
-                () ->
-                    before
-                        .map(Reprieve::outage)
-                        .orElseGet(behind::lastReturn)
-                        .map(last -> ended(last, now)));
+            .or(() ->
+                before
+                    .map(Reprieve::outage)
+                    .orElseGet(behind::lastReturn)
+                    .map(last -> ended(last, now)));
     // Later losses do not add time, or one crashing replica would keep a hung task for ever.
     Optional<Loss> loss =
         Stream.concat(before.flatMap(Reprieve::loss).stream(), behind.lastLoss().stream())

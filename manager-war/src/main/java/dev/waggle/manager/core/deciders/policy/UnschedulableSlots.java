@@ -29,16 +29,12 @@ public final class UnschedulableSlots {
                 .toList())
         .values()
         .stream()
-        .filter(
-            slot ->
-                slot.stream()
-                    .allMatch(
-                        task -> task.nodeId().isEmpty() && task.bookkeeping().awaits().isEmpty()))
-        .filter(
-            slot ->
-                slot.stream()
-                    .anyMatch(
-                        task -> DesiredState.isWanted(task) && task.status().err().isPresent()))
+        .filter(slot ->
+            slot.stream()
+                .allMatch(task -> task.nodeId().isEmpty() && task.bookkeeping().awaits().isEmpty()))
+        .filter(slot ->
+            slot.stream()
+                .anyMatch(task -> DesiredState.isWanted(task) && task.status().err().isPresent()))
         .limit(Math.max(0, service.spec().replicas() - policy.min()))
         .toList();
   }

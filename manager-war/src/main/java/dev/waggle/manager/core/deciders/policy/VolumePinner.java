@@ -37,10 +37,9 @@ public final class VolumePinner implements Decider {
     boolean nodesChanged = !draft.changedNodes().isEmpty();
     List<TaskData> started =
         AffectedServices.of(draft).stream()
-            .filter(
-                id ->
-                    state.services().get(id).stream()
-                        .allMatch(found -> found.dataPolicy().followsPins()))
+            .filter(id ->
+                state.services().get(id).stream()
+                    .allMatch(found -> found.dataPolicy().followsPins()))
             .flatMap(
                 id -> (nodesChanged ? state.tasksOf(id) : DirtySlots.tasks(draft, id)).stream())
             .filter(task -> mayHaveStarted(draft, task) || ranBeforeLabel(draft, task))
@@ -74,16 +73,15 @@ public final class VolumePinner implements Decider {
         new UnusedPins(draft.base())
             .of(node).stream()
                 .filter(data -> keys.contains(data.key()))
-                .forEach(
-                    data ->
-                        NodePins.change(
-                            draft,
-                            context.wallClock(),
-                            node.id(),
-                            latest ->
-                                NodePins.has(latest, data.key())
-                                    ? NodePins.withUnwritten(latest, data)
-                                    : latest));
+                .forEach(data ->
+                    NodePins.change(
+                        draft,
+                        context.wallClock(),
+                        node.id(),
+                        latest ->
+                            NodePins.has(latest, data.key())
+                                ? NodePins.withUnwritten(latest, data)
+                                : latest));
       }
     }
   }
@@ -116,11 +114,10 @@ public final class VolumePinner implements Decider {
         .tasks()
         .get(task.id())
         .flatMap(before -> VolumePins.boundTo(draft.base(), before))
-        .filter(
-            node ->
-                RestartRule.hasStarted(task)
-                    || task.desiredState() == TaskState.REMOVE
-                    || NodeConditions.isLost(draft.state(), node.id()))
+        .filter(node ->
+            RestartRule.hasStarted(task)
+                || task.desiredState() == TaskState.REMOVE
+                || NodeConditions.isLost(draft.state(), node.id()))
         .isPresent();
   }
 

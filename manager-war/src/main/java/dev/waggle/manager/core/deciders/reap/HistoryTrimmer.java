@@ -41,11 +41,8 @@ public final class HistoryTrimmer implements Decider {
         fullScan ? state.services().keys().toList() : draft.dirtyServices();
     services.stream()
         .flatMap(id -> state.services().get(id).stream())
-        .map(
-            service ->
-                fullScan
-                    ? TaskSlot.group(state, service.id())
-                    : DirtySlots.withHistory(draft, service))
+        .map(service ->
+            fullScan ? TaskSlot.group(state, service.id()) : DirtySlots.withHistory(draft, service))
         .flatMap(taskSlots -> taskSlots.values().stream())
         .filter(slot -> slot.size() > 1)
         .flatMap(slot -> deletable(state, slot, context.clusterMillis()))

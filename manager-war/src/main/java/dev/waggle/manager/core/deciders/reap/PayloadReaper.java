@@ -68,12 +68,8 @@ public final class PayloadReaper implements Decider {
   private static Stream<RetainedSpec> specsOfDirty(Draft draft, ClusterState state) {
     return draft.dirtyServices().stream()
         .map(id -> id.value() + ".")
-        .flatMap(
-            prefix ->
-                state
-                    .retainedSpecs()
-                    .from(prefix)
-                    .takeWhile(row -> row.getKey().startsWith(prefix)))
+        .flatMap(prefix ->
+            state.retainedSpecs().from(prefix).takeWhile(row -> row.getKey().startsWith(prefix)))
         .map(Map.Entry::getValue);
   }
 

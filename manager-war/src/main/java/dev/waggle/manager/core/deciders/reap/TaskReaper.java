@@ -55,10 +55,9 @@ public final class TaskReaper implements Decider {
       draft.state().services().get(service).stream()
           .flatMap(found -> DirtySlots.withHistory(draft, found).values().stream())
           .filter(slot -> slot.size() > 1)
-          .forEach(
-              slot ->
-                  surplus(draft.state(), slot, historyLimit(draft.state()), now)
-                      .forEach(draft::remove));
+          .forEach(slot ->
+              surplus(draft.state(), slot, historyLimit(draft.state()), now)
+                  .forEach(draft::remove));
       unusedSpecs(draft.state(), service).forEach(draft::remove);
     }
   }

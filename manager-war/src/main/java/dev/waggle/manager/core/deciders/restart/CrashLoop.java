@@ -39,9 +39,8 @@ public final class CrashLoop implements Decider {
         !looping.isEmpty()
             && (!draft.changedNodes().isEmpty()
                 || looping.stream()
-                    .anyMatch(
-                        task ->
-                            task.state().isBefore(TaskState.ASSIGNED) && draft.hasChanged(task)))
+                    .anyMatch(task ->
+                        task.state().isBefore(TaskState.ASSIGNED) && draft.hasChanged(task)))
             && !Features.isAvailable(draft.state(), Feature.POLICIES);
     for (Task task : looping) {
       if (mixedVersions || recoversAtMillis(task) <= context.clusterMillis()) {
@@ -105,14 +104,13 @@ public final class CrashLoop implements Decider {
     return Optional.of(
         before
             .filter(streak -> streak.isCrashLoop() || ranMillis < Failures.MAX_STEADY_MILLIS)
-            .map(
-                streak ->
-                    new Failures(
-                        streak.count() + 1,
-                        streak.since(),
-                        why,
-                        Math.max(streak.steadyMillis(), steady),
-                        false))
+            .map(streak ->
+                new Failures(
+                    streak.count() + 1,
+                    streak.since(),
+                    why,
+                    Math.max(streak.steadyMillis(), steady),
+                    false))
             .orElseGet(() -> Failures.first(now, why)));
   }
 }

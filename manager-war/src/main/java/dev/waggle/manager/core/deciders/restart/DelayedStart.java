@@ -32,10 +32,9 @@ public final class DelayedStart implements Decider {
       task.serviceId()
           .filter(affected::contains)
           .flatMap(state.services()::get)
-          .ifPresent(
-              service ->
-                  startIfSlotFree(
-                      draft, context, task, TaskSlot.of(service, task).tasks(state, service.id())));
+          .ifPresent(service ->
+              startIfSlotFree(
+                  draft, context, task, TaskSlot.of(service, task).tasks(state, service.id())));
     }
   }
 

@@ -19,9 +19,8 @@ public record Failing(int slots, long failures, Instant since) {
     return loops.stream()
         .map(Failures::since)
         .min(Comparator.naturalOrder())
-        .map(
-            first ->
-                new Failing(loops.size(), loops.stream().mapToLong(Failures::count).sum(), first));
+        .map(first ->
+            new Failing(loops.size(), loops.stream().mapToLong(Failures::count).sum(), first));
   }
 
   /** Returns a text such as "1 of 3 tasks keeps failing (5 times): exit status 3". */

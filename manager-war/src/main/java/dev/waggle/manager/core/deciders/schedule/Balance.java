@@ -63,9 +63,8 @@ public final class Balance {
     Requirements requirements = Requirements.of(state, spec);
     List<NodeEntry> entries = entries(requirements);
     Map<List<String>, Integer> counts = new HashMap<>();
-    entries.forEach(
-        entry ->
-            entry.path.forEach(branch -> counts.merge(branch, entry.tasks.size(), Integer::sum)));
+    entries.forEach(entry ->
+        entry.path.forEach(branch -> counts.merge(branch, entry.tasks.size(), Integer::sum)));
     Comparator<NodeEntry> bySpread = (one, other) -> compare(counts, one, other, 0);
     Comparator<NodeEntry> emptiest = bySpread.thenComparingLong(this::load);
     Predicate<NodeEntry> mustWait = entry -> isDeferred.test(entry.view.node().id());

@@ -69,12 +69,11 @@ final class ImagePeers {
   private Optional<NodeId> nodeOf(Service peer) {
     return Optional.ofNullable(placed.get(peer.id()))
         .or(() -> pinnedNode.apply(peer))
-        .or(
-            () ->
-                state
-                    .streamTasksOf(peer.id())
-                    .flatMap(task -> VolumePins.boundTo(state, task).stream())
-                    .map(Node::id)
-                    .findFirst());
+        .or(() ->
+            state
+                .streamTasksOf(peer.id())
+                .flatMap(task -> VolumePins.boundTo(state, task).stream())
+                .map(Node::id)
+                .findFirst());
   }
 }

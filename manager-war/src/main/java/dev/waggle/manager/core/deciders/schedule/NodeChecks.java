@@ -53,15 +53,14 @@ public final class NodeChecks {
     return node -> {
       NodeView view = view(node);
       return Pipeline.refusal(view, requirements)
-          .map(
-              filter ->
-                  new Refused(
-                      node,
-                      cause(filter),
-                      () ->
-                          filter
-                              .hint(view, requirements)
-                              .orElseGet(() -> filter.detail(view, requirements))));
+          .map(filter ->
+              new Refused(
+                  node,
+                  cause(filter),
+                  () ->
+                      filter
+                          .hint(view, requirements)
+                          .orElseGet(() -> filter.detail(view, requirements))));
     };
   }
 

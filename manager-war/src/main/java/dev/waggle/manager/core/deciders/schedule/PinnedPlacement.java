@@ -104,11 +104,8 @@ final class PinnedPlacement {
         dataGroup.data().stream().anyMatch(data -> pins.holder(data).isPresent()) ? pins : inUse();
     // A machine that has joined again may have only a part of the pins. The rest is the obstacle.
     Comparator<LocalData> lostFirst =
-        Comparator.comparing(
-            data ->
-                pins.holder(data)
-                    .filter(node -> NodeConditions.isLost(state, node.id()))
-                    .isEmpty());
+        Comparator.comparing(data ->
+            pins.holder(data).filter(node -> NodeConditions.isLost(state, node.id())).isEmpty());
     for (LocalData data : dataGroup.data().stream().sorted(lostFirst).toList()) {
       NodeView holder = locations.holder(data).map(views).orElse(null);
       if (holder != null) {
@@ -146,11 +143,10 @@ final class PinnedPlacement {
     Map<NodeId, Long> slots =
         DataClaims.slots(service.spec())
             .filter(slot -> slot != task.slot())
-            .flatMap(
-                slot ->
-                    pins.pinnedData(service, slot).stream()
-                        .flatMap(data -> pins.holder(data).stream())
-                        .limit(1))
+            .flatMap(slot ->
+                pins.pinnedData(service, slot).stream()
+                    .flatMap(data -> pins.holder(data).stream())
+                    .limit(1))
             .collect(Collectors.groupingBy(Node::id, Collectors.counting()));
     return view -> {
       boolean isFull = slots.getOrDefault(view.node().id(), 0L) >= limit;
@@ -240,9 +236,8 @@ final class PinnedPlacement {
   private Optional<String> stillUsed(Task task, List<LocalData> data, Node node) {
     return state.tasksOn(node.id()).stream()
         .filter(old -> RestartRule.mayStillRun(state, old) && precedes(old, task))
-        .filter(
-            old ->
-                data.stream().anyMatch(new TaskData(state, old)::mounts) || isUnreported(old, task))
+        .filter(old ->
+            data.stream().anyMatch(new TaskData(state, old)::mounts) || isUnreported(old, task))
         .findFirst()
         .map(old -> "an earlier task still uses it");
   }

@@ -96,12 +96,11 @@ public record PlacementReport(
             state, requirements, views, Map.of(), new FailureMemory(), state.clusterMillis())
         .stream()
         .sorted(Candidate.SPREAD)
-        .map(
-            candidate ->
-                answer(
-                    candidate,
-                    requirements,
-                    pins.refusal(pinnedData, candidate.view().node()).or(() -> waitReason)))
+        .map(candidate ->
+            answer(
+                candidate,
+                requirements,
+                pins.refusal(pinnedData, candidate.view().node()).or(() -> waitReason)))
         .sorted((a, b) -> Boolean.compare(b.accepts, a.accepts))
         .toList();
   }
@@ -118,10 +117,8 @@ public record PlacementReport(
     NodeView view = candidate.view();
     Optional<Refusal> refusal =
         Pipeline.refusal(view, requirements)
-            .map(
-                filter ->
-                    new Refusal(
-                        filter.name(), filter.explain(1), filter.detail(view, requirements)))
+            .map(filter ->
+                new Refusal(filter.name(), filter.explain(1), filter.detail(view, requirements)))
             .or(() -> pin.map(why -> new Refusal("pinned volumes", why, why)));
     return new NodeAnswer(
         view.node().id().value(),

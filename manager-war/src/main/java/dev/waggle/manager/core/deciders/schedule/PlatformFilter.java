@@ -24,10 +24,8 @@ public final class PlatformFilter implements PlacementFilter {
         .images()
         .get(task.imageOrEmpty())
         .map(StoredImage::content)
-        .map(
-            image ->
-                new Platform(
-                    Optional.of(image.architecture()), Optional.of(image.os()), Extra.NONE))
+        .map(image ->
+            new Platform(Optional.of(image.architecture()), Optional.of(image.os()), Extra.NONE))
         .map(platform -> task.placementOrDefault().withPlatforms(List.of(platform)))
         .orElseGet(task::placementOrDefault);
   }

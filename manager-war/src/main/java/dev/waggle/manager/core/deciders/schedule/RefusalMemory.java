@@ -122,11 +122,10 @@ final class RefusalMemory {
     private void invalidate(NodeId node, boolean onlyTasksChanged) {
       Optional.ofNullable(refusals.get(node))
           .filter(filter -> !onlyTasksChanged || filter.dependsOnTasks())
-          .ifPresent(
-              filter -> {
-                refusals.remove(node);
-                invalidated.put(node, filter);
-              });
+          .ifPresent(filter -> {
+            refusals.remove(node);
+            invalidated.put(node, filter);
+          });
     }
 
     /** Returns the error text for the group's pending tasks. */
@@ -137,10 +136,8 @@ final class RefusalMemory {
         text = Optional.empty();
       }
       String explained =
-          text.orElseGet(
-              () ->
-                  hints.values().stream().findFirst().orElse("")
-                      + new Explanation(refusals).text());
+          text.orElseGet(() ->
+              hints.values().stream().findFirst().orElse("") + new Explanation(refusals).text());
       text = Optional.of(explained);
       return explained;
     }
@@ -190,15 +187,14 @@ final class RefusalMemory {
         changed.add(node.id());
       }
     }
-    lastInputs.forEach(
-        (node, old) -> {
-          Optional<NodeInputs> found = Optional.ofNullable(inputs.get(node));
-          if (found.filter(old::isSameAs).isEmpty()) {
-            boolean onlyTasksChanged = found.filter(old::isSameNode).isPresent();
-            groups.values().forEach(group -> group.invalidate(node, onlyTasksChanged));
-            changed.add(node);
-          }
-        });
+    lastInputs.forEach((node, old) -> {
+      Optional<NodeInputs> found = Optional.ofNullable(inputs.get(node));
+      if (found.filter(old::isSameAs).isEmpty()) {
+        boolean onlyTasksChanged = found.filter(old::isSameNode).isPresent();
+        groups.values().forEach(group -> group.invalidate(node, onlyTasksChanged));
+        changed.add(node);
+      }
+    });
     lastInputs.clear();
     lastInputs.putAll(inputs);
     return changed;

@@ -62,11 +62,8 @@ record ReplacedTasks(ClusterState state, ServiceId service) {
       return Optional.empty();
     }
     return state.tasksIn(service, task.slot()).stream()
-        .filter(
-            old ->
-                old.nodeId().isPresent()
-                    && BY_AGE.compare(old, task) < 0
-                    && !Scheduler.lacksImage(old))
+        .filter(old ->
+            old.nodeId().isPresent() && BY_AGE.compare(old, task) < 0 && !Scheduler.lacksImage(old))
         .max(Comparator.comparing(NodeView::isActive).thenComparing(BY_AGE));
   }
 

@@ -136,10 +136,9 @@ public final class Scheduler implements Decider {
         ? Set.of()
         : state
             .streamTasksOf(service.id())
-            .filter(
-                task ->
-                    lacksImage(task)
-                        && task.bookkeeping().monitorPeriod().map(MonitorPeriod::run).equals(run))
+            .filter(task ->
+                lacksImage(task)
+                    && task.bookkeeping().monitorPeriod().map(MonitorPeriod::run).equals(run))
             .flatMap(task -> task.nodeId().stream())
             .collect(Collectors.toSet());
   }

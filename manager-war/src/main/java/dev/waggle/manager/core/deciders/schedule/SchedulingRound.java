@@ -209,10 +209,9 @@ final class SchedulingRound {
     return draft
         .state()
         .specOf(waiting.task())
-        .map(
-            spec ->
-                groups.computeIfAbsent(
-                    spec.key(), key -> memory.of(key, Requirements.of(draft.state(), spec))));
+        .map(spec ->
+            groups.computeIfAbsent(
+                spec.key(), key -> memory.of(key, Requirements.of(draft.state(), spec))));
   }
 
   /** Places tasks of one spec as far as there are nodes for them. */
@@ -249,24 +248,22 @@ final class SchedulingRound {
     TaskData data = new TaskData(before, task);
     return Features.isEnabled(before, Feature.POLICIES)
         && data.service()
-            .filter(
-                service ->
-                    (service.dataPolicy().followsPins() && !data.mounted().isEmpty())
-                        || !task.dataHint().kept().isEmpty()
-                        || pinOwners().contains(service.name()))
+            .filter(service ->
+                (service.dataPolicy().followsPins() && !data.mounted().isEmpty())
+                    || !task.dataHint().kept().isEmpty()
+                    || pinOwners().contains(service.name()))
             .isPresent();
   }
 
   /** The names of the services whose anonymous volumes have pins. */
   private Set<String> pinOwners() {
     pinOwners =
-        pinOwners.or(
-            () ->
-                Optional.of(
-                    before.nodes().stream()
-                        .flatMap(NodePins::knownKeys)
-                        .flatMap(key -> AnonymousVolumes.serviceOf(key).stream())
-                        .collect(Collectors.toSet())));
+        pinOwners.or(() ->
+            Optional.of(
+                before.nodes().stream()
+                    .flatMap(NodePins::knownKeys)
+                    .flatMap(key -> AnonymousVolumes.serviceOf(key).stream())
+                    .collect(Collectors.toSet())));
     return pinOwners.orElseThrow();
   }
 

@@ -14,14 +14,13 @@ public final class StoredImageFilter implements PlacementFilter {
     return state
         .images()
         .get(task.imageOrEmpty())
-        .flatMap(
-            image ->
-                PlatformFilter.suits(node, PlatformFilter.placementOf(state, task))
-                    ? whyUnsupported(node)
-                    : Optional.of(
-                        "the image is for "
-                            + image.content().platform()
-                            + ". Build for another platform, or use a registry for several"));
+        .flatMap(image ->
+            PlatformFilter.suits(node, PlatformFilter.placementOf(state, task))
+                ? whyUnsupported(node)
+                : Optional.of(
+                    "the image is for "
+                        + image.content().platform()
+                        + ". Build for another platform, or use a registry for several"));
   }
 
   private static Optional<String> whyUnsupported(Node node) {

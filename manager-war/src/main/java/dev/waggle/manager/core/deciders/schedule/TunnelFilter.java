@@ -22,11 +22,10 @@ final class TunnelFilter implements PlacementFilter {
   public String detail(NodeView view, Requirements requirements) {
     return requirements.overlays().stream()
         .filter(Overlay::isEncrypted)
-        .map(
-            overlay ->
-                "network "
-                    + overlay.network().name()
-                    + " is encrypted, and this node has no WireGuard: install wireguard-tools, and see \"waggle doctor\" there")
+        .map(overlay ->
+            "network "
+                + overlay.network().name()
+                + " is encrypted, and this node has no WireGuard: install wireguard-tools, and see \"waggle doctor\" there")
         .collect(Collectors.joining(", "));
   }
 

@@ -103,10 +103,9 @@ public record RecipeProxy(ClusterState state, Service service) {
             .flatMap(List::stream)
             .toList();
     return labels.entryPoints(router).stream()
-        .noneMatch(
-            name ->
-                TraefikLabels.ENTRY_POINTS.contains(name)
-                    || options.stream().anyMatch(option -> defines(option, name)));
+        .noneMatch(name ->
+            TraefikLabels.ENTRY_POINTS.contains(name)
+                || options.stream().anyMatch(option -> defines(option, name)));
   }
 
   private static boolean defines(String option, String entryPoint) {

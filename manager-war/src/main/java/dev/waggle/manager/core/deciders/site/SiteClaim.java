@@ -78,11 +78,9 @@ record SiteClaim(
       labels.entryPoints(router).stream()
           .filter(TraefikLabels.ENTRY_POINTS::contains)
           .distinct()
-          .forEach(
-              at ->
-                  claims.add(
-                      new SiteClaim(
-                          Kind.RULE, List.of(at, matchers), displayText, label, balancer)));
+          .forEach(at ->
+              claims.add(
+                  new SiteClaim(Kind.RULE, List.of(at, matchers), displayText, label, balancer)));
     }
   }
 }

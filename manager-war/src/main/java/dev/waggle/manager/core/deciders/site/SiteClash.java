@@ -46,14 +46,12 @@ public record SiteClash(
         .sorted(
             Comparator.comparing((Service other) -> other.stack().equals(served.get(0).stack()))
                 .thenComparing(Service::name))
-        .forEach(
-            other ->
-                SiteClaim.of(other.spec())
-                    .forEach(
-                        claim ->
-                            claimsById
-                                .computeIfAbsent(claim.id(), any -> new ArrayList<>())
-                                .add(new OwnedClaim(other, claim))));
+        .forEach(other ->
+            SiteClaim.of(other.spec())
+                .forEach(claim ->
+                    claimsById
+                        .computeIfAbsent(claim.id(), any -> new ArrayList<>())
+                        .add(new OwnedClaim(other, claim))));
     List<SiteClash> clashes = new ArrayList<>();
     for (Service service : served) {
       for (SiteClaim claim : SiteClaim.of(service.spec())) {
@@ -61,10 +59,9 @@ public record SiteClash(
             .filter(other -> !other.owner.id().equals(service.id()))
             .filter(other -> proxy.serves(other.owner.spec()))
             .limit(MAX_OWNERS)
-            .filter(
-                other ->
-                    claim.kind() != Kind.MIDDLEWARE
-                        || !claim.definition().equals(other.claim.definition()))
+            .filter(other ->
+                claim.kind() != Kind.MIDDLEWARE
+                    || !claim.definition().equals(other.claim.definition()))
             .forEach(other -> clashes.add(between(service, claim, other)));
       }
     }

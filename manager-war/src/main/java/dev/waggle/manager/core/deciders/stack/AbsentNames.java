@@ -45,12 +45,11 @@ public record AbsentNames(Stack stack, KeptSource file) {
 
   public Stream<Note> warnings() {
     return taken().entrySet().stream()
-        .map(
-            taken ->
-                Note.warning(
-                        "the name %s belongs to a service of this file that is not deployed, so it does not lead to another stack's. To reach that one, use its full name, %s"
-                            .formatted(taken.getKey(), taken.getValue()))
-                    .asAdvice());
+        .map(taken ->
+            Note.warning(
+                    "the name %s belongs to a service of this file that is not deployed, so it does not lead to another stack's. To reach that one, use its full name, %s"
+                        .formatted(taken.getKey(), taken.getValue()))
+                .asAdvice());
   }
 
   public Map<NetworkId, List<String>> byNetwork() {
@@ -96,9 +95,8 @@ public record AbsentNames(Stack stack, KeptSource file) {
     for (Service service : services.toList()) {
       service.spec().taskNetworks().stream()
           .filter(on -> on.target().filter(isOnNetwork).isPresent())
-          .flatMap(
-              on ->
-                  Stream.concat(Stream.of(service.name()), on.aliases().orElse(List.of()).stream()))
+          .flatMap(on ->
+              Stream.concat(Stream.of(service.name()), on.aliases().orElse(List.of()).stream()))
           .forEach(alias -> aliases.putIfAbsent(alias, service.name()));
     }
     return aliases;

@@ -23,20 +23,17 @@ public final class Drift {
     SortedMap<String, Change> drift = new TreeMap<>();
     stack
         .services()
-        .forEach(
-            service ->
-                drift.put(
-                    service.name(),
-                    new Change("service", service.name(), Action.CREATE, List.of())));
+        .forEach(service ->
+            drift.put(
+                service.name(), new Change("service", service.name(), Action.CREATE, List.of())));
     for (ServiceSpec stored : revision.content().services()) {
       String name = stored.nameOrEmpty();
       drift.put(
           name,
           stack
               .service(name)
-              .map(
-                  service ->
-                      new Change("service", name, Action.UPDATE, fields(stack, stored, service)))
+              .map(service ->
+                  new Change("service", name, Action.UPDATE, fields(stack, stored, service)))
               .orElse(new Change("service", name, Action.REMOVE, List.of())));
     }
     return drift.values().stream()
@@ -47,10 +44,9 @@ public final class Drift {
   /** Returns the drift, except services that rolled back automatically in a failed revision. */
   public static List<Change> manualDrift(Stack stack, StackRevision revision) {
     return of(stack, revision).stream()
-        .filter(
-            change ->
-                !revision.isRollingOut()
-                    || stack.service(change.name()).filter(UpdateFailure::wasRolledBack).isEmpty())
+        .filter(change ->
+            !revision.isRollingOut()
+                || stack.service(change.name()).filter(UpdateFailure::wasRolledBack).isEmpty())
         .toList();
   }
 
@@ -58,12 +54,11 @@ public final class Drift {
   static Optional<StackRevision> earlierRevisionOf(Stack stack, Service service) {
     return stack.revisions().stream()
         .skip(1)
-        .filter(
-            revision ->
-                revision
-                    .specOf(service.name())
-                    .filter(stored -> !StackFields.isBeyondScaling(fields(stack, stored, service)))
-                    .isPresent())
+        .filter(revision ->
+            revision
+                .specOf(service.name())
+                .filter(stored -> !StackFields.isBeyondScaling(fields(stack, stored, service)))
+                .isPresent())
         .findFirst();
   }
 
@@ -87,10 +82,9 @@ public final class Drift {
         .filter(stored -> stored.nameOrEmpty().equals(service.name()))
         .map(stored -> fields(stack, stored, service).stream().map(Field::name).toList())
         .filter(names -> !names.isEmpty())
-        .map(
-            names ->
-                "%s now differs from revision %s of its stack in %s: the next \"waggle stack deploy\" sets what the file says"
-                    .formatted(service.name(), stack.newestNumber(), Words.names(names)))
+        .map(names ->
+            "%s now differs from revision %s of its stack in %s: the next \"waggle stack deploy\" sets what the file says"
+                .formatted(service.name(), stack.newestNumber(), Words.names(names)))
         .toList();
   }
 }

@@ -198,21 +198,19 @@ public final class JobSupervisor implements Decider {
         // A late success would roll the dependents out while nobody watches.
         failedDeploy()
             .or(() -> longFailure(dependents))
-            .ifPresent(
-                why ->
-                    fail(
-                        ended.orElse(why),
-                        JobProgress.remaining(state, job).stream()
-                            .filter(task -> !JobProgress.mayHaveStarted(task))
-                            .toList()));
+            .ifPresent(why ->
+                fail(
+                    ended.orElse(why),
+                    JobProgress.remaining(state, job).stream()
+                        .filter(task -> !JobProgress.mayHaveStarted(task))
+                        .toList()));
       }
       job =
           job.runFailure()
               .or(() -> ended)
-              .map(
-                  why ->
-                      Statuses.withStatus(
-                          job, UpdateState.PAUSED, FrozenText.JOB_FAILED.text(why), context))
+              .map(why ->
+                  Statuses.withStatus(
+                      job, UpdateState.PAUSED, FrozenText.JOB_FAILED.text(why), context))
               .orElse(job.isUpdatePaused() ? job.withoutUpdateStatus() : job);
     }
 
@@ -220,11 +218,9 @@ public final class JobSupervisor implements Decider {
       return job.stack()
           .flatMap(name -> new Stack(draft.state(), name).newest())
           .filter(StackRevision::isRollingOut)
-          .map(
-              newest ->
-                  new ServiceRollout(
-                          draft.state(), job.withoutUpdateStatus(), newest.createdMillis())
-                      .progress())
+          .map(newest ->
+              new ServiceRollout(draft.state(), job.withoutUpdateStatus(), newest.createdMillis())
+                  .progress())
           .filter(part -> part.state() == Rollout.FAILED)
           .map(part -> part.text());
     }
@@ -234,20 +230,17 @@ public final class JobSupervisor implements Decider {
         return Optional.empty();
       }
       return JobProgress.remaining(draft.state(), job).stream()
-          .filter(
-              task ->
-                  !JobProgress.mayHaveStarted(task)
-                      && RestartRule.maxAttempts(draft.state(), task) == 0)
-          .flatMap(
-              task ->
-                  task
-                      .bookkeeping()
-                      .failures()
-                      .filter(
-                          streak ->
-                              streak.count() >= Rollout.ATTEMPTS
-                                  && streak.since().plus(MAX_FAILING).isBefore(task.createdAt()))
-                      .stream())
+          .filter(task ->
+              !JobProgress.mayHaveStarted(task)
+                  && RestartRule.maxAttempts(draft.state(), task) == 0)
+          .flatMap(task ->
+              task
+                  .bookkeeping()
+                  .failures()
+                  .filter(streak ->
+                      streak.count() >= Rollout.ATTEMPTS
+                          && streak.since().plus(MAX_FAILING).isBefore(task.createdAt()))
+                  .stream())
           .findFirst()
           .map(streak -> "it gave up after " + streak.count() + " attempts: " + streak.error());
     }

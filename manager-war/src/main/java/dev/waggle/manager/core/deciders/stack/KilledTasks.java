@@ -29,11 +29,10 @@ final class KilledTasks {
   /** Returns a warning for each service with a task that was killed since the newest revision. */
   static Stream<Note> warnings(Stack stack) {
     return stack.services().stream()
-        .flatMap(
-            service ->
-                stopped(stack, service)
-                    .flatMap(task -> warning(stack, service, task).stream())
-                    .limit(1))
+        .flatMap(service ->
+            stopped(stack, service)
+                .flatMap(task -> warning(stack, service, task).stream())
+                .limit(1))
         .map(Note::warning);
   }
 
@@ -45,10 +44,8 @@ final class KilledTasks {
         .filter(task -> task.state() == TaskState.RUNNING)
         .filter(
             task -> task.nodeId().filter(node -> !NodeConditions.isLost(state, node)).isPresent())
-        .anyMatch(
-            task ->
-                UnreportedEnds.stopGrace(state, task).compareTo(StackStatus.MAX_AWAITED_GRACE)
-                    <= 0);
+        .anyMatch(task ->
+            UnreportedEnds.stopGrace(state, task).compareTo(StackStatus.MAX_AWAITED_GRACE) <= 0);
   }
 
   /**

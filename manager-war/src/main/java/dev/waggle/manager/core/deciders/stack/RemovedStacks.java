@@ -46,11 +46,10 @@ public final class RemovedStacks {
     draft
         .state()
         .cluster()
-        .ifPresent(
-            cluster ->
-                draft.put(
-                    cluster.withBookkeeping(
-                        cluster.bookkeeping().withRemovedStacks(Optional.of(all)))));
+        .ifPresent(cluster ->
+            draft.put(
+                cluster.withBookkeeping(
+                    cluster.bookkeeping().withRemovedStacks(Optional.of(all)))));
   }
 
   /** Unlike the history of its data, this has what jobs and per-node services wrote. */
@@ -59,11 +58,10 @@ public final class RemovedStacks {
             stack.services().stream().map(Service::spec),
             stack.newest().stream().flatMap(revision -> revision.content().services().stream()))
         .filter(spec -> !Label.VOLUMES_SHARED.is(spec.labelsOrEmpty(), "true"))
-        .flatMap(
-            spec ->
-                spec.taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
-                    .filter(Mount::isWritable)
-                    .flatMap(mount -> DataUse.location(spec, mount, 1).stream()))
+        .flatMap(spec ->
+            spec.taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
+                .filter(Mount::isWritable)
+                .flatMap(mount -> DataUse.location(spec, mount, 1).stream()))
         .distinct()
         .toList();
   }
@@ -73,11 +71,9 @@ public final class RemovedStacks {
     draft.dirtyServices().stream()
         .filter(id -> !draft.state().services().contains(id))
         .flatMap(id -> draft.base().services().get(id).stream())
-        .filter(
-            service ->
-                service.spec().taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
-                    .anyMatch(
-                        mount -> mount.source().isPresent() && !mount.readOnly().orElse(false)))
+        .filter(service ->
+            service.spec().taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
+                .anyMatch(mount -> mount.source().isPresent() && !mount.readOnly().orElse(false)))
         .flatMap(service -> service.stack().stream())
         .filter(name -> StackName.fault(name).isEmpty() && draft.base().revisionsOf(name).isEmpty())
         .forEach(name -> add(draft, new Stack(draft.base(), name)));

@@ -57,24 +57,22 @@ public final class RevisionDifference {
   private static List<Change> between(
       Map<Key, Object> before, Map<Key, Object> after, boolean details) {
     List<Change> changes = new ArrayList<>();
-    after.forEach(
-        (key, next) -> {
-          Object old = before.get(key);
-          if (old == null) {
-            List<Field> fields =
-                next instanceof ServiceSpec spec ? StackFields.ofNew(spec) : List.of();
-            changes.add(new Change(key.type(), key.name(), Action.CREATE, fields));
-          } else if (!old.equals(next)) {
-            List<Field> fields = List.of();
-            if (old instanceof ServiceSpec from && next instanceof ServiceSpec to) {
-              fields = details ? StackFields.of(from, to) : StackFields.forViewers(from, to);
-            }
-            // Two spellings of one spec differ in no field.
-            if (!fields.isEmpty() || !(next instanceof ServiceSpec)) {
-              changes.add(new Change(key.type(), key.name(), Action.UPDATE, fields));
-            }
-          }
-        });
+    after.forEach((key, next) -> {
+      Object old = before.get(key);
+      if (old == null) {
+        List<Field> fields = next instanceof ServiceSpec spec ? StackFields.ofNew(spec) : List.of();
+        changes.add(new Change(key.type(), key.name(), Action.CREATE, fields));
+      } else if (!old.equals(next)) {
+        List<Field> fields = List.of();
+        if (old instanceof ServiceSpec from && next instanceof ServiceSpec to) {
+          fields = details ? StackFields.of(from, to) : StackFields.forViewers(from, to);
+        }
+        // Two spellings of one spec differ in no field.
+        if (!fields.isEmpty() || !(next instanceof ServiceSpec)) {
+          changes.add(new Change(key.type(), key.name(), Action.UPDATE, fields));
+        }
+      }
+    });
     before.keySet().stream()
         .filter(key -> !after.containsKey(key))
         .forEach(key -> changes.add(new Change(key.type(), key.name(), Action.REMOVE, List.of())));

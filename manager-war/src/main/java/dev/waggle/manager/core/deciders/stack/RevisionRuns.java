@@ -89,12 +89,11 @@ public record RevisionRuns(Stack stack, StackRevision newest) {
             .changedUsers(newest)
             .filter(name -> !newest.runsOrDefault().onNewData().contains(name))
             .flatMap(name -> stack.service(name).stream())
-            .filter(
-                service ->
-                    newest
-                        .specOf(service.name())
-                        .filter(spec -> uses(spec).equals(uses(service.spec())))
-                        .isPresent());
+            .filter(service ->
+                newest
+                    .specOf(service.name())
+                    .filter(spec -> uses(spec).equals(uses(service.spec())))
+                    .isPresent());
   }
 
   private static List<?> uses(ServiceSpec spec) {

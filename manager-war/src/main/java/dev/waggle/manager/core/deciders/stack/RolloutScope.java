@@ -40,11 +40,9 @@ public record RolloutScope(Stack stack) {
     return stack.revisions().stream()
         .skip(1)
         .filter(one -> !one.leftOver().contains(service))
-        .filter(
-            one ->
-                one.hasWorked()
-                    || (one.number() == 1
-                        && one.summary().origin() == RevisionSummary.Origin.FOUND))
+        .filter(one ->
+            one.hasWorked()
+                || (one.number() == 1 && one.summary().origin() == RevisionSummary.Origin.FOUND))
         .findFirst()
         .flatMap(good -> good.specOf(service));
   }

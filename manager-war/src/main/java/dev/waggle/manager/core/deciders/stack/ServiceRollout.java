@@ -102,16 +102,15 @@ public final class ServiceRollout {
         .filter(slot -> !slot.isReady())
         .flatMap(slot -> failure(slot).stream())
         .findFirst()
-        .map(
-            task ->
-                progress(
-                    Rollout.FAILED,
-                    ready,
-                    wanted,
-                    UpdateFailure.ofTask(state, task)
-                        + (slots().hasFailed(task)
-                            ? ""
-                            : " was stopped, and its restart policy allows no other")))
+        .map(task ->
+            progress(
+                Rollout.FAILED,
+                ready,
+                wanted,
+                UpdateFailure.ofTask(state, task)
+                    + (slots().hasFailed(task)
+                        ? ""
+                        : " was stopped, and its restart policy allows no other")))
         .orElseGet(() -> progress(Rollout.PROGRESSING, ready, wanted, diagnosis.rolloutText()));
   }
 
@@ -240,11 +239,8 @@ public final class ServiceRollout {
     }
     boolean stoppedByDeploy =
         state.tasksOf(service.id()).stream()
-            .anyMatch(
-                task ->
-                    task.bookkeeping()
-                        .desiredShutdownAtMillis()
-                        .equals(OptionalLong.of(sinceMillis)));
+            .anyMatch(task ->
+                task.bookkeeping().desiredShutdownAtMillis().equals(OptionalLong.of(sinceMillis)));
     return progress(stoppedByDeploy ? Rollout.FAILED : Rollout.CONVERGED, 0, 0, "no node suits it");
   }
 
@@ -272,18 +268,16 @@ public final class ServiceRollout {
     // An update that waits for a node does not end with its last monitor period.
     long ofUpdate = RollingUpdater.deadlines(state, service).max().orElse(0);
     return state.tasksOf(service.id()).stream()
-        .filter(
-            task ->
-                task.state() == TaskState.RUNNING
-                    && task.desiredState() == TaskState.RUNNING
-                    && task.bookkeeping().monitorPeriod().isEmpty())
-        .mapToLong(
-            task -> {
-              long millis = task.bookkeeping().statusAppliedAtMillis();
-              long watch = millis >= sinceMillis ? monitor : Math.min(monitor, OLD_TASK_MILLIS);
-              long min = CrashLoop.of(state, task).isPresent() ? Failures.MIN_STEADY_MILLIS : 0;
-              return millis + Math.max(watch, min);
-            })
+        .filter(task ->
+            task.state() == TaskState.RUNNING
+                && task.desiredState() == TaskState.RUNNING
+                && task.bookkeeping().monitorPeriod().isEmpty())
+        .mapToLong(task -> {
+          long millis = task.bookkeeping().statusAppliedAtMillis();
+          long watch = millis >= sinceMillis ? monitor : Math.min(monitor, OLD_TASK_MILLIS);
+          long min = CrashLoop.of(state, task).isPresent() ? Failures.MIN_STEADY_MILLIS : 0;
+          return millis + Math.max(watch, min);
+        })
         .reduce(ofUpdate, Math::max);
   }
 
@@ -303,10 +297,9 @@ public final class ServiceRollout {
     }
     List<Task> failed =
         slot.tasks().stream()
-            .filter(
-                task ->
-                    slots().hasFailed(task)
-                        && task.bookkeeping().statusAppliedAtMillis() >= sinceMillis)
+            .filter(task ->
+                slots().hasFailed(task)
+                    && task.bookkeeping().statusAppliedAtMillis() >= sinceMillis)
             .toList();
     boolean mayYetComplete =
         service.spec().isJob() && failed.size() <= RestartRule.maxAttempts(state, last);

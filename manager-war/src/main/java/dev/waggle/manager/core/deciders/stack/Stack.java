@@ -108,13 +108,12 @@ public record Stack(ClusterState state, String name) {
         .stackRevisions()
         .get(StackRevision.key(name, number))
         .map(Verdict::accepted)
-        .orElseGet(
-            () ->
-                Verdict.refused(
-                    new Rejection.ByEngine(
-                        Rejection.EngineKind.NOT_FOUND,
-                        "stack %s has no revision %s: \"waggle stack history %s\" lists those that are kept"
-                            .formatted(name, number, name))));
+        .orElseGet(() ->
+            Verdict.refused(
+                new Rejection.ByEngine(
+                    Rejection.EngineKind.NOT_FOUND,
+                    "stack %s has no revision %s: \"waggle stack history %s\" lists those that are kept"
+                        .formatted(name, number, name))));
   }
 
   /** Returns how the Compose file is read. A stack without revisions was deployed by Docker. */
@@ -151,24 +150,20 @@ public record Stack(ClusterState state, String name) {
   public static StackMemory memoryOf(StackRevision revision) {
     return revision
         .memory()
-        .orElseGet(
-            () -> {
-              Map<String, String> directories = new TreeMap<>();
-              revision
-                  .source()
-                  .flatMap(kept -> kept.source().directory())
-                  .ifPresent(
-                      directory ->
-                          revision.content().services().stream()
-                              .flatMap(spec -> DataClaims.mounted(spec, 1).stream())
-                              .filter(LocalData::isBind)
-                              .forEach(
-                                  bind ->
-                                      directories.put(
-                                          ProjectPaths.relative(directory, bind.source()),
-                                          directory)));
-              return StackMemory.NONE.withDirectories(directories);
-            });
+        .orElseGet(() -> {
+          Map<String, String> directories = new TreeMap<>();
+          revision
+              .source()
+              .flatMap(kept -> kept.source().directory())
+              .ifPresent(directory ->
+                  revision.content().services().stream()
+                      .flatMap(spec -> DataClaims.mounted(spec, 1).stream())
+                      .filter(LocalData::isBind)
+                      .forEach(bind ->
+                          directories.put(
+                              ProjectPaths.relative(directory, bind.source()), directory)));
+          return StackMemory.NONE.withDirectories(directories);
+        });
   }
 
   public boolean isNew() {
@@ -185,9 +180,8 @@ public record Stack(ClusterState state, String name) {
     // An older worker would get no task, and new data would wait for its answer.
     boolean nodesSupport =
         state.nodes().stream()
-            .allMatch(
-                node ->
-                    node.supports(Feature.LOCAL_DATA) || node.status().state() != NodeState.READY);
+            .allMatch(node ->
+                node.supports(Feature.LOCAL_DATA) || node.status().state() != NodeState.READY);
     return isNew() && managersSupport && nodesSupport && dialect == Dialect.COMPOSE
         ? StackMemory.DATA_STAYS
         : memory().rules();
@@ -208,12 +202,11 @@ public record Stack(ClusterState state, String name) {
             .collect(Collectors.toSet());
     return new StackContent(
         services().stream()
-            .map(
-                service ->
-                    PayloadReferences.withIdsOf(
-                        declared(service),
-                        objectName -> ownedKeys.contains(true + objectName),
-                        objectName -> ownedKeys.contains(false + objectName)))
+            .map(service ->
+                PayloadReferences.withIdsOf(
+                    declared(service),
+                    objectName -> ownedKeys.contains(true + objectName),
+                    objectName -> ownedKeys.contains(false + objectName)))
             .toList(),
         networks(),
         payloads);
@@ -231,10 +224,9 @@ public record Stack(ClusterState state, String name) {
       Table<?, T> all) {
     return all.stream()
         .filter(one -> !one.isSuperseded() && owns(one.spec().labelsOrEmpty()))
-        .map(
-            one ->
-                new StackContent.Owned(
-                    one instanceof Secret, one.name(), one.key(), one.spec().labelsOrEmpty()))
+        .map(one ->
+            new StackContent.Owned(
+                one instanceof Secret, one.name(), one.key(), one.spec().labelsOrEmpty()))
         .sorted(Comparator.comparing(StackContent.Owned::name));
   }
 
@@ -252,10 +244,9 @@ public record Stack(ClusterState state, String name) {
   public ServiceSpec withNames(ServiceSpec spec) {
     return spec.withTaskTemplate(
         spec.taskTemplate()
-            .map(
-                task ->
-                    task.withNetworks(
-                        task.networks().map(all -> all.stream().map(this::named).toList()))));
+            .map(task ->
+                task.withNetworks(
+                    task.networks().map(all -> all.stream().map(this::named).toList()))));
   }
 
   private NetworkAttachmentConfig named(NetworkAttachmentConfig config) {

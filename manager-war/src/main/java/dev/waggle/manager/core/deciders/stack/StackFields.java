@@ -102,11 +102,10 @@ public final class StackFields {
     Map<String, ?> next = files(after);
     return firstOf(
         changedKeys(old, next)
-            .map(
-                path ->
-                    hidden(
-                        Printable.cut(Printable.line(path), 200),
-                        action(old.containsKey(path), next.containsKey(path))))
+            .map(path ->
+                hidden(
+                    Printable.cut(Printable.line(path), 200),
+                    action(old.containsKey(path), next.containsKey(path))))
             .toList(),
         MAX_FILES,
         action(before.isPresent(), true));
@@ -203,13 +202,12 @@ public final class StackFields {
     Map<String, ?> next = entries.apply(after);
     List<Field> changed =
         changedKeys(old, next)
-            .map(
-                key ->
-                    new Field(
-                        parent.name() + "." + displayKey(parent, key),
-                        action(old.containsKey(key), next.containsKey(key)),
-                        source(old.get(key), next.get(key)),
-                        source(next.get(key), old.get(key))))
+            .map(key ->
+                new Field(
+                    parent.name() + "." + displayKey(parent, key),
+                    action(old.containsKey(key), next.containsKey(key)),
+                    source(old.get(key), next.get(key)),
+                    source(next.get(key), old.get(key))))
             .toList();
     return changed.isEmpty() ? Stream.of(parent) : changed.stream();
   }

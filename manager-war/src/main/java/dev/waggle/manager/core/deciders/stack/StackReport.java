@@ -38,11 +38,10 @@ public final class StackReport {
             .map(newest -> parts(stack, newest, drift))
             .orElseGet(() -> currentProgress(stack))
             .stream()
-            .map(
-                part ->
-                    part.state() == Rollout.CONVERGED || scope.awaits(part)
-                        ? part
-                        : part.with(Reason.EXCUSED))
+            .map(part ->
+                part.state() == Rollout.CONVERGED || scope.awaits(part)
+                    ? part
+                    : part.with(Reason.EXCUSED))
             .toList();
     Rollout least =
         stack.newest().filter(StackRevision::isRollingOut).isPresent()
@@ -85,11 +84,10 @@ public final class StackReport {
     return stack.revisions().stream()
         .map(StackRevision::summary)
         .map(row -> row.withBy(Texts.withHostname(stack.state(), row.by())))
-        .map(
-            row ->
-                row.number() == stack.newestNumber() && row.state() == Rollout.PROGRESSING
-                    ? row.withState(status(stack).verdictOrState())
-                    : row)
+        .map(row ->
+            row.number() == stack.newestNumber() && row.state() == Rollout.PROGRESSING
+                ? row.withState(status(stack).verdictOrState())
+                : row)
         .toList();
   }
 
@@ -120,20 +118,15 @@ public final class StackReport {
             .map(Change::name)
             .collect(Collectors.toSet());
     return awaitedServices(revision)
-        .flatMap(
-            name ->
-                drifted.contains(name)
-                    ? Stream.of(drifted(stack, name))
-                    : stack
-                        .service(name)
-                        .map(service -> rollout(stack, service).progress())
-                        .stream())
+        .flatMap(name ->
+            drifted.contains(name)
+                ? Stream.of(drifted(stack, name))
+                : stack.service(name).map(service -> rollout(stack, service).progress()).stream())
         // A stopped service cannot show that its spec works.
-        .map(
-            part ->
-                revision.isRollingOut() && part.has(Reason.STOPPED)
-                    ? overtaken(part.id(), part.name(), 0, 0, "it was stopped")
-                    : part)
+        .map(part ->
+            revision.isRollingOut() && part.has(Reason.STOPPED)
+                ? overtaken(part.id(), part.name(), 0, 0, "it was stopped")
+                : part)
         .toList();
   }
 

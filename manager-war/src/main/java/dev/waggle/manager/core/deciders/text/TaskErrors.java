@@ -148,11 +148,10 @@ public final class TaskErrors {
   private static String redactQuoted(String text, Predicate<String> mayBeSecret) {
     return QUOTED
         .matcher(text)
-        .replaceAll(
-            quoted ->
-                !isMountType(text, quoted) && mayBeSecret.test(quoted.group())
-                    ? '"' + ELLIPSIS + '"'
-                    : "$0");
+        .replaceAll(quoted ->
+            !isMountType(text, quoted) && mayBeSecret.test(quoted.group())
+                ? '"' + ELLIPSIS + '"'
+                : "$0");
   }
 
   private static boolean isMountType(String text, MatchResult quoted) {
@@ -234,9 +233,8 @@ public final class TaskErrors {
                 .map(Map.Entry::getValue))
         .flatMap(Function.identity())
         // Also hide the text between template actions, since the engine quotes expanded values.
-        .flatMap(
-            value ->
-                Stream.concat(Stream.of(value), TEMPLATE_ACTION.splitAsStream(value)).distinct())
+        .flatMap(value ->
+            Stream.concat(Stream.of(value), TEMPLATE_ACTION.splitAsStream(value)).distinct())
         .map(Printable::line)
         // Runs of spaces are collapsed in a health check's output.
         .flatMap(
@@ -255,11 +253,10 @@ public final class TaskErrors {
             .flatMap(mount -> mount.volumeOptions().flatMap(VolumeOptions::driverConfig).stream());
     return Stream.concat(task.logDriver().stream(), ofVolumes)
         .flatMap(driver -> driver.options().orElse(Map.of()).values().stream())
-        .flatMap(
-            option ->
-                Stream.concat(
-                    Stream.of(option),
-                    Stream.of(option.split(",", -1)).flatMap(TaskErrors::valueAfterEquals)));
+        .flatMap(option ->
+            Stream.concat(
+                Stream.of(option),
+                Stream.of(option.split(",", -1)).flatMap(TaskErrors::valueAfterEquals)));
   }
 
   private static Stream<String> valueAfterEquals(String text) {

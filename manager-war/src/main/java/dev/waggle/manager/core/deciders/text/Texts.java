@@ -74,12 +74,11 @@ public final class Texts {
     return task.status()
         .err()
         .filter(text -> !text.isEmpty())
-        .map(
-            text ->
-                state
-                    .specWithDefaultsOf(task)
-                    .map(spec -> TaskErrors.redact(task, text, spec))
-                    .orElseGet(() -> TaskErrors.redactAll(CheckOutput.strip(text))))
+        .map(text ->
+            state
+                .specWithDefaultsOf(task)
+                .map(spec -> TaskErrors.redact(task, text, spec))
+                .orElseGet(() -> TaskErrors.redactAll(CheckOutput.strip(text))))
         .map(text -> Printable.cut(ExitMessages.plain(text), MAX_ERROR_LENGTH));
   }
 

@@ -125,11 +125,10 @@ public final class EarlyCheckRule {
     }
     return state
             .streamTasksOf(service.id())
-            .anyMatch(
-                task ->
-                    MonitoredTasks.isIn(run, task)
-                        && isHealthy(state, task)
-                        && hasLasted(state, service, task))
+            .anyMatch(task ->
+                MonitoredTasks.isIn(run, task)
+                    && isHealthy(state, task)
+                    && hasLasted(state, service, task))
         || (service.isRollingBack()
             && state
                 .streamTasksOf(service.id())
@@ -191,11 +190,10 @@ public final class EarlyCheckRule {
     Map<Long, Boolean> same = new HashMap<>();
     return state
         .streamTasksOf(service.id())
-        .filter(
-            task ->
-                same.computeIfAbsent(
-                    task.bookkeeping().specVersion(),
-                    version -> TaskStaleness.isSameButForPlacement(state, service, task)))
+        .filter(task ->
+            same.computeIfAbsent(
+                task.bookkeeping().specVersion(),
+                version -> TaskStaleness.isSameButForPlacement(state, service, task)))
         .anyMatch(test);
   }
 

@@ -67,18 +67,16 @@ final class ImageGate {
   /** Names an awaited node with its progress or error. Empty while the wait is short. */
   Optional<String> waitReason() {
     return awaited.stream()
-        .flatMap(
-            node ->
-                pulls
-                    .lastReport(node)
-                    .filter(report -> allFailed || !report.hasEnded())
-                    .map(report -> Map.entry(node, report))
-                    .stream())
+        .flatMap(node ->
+            pulls
+                .lastReport(node)
+                .filter(report -> allFailed || !report.hasEnded())
+                .map(report -> Map.entry(node, report))
+                .stream())
         .findFirst()
-        .map(
-            entry ->
-                WaitMessage.forImage(
-                    draft.state(), monitored.service(), entry.getKey(), entry.getValue()));
+        .map(entry ->
+            WaitMessage.forImage(
+                draft.state(), monitored.service(), entry.getKey(), entry.getValue()));
   }
 
   private List<SlotUpdate> choose(List<SlotUpdate> waiting, long room) {
@@ -161,11 +159,10 @@ final class ImageGate {
       needed.stream()
           .filter(node -> !hasImage(slot, node))
           .findFirst()
-          .ifPresent(
-              node -> {
-                blocked.add(slot.taskSlot());
-                await(slot, node);
-              });
+          .ifPresent(node -> {
+            blocked.add(slot.taskSlot());
+            await(slot, node);
+          });
     }
     return blocked;
   }
@@ -196,16 +193,11 @@ final class ImageGate {
     }
     result
         .filter(report -> isMissing(report) && isNewFailure(slot, node))
-        .ifPresent(
-            report -> {
-              slot.rejectForImage(
-                  draft,
-                  context,
-                  monitored.run(),
-                  slot.taskSlot().node().orElse(node),
-                  report.text());
-              rejected = true;
-            });
+        .ifPresent(report -> {
+          slot.rejectForImage(
+              draft, context, monitored.run(), slot.taskSlot().node().orElse(node), report.text());
+          rejected = true;
+        });
     return result.filter(PullReport::hasImage).isPresent();
   }
 

@@ -65,12 +65,11 @@ public final class ImagePulls {
   /** Forgets the updates that have ended, and marks those that have news or a retry. */
   void markDue(Draft draft, long nowMillis) {
     updates.values().removeIf(update -> !update.isCurrent(draft.state()) || update.hasCaughtUp());
-    updates.forEach(
-        (service, update) -> {
-          if (update.takeDue(nowMillis)) {
-            draft.markDirty(service);
-          }
-        });
+    updates.forEach((service, update) -> {
+      if (update.takeDue(nowMillis)) {
+        draft.markDirty(service);
+      }
+    });
   }
 
   /** Orders the pulls that moves ask for. A result is told once, so the next request pulls anew. */
@@ -153,13 +152,11 @@ public final class ImagePulls {
       ClusterState state, Function<Service, List<String>> logins) {
     Map<NodeId, List<PullOrder>> orders = new TreeMap<>();
     withMoves(updates.values().stream().filter(update -> update.isCurrent(state)))
-        .forEach(
-            update ->
-                update
-                    .orders(state, logins)
-                    .forEach(
-                        (node, order) ->
-                            orders.computeIfAbsent(node, any -> new ArrayList<>()).add(order)));
+        .forEach(update ->
+            update
+                .orders(state, logins)
+                .forEach((node, order) ->
+                    orders.computeIfAbsent(node, any -> new ArrayList<>()).add(order)));
     return orders;
   }
 }

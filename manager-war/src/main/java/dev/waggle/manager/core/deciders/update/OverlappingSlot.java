@@ -17,10 +17,9 @@ record OverlappingSlot(Service service, SlotUpdate slot) {
    */
   static List<OverlappingSlot> all(Draft draft, Service service) {
     return DirtySlots.withHistory(draft, service).entrySet().stream()
-        .map(
-            tasks ->
-                new SlotUpdate(
-                    draft.state(), service, tasks.getKey(), tasks.getValue(), tasks.getValue()))
+        .map(tasks ->
+            new SlotUpdate(
+                draft.state(), service, tasks.getKey(), tasks.getValue(), tasks.getValue()))
         .map(slot -> new OverlappingSlot(service, slot))
         .filter(OverlappingSlot::hasExtraTask)
         .toList();
@@ -68,12 +67,9 @@ record OverlappingSlot(Service service, SlotUpdate slot) {
     return service
         .bookkeeping()
         .updateRun()
-        .filter(
-            run ->
-                slot.overlapping(UpdateRules.of(service)).isEmpty()
-                    || (run.slots().isEmpty()
-                        && !MonitoredTasks.isUndecided(clean)
-                        && !isOnlyScaled()))
+        .filter(run ->
+            slot.overlapping(UpdateRules.of(service)).isEmpty()
+                || (run.slots().isEmpty() && !MonitoredTasks.isUndecided(clean) && !isOnlyScaled()))
         .isPresent();
   }
 

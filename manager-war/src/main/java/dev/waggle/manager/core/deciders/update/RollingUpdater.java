@@ -233,14 +233,13 @@ public final class RollingUpdater implements Decider {
     boolean isLate = now > run.begunAtMillis().orElse(0) + SILENCE_MILLIS;
     Optional<String> obstacle =
         Successors.obstacle(draft.state(), this::owners, next, monitored.rules())
-            .or(
-                () ->
-                    next.stream()
-                        .flatMap(slot -> search.apply(slot).stream())
-                        .filter(answer -> answer.searched() || isLate)
-                        .flatMap(answer -> answer.obstacle().stream())
-                        .map(why -> "deploy again once this is settled: " + why)
-                        .findFirst());
+            .or(() ->
+                next.stream()
+                    .flatMap(slot -> search.apply(slot).stream())
+                    .filter(answer -> answer.searched() || isLate)
+                    .flatMap(answer -> answer.obstacle().stream())
+                    .map(why -> "deploy again once this is settled: " + why)
+                    .findFirst());
     if (obstacle.isPresent()) {
       // No failure action: the spec must stay, because a move of the data may be what it needs.
       String what = service.isRollingBack() ? "rollback paused" : "update paused";
@@ -299,10 +298,9 @@ public final class RollingUpdater implements Decider {
     Optional<MonitoredTasks> monitored =
         service.bookkeeping().updateRun().map(run -> MonitoredTasks.of(state, service, run));
     return monitored.stream()
-        .flatMapToLong(
-            t ->
-                LongStream.concat(
-                    t.tasks().stream().flatMapToLong(task -> t.delayEnd(task).stream()),
-                    t.monitorEnd().stream()));
+        .flatMapToLong(t ->
+            LongStream.concat(
+                t.tasks().stream().flatMapToLong(task -> t.delayEnd(task).stream()),
+                t.monitorEnd().stream()));
   }
 }

@@ -53,14 +53,13 @@ record SlotUpdate(
     ClusterState state = draft.state();
     Map<TaskSlot, List<Task>> all = TaskSlot.group(service, state.tasksOf(service.id()));
     return UpdatableSlots.of(state, service, context.clusterMillis()).entrySet().stream()
-        .map(
-            slot ->
-                new SlotUpdate(
-                    state,
-                    service,
-                    slot.getKey(),
-                    slot.getValue(),
-                    all.getOrDefault(slot.getKey(), List.of())))
+        .map(slot ->
+            new SlotUpdate(
+                state,
+                service,
+                slot.getKey(),
+                slot.getValue(),
+                all.getOrDefault(slot.getKey(), List.of())))
         .toList();
   }
 
@@ -110,12 +109,11 @@ record SlotUpdate(
   /** Returns the task that runs, or that is about to restart a release that has worked. */
   Optional<Task> healthyTask() {
     return wanted().stream()
-        .filter(
-            task ->
-                task.state() == TaskState.RUNNING
-                    || (service.lastGood().isPresent()
-                        && !task.state().isTerminal()
-                        && task.bookkeeping().monitorPeriod().isEmpty()))
+        .filter(task ->
+            task.state() == TaskState.RUNNING
+                || (service.lastGood().isPresent()
+                    && !task.state().isTerminal()
+                    && task.bookkeeping().monitorPeriod().isEmpty()))
         .findFirst();
   }
 
@@ -127,12 +125,11 @@ record SlotUpdate(
     return wanted().stream()
         .filter(task -> task.state() == TaskState.RUNNING || service.lastGood().isPresent())
         .filter(task -> !task.state().isTerminal() && new TaskData(state, task).followsData())
-        .flatMap(
-            task ->
-                Stream.concat(Stream.of(task), attempts.stream())
-                    .flatMap(any -> VolumePins.boundTo(state, any).stream())
-                    .filter(node -> !NodeConditions.losesTasks(state, node.id()))
-                    .map(node -> task.withNodeId(node.id())))
+        .flatMap(task ->
+            Stream.concat(Stream.of(task), attempts.stream())
+                .flatMap(any -> VolumePins.boundTo(state, any).stream())
+                .filter(node -> !NodeConditions.losesTasks(state, node.id()))
+                .map(node -> task.withNodeId(node.id())))
         .findFirst();
   }
 
@@ -169,11 +166,10 @@ record SlotUpdate(
   Optional<Task> serving() {
     return wanted().stream()
         .filter(this::isDirty)
-        .filter(
-            task ->
-                task.state().isBefore(TaskState.ASSIGNED)
-                    ? isRestartBesideUpdate(task)
-                    : !task.state().isTerminal())
+        .filter(task ->
+            task.state().isBefore(TaskState.ASSIGNED)
+                ? isRestartBesideUpdate(task)
+                : !task.state().isTerminal())
         .max(RUNNING_THEN_NEW);
   }
 
@@ -187,14 +183,13 @@ record SlotUpdate(
   /** Whether the slot got an old task by a move or during the run, which is about to serve. */
   boolean isRecovering(UpdateRun run) {
     return wanted().stream()
-        .anyMatch(
-            task ->
-                task.state().isBefore(TaskState.RUNNING)
-                    && (task.runningMove().isPresent()
-                        || task.bookkeeping().createdAtMillis()
-                            > run.begunAtMillis().orElse(Long.MAX_VALUE))
-                    && (task.status().err().isEmpty() || Scheduler.isHeld(task))
-                    && CrashLoop.of(state, task).isEmpty());
+        .anyMatch(task ->
+            task.state().isBefore(TaskState.RUNNING)
+                && (task.runningMove().isPresent()
+                    || task.bookkeeping().createdAtMillis()
+                        > run.begunAtMillis().orElse(Long.MAX_VALUE))
+                && (task.status().err().isEmpty() || Scheduler.isHeld(task))
+                && CrashLoop.of(state, task).isEmpty());
   }
 
   /** Whether the update would stop a running task, and free no room that a new one can use. */

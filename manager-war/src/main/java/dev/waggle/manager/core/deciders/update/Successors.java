@@ -121,19 +121,16 @@ public final class Successors {
       if (holder != null) {
         return pins.refusal(pinned, holder)
             .or(() -> place(service, old, holder))
-            .map(
-                why ->
-                    "%s, and cannot run the new task (%s). Change that, or move the data: %s"
-                        .formatted(
-                            VolumePins.describe(holder, data), why, NodePins.moveCommand(data)))
-            .or(
-                () ->
-                    owners.duplicate(
-                        service,
-                        TaskFactory.retainedSpec(service),
-                        old.slot(),
-                        holder,
-                        owners::staysUp));
+            .map(why ->
+                "%s, and cannot run the new task (%s). Change that, or move the data: %s"
+                    .formatted(VolumePins.describe(holder, data), why, NodePins.moveCommand(data)))
+            .or(() ->
+                owners.duplicate(
+                    service,
+                    TaskFactory.retainedSpec(service),
+                    old.slot(),
+                    holder,
+                    owners::staysUp));
       }
     }
     Node own = old.nodeId().flatMap(state.nodes()::get).orElseThrow();

@@ -46,11 +46,10 @@ public final class UpdateFailure {
     return ofTask(state, last)
         + last.nodeId()
             .filter(node -> NodeConditions.losesTasks(state, node))
-            .map(
-                node ->
-                    ": its node "
-                        + nameOf(state, node)
-                        + (NodeConditions.isLost(state, node) ? " was lost" : " was drained"))
+            .map(node ->
+                ": its node "
+                    + nameOf(state, node)
+                    + (NodeConditions.isLost(state, node) ? " was lost" : " was drained"))
             .orElse(": it was stopped");
   }
 

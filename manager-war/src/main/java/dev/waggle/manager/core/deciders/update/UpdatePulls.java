@@ -81,11 +81,10 @@ final class UpdatePulls {
    */
   UpdatePulls queueOutdated(ClusterState state) {
     state.tasksOf(service.id()).stream()
-        .filter(
-            task ->
-                DesiredState.isWanted(task)
-                    && TaskStaleness.isDirty(state, service, task)
-                    && TaskStaleness.nodeFitsNewSpec(state, service, task))
+        .filter(task ->
+            DesiredState.isWanted(task)
+                && TaskStaleness.isDirty(state, service, task)
+                && TaskStaleness.nodeFitsNewSpec(state, service, task))
         .sorted(Comparator.comparing(task -> TaskSlot.of(service, task)))
         .flatMap(task -> task.nodeId().stream())
         .distinct()
@@ -100,9 +99,8 @@ final class UpdatePulls {
         .services()
         .get(service.id())
         .filter(stored -> imageOf(stored).equals(imageOf(service)))
-        .filter(
-            stored ->
-                stored.bookkeeping().registryAuth().equals(service.bookkeeping().registryAuth()))
+        .filter(stored ->
+            stored.bookkeeping().registryAuth().equals(service.bookkeeping().registryAuth()))
         .filter(stored -> runOf(stored) == run)
         .isPresent();
   }
@@ -213,11 +211,10 @@ final class UpdatePulls {
         && state
             .nodes()
             .get(node)
-            .filter(
-                found ->
-                    found.supports(Feature.PULL_AHEAD)
-                        && (pull.awaited
-                            || found.spec().availabilityOrDefault() == Availability.ACTIVE))
+            .filter(found ->
+                found.supports(Feature.PULL_AHEAD)
+                    && (pull.awaited
+                        || found.spec().availabilityOrDefault() == Availability.ACTIVE))
             .isPresent();
   }
 
@@ -256,11 +253,10 @@ final class UpdatePulls {
         reports.stream()
             .filter(one -> one.order().equals(orderId(pull)))
             .findFirst()
-            .filter(
-                one ->
-                    one.hasEnded()
-                        || pull.report.isEmpty()
-                        || nowMillis >= pull.reportMillis + PROGRESS_MILLIS);
+            .filter(one ->
+                one.hasEnded()
+                    || pull.report.isEmpty()
+                    || nowMillis >= pull.reportMillis + PROGRESS_MILLIS);
     if (report.isEmpty() || report.equals(pull.report)) {
       return false;
     }

@@ -21,15 +21,12 @@ public final class UpdateRetry {
   public static void begin(Draft draft, Service service, DecisionContext context) {
     List<SlotUpdate> failedSlots =
         SlotUpdate.of(draft, context, service).stream()
-            .filter(
-                slot ->
-                    !slot.isDirty()
-                        && slot.currentTasks().stream()
-                            .noneMatch(
-                                task ->
-                                    (task.status().isConfirmedRunning()
-                                            && DesiredState.isWanted(task))
-                                        || isDone(draft.state(), task)))
+            .filter(slot ->
+                !slot.isDirty()
+                    && slot.currentTasks().stream()
+                        .noneMatch(task ->
+                            (task.status().isConfirmedRunning() && DesiredState.isWanted(task))
+                                || isDone(draft.state(), task)))
             .toList();
     if (!service.isUpdatePaused()
         && UpdateRules.of(service).failureAction() != FailureAction.CONTINUE) {

@@ -79,18 +79,16 @@ public final class CronRuns {
   public static void afterRestore(Draft draft, DecisionContext context) {
     for (Service job : draft.state().servicesWithPolicies()) {
       job.cron()
-          .ifPresent(
-              cron -> {
-                CronState marked =
-                    cron.withRun(cron.run().map(run -> run.withRestored(true).withAwaited(false)));
-                draft.put(
-                    refreshStatus(withCron(job, fromNow(marked, schedule(job), context)), context));
-                draft.state().tasksOf(job.id()).stream()
-                    .filter(task -> task.state().isBefore(TaskState.RUNNING))
-                    .forEach(
-                        task ->
-                            draft.put(TaskTransitions.desired(task, TaskState.SHUTDOWN, context)));
-              });
+          .ifPresent(cron -> {
+            CronState marked =
+                cron.withRun(cron.run().map(run -> run.withRestored(true).withAwaited(false)));
+            draft.put(
+                refreshStatus(withCron(job, fromNow(marked, schedule(job), context)), context));
+            draft.state().tasksOf(job.id()).stream()
+                .filter(task -> task.state().isBefore(TaskState.RUNNING))
+                .forEach(
+                    task -> draft.put(TaskTransitions.desired(task, TaskState.SHUTDOWN, context)));
+          });
     }
   }
 
@@ -122,11 +120,8 @@ public final class CronRuns {
     boolean stuck =
         job.cron().flatMap(CronState::run).isPresent()
             && remaining.stream()
-                .allMatch(
-                    task ->
-                        Scheduler.isHeld(task)
-                            ? job.isUpdatePaused()
-                            : JobProgress.cannotStart(task));
+                .allMatch(task ->
+                    Scheduler.isHeld(task) ? job.isUpdatePaused() : JobProgress.cannotStart(task));
     return stuck ? remaining : List.of();
   }
 
@@ -149,10 +144,9 @@ public final class CronRuns {
       Service job, CronState.Result result, String why, DecisionContext context) {
     CronState cron = job.cron().orElseThrow();
     return cron.run()
-        .map(
-            run ->
-                cron.withRun(Optional.empty())
-                    .plus(new CronState.Past(run.due(), context.wallClock(), result, why)))
+        .map(run ->
+            cron.withRun(Optional.empty())
+                .plus(new CronState.Past(run.due(), context.wallClock(), result, why)))
         .orElse(cron);
   }
 
@@ -176,10 +170,8 @@ public final class CronRuns {
     Schedule schedule = schedule(job);
     return nextRunText(job)
         + cron.run()
-            .map(
-                run ->
-                    FrozenText.RUN.text(
-                        schedule.show(run.due()) + " is" + FrozenText.UNDER_WAY.text()))
+            .map(run ->
+                FrozenText.RUN.text(schedule.show(run.due()) + " is" + FrozenText.UNDER_WAY.text()))
             .or(() -> cron.last().map(past -> past.text(schedule)))
             .map(text -> "; " + text)
             .orElse("");

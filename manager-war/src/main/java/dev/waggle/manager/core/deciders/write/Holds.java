@@ -89,10 +89,9 @@ public final class Holds {
       ClusterState state, Service service, Hold.Previous previous, DecisionContext context) {
     List<String> unwritten =
         service.policies().dependsOn().stream()
-            .filter(
-                name ->
-                    service.stack().isPresent()
-                        && state.serviceNamed(name).flatMap(Service::stack).equals(service.stack()))
+            .filter(name ->
+                service.stack().isPresent()
+                    && state.serviceNamed(name).flatMap(Service::stack).equals(service.stack()))
             .toList();
     // A new spec begins a new wait, so that an earlier rollback of a dependency does not fail it.
     Instant since =
@@ -110,10 +109,9 @@ public final class Holds {
   public static void dropOutdated(Draft draft, DecisionContext context, Service service) {
     if (service.hold().isPresent() && !service.previousSpecServes() && !service.spec().isJob()) {
       draft.state().tasksOf(service.id()).stream()
-          .filter(
-              task ->
-                  task.state().isBefore(TaskState.ASSIGNED)
-                      && TaskStaleness.isDirty(draft.state(), service, task))
+          .filter(task ->
+              task.state().isBefore(TaskState.ASSIGNED)
+                  && TaskStaleness.isDirty(draft.state(), service, task))
           .forEach(task -> draft.put(TaskTransitions.desired(task, TaskState.REMOVE, context)));
     }
   }

@@ -173,11 +173,10 @@ public final class PolicyAdmission {
             .toList();
     return VolumePins.of(draft.state())
         .refusal(added, node.withSpec(spec))
-        .map(
-            why ->
-                Rejection.invalidArgument(
-                    "invalid label %sNAME: %s. Use \"waggle volume move\". To move only the pin, scale the services of the volume to 0, then remove its label there with \"docker node update --label-rm\""
-                        .formatted(Label.PIN.key(), why)))
+        .map(why ->
+            Rejection.invalidArgument(
+                "invalid label %sNAME: %s. Use \"waggle volume move\". To move only the pin, scale the services of the volume to 0, then remove its label there with \"docker node update --label-rm\""
+                    .formatted(Label.PIN.key(), why)))
         .or(() -> Features.require(draft, context, Feature.POLICIES));
   }
 }

@@ -46,13 +46,12 @@ public final class PolicyRules {
     boolean sameScaling =
         spec.replicas() > 0 && policies.autoscale().equals(next.policies().autoscale());
     return next.withSpec(spec)
-        .withPolicyState(
-            policy ->
-                policy
-                    .withPolicies(policies)
-                    .withBeyondMax(policy.beyondMax() && sameScaling)
-                    .withWrittenOver(next.version().index())
-                    .withCron(policies.cron().isPresent() ? policy.cron() : Optional.empty()));
+        .withPolicyState(policy ->
+            policy
+                .withPolicies(policies)
+                .withBeyondMax(policy.beyondMax() && sameScaling)
+                .withWrittenOver(next.version().index())
+                .withCron(policies.cron().isPresent() ? policy.cron() : Optional.empty()));
   }
 
   /** Lets an autoscaled service keep its {@code current} replicas when the spec is written. */

@@ -161,23 +161,19 @@ public final class ReleaseRules {
                 || context.clusterMillis() >= steadyAtMillis(service, task);
     return !(unfinished && TaskStaleness.hasDirtyTask(state, service))
         && workingTasks(state, service)
-            .anyMatch(
-                task ->
-                    task.state() == TaskState.RUNNING
-                        ? task.status().isConfirmedRunning() && hasLasted.test(task)
-                        : !unfinished);
+            .anyMatch(task ->
+                task.state() == TaskState.RUNNING
+                    ? task.status().isConfirmedRunning() && hasLasted.test(task)
+                    : !unfinished);
   }
 
   private static Stream<Task> workingTasks(ClusterState state, Service service) {
     return state
         .streamTasksOf(service.id())
-        .filter(
-            task ->
-                (task.state() == TaskState.RUNNING && DesiredState.isWanted(task))
-                    || RestartRule.hasCompletedAsIntended(state, task))
-        .filter(
-            task ->
-                CrashLoop.of(state, task).isEmpty()
-                    && !TaskStaleness.isDirty(state, service, task));
+        .filter(task ->
+            (task.state() == TaskState.RUNNING && DesiredState.isWanted(task))
+                || RestartRule.hasCompletedAsIntended(state, task))
+        .filter(task ->
+            CrashLoop.of(state, task).isEmpty() && !TaskStaleness.isDirty(state, service, task));
   }
 }

@@ -130,10 +130,9 @@ final class SpecRules {
               PolicyAdmission.conflict(state, write.before(), next.spec(), next.policies());
           case ROLLBACK ->
               unavailable(state, next)
-                  .or(
-                      () ->
-                          PolicyAdmission.conflict(
-                              state, write.before(), next.spec(), next.policies()));
+                  .or(() ->
+                      PolicyAdmission.conflict(
+                          state, write.before(), next.spec(), next.policies()));
           // Ignore policy conflicts, because a refusal would leave the failed spec running.
           case AUTO_ROLLBACK -> unavailable(state, next);
         };

@@ -67,11 +67,10 @@ public record SpecWrite(
     for (Rule rule : RULES) {
       verdict = verdict.then(next -> rule.apply(this, next));
     }
-    return verdict.then(
-        next -> {
-          draft.put(next);
-          return Verdict.accepted(next.id());
-        });
+    return verdict.then(next -> {
+      draft.put(next);
+      return Verdict.accepted(next.id());
+    });
   }
 
   /** A write that keeps the service's credentials. */

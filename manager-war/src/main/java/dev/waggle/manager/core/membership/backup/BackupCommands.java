@@ -28,17 +28,16 @@ public final class BackupCommands {
         ClusterId::new,
         (draft, context) ->
             secret(request, draft.state())
-                .then(
-                    secret ->
-                        updateBookkeeping(
-                            draft,
-                            internal ->
-                                internal
-                                    .withBackedUpAt(Optional.of(context.wallClock()))
-                                    .withEarlierBackupAt(
-                                        request.confirms()
-                                            ? Optional.of(internal.lastBackup())
-                                            : Optional.empty()))));
+                .then(secret ->
+                    updateBookkeeping(
+                        draft,
+                        internal ->
+                            internal
+                                .withBackedUpAt(Optional.of(context.wallClock()))
+                                .withEarlierBackupAt(
+                                    request.confirms()
+                                        ? Optional.of(internal.lastBackup())
+                                        : Optional.empty()))));
   }
 
   /** Confirms that the last backup was written completely. Idempotent. */

@@ -73,9 +73,8 @@ public final class RestoreHold implements Decider {
         || (!RestoredPins.awaitsAnswer(state)
             && state.nodes().stream()
                 .filter(node -> node.status().state() != NodeState.DOWN)
-                .allMatch(
-                    node ->
-                        takesTasks.test(node.id()) && Impairment.of(node).lastTable().isEmpty()));
+                .allMatch(node ->
+                    takesTasks.test(node.id()) && Impairment.of(node).lastTable().isEmpty()));
   }
 
   @Override

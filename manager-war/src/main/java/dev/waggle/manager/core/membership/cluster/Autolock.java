@@ -37,9 +37,8 @@ public final class Autolock {
 
   /** Enables autolock in a swarm whose only manager is the caller. Keeps an existing key. */
   public static Command<ClusterId> switchOn(String key) {
-    return commandFor(
-        cluster ->
-            cluster.bookkeeping().unlockKey().isPresent() ? cluster : withNewKey(cluster, key));
+    return commandFor(cluster ->
+        cluster.bookkeeping().unlockKey().isPresent() ? cluster : withNewKey(cluster, key));
   }
 
   /** Reinstates the current keys after the log was restored from an older file backup. */
@@ -101,13 +100,12 @@ public final class Autolock {
     return state
         .cluster()
         .filter(cluster -> awaitsFetch(cluster.bookkeeping()))
-        .map(
-            cluster ->
-                "WARNING: The new unlock key has not been fetched. Run \"docker swarm unlock-key\""
-                    + " and save it. Until then "
-                    + (LockSetting.of(cluster).key().isEmpty()
-                        ? "the managers' keys are not encrypted."
-                        : "the previous key unlocks the managers, too."));
+        .map(cluster ->
+            "WARNING: The new unlock key has not been fetched. Run \"docker swarm unlock-key\""
+                + " and save it. Until then "
+                + (LockSetting.of(cluster).key().isEmpty()
+                    ? "the managers' keys are not encrypted."
+                    : "the previous key unlocks the managers, too."));
   }
 
   private static boolean awaitsFetch(Cluster.Bookkeeping internal) {

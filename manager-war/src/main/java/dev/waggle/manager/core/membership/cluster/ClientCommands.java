@@ -165,11 +165,10 @@ public final class ClientCommands {
     return request.hosts().stream()
         .filter(WORKER_NAMES.asMatchPredicate())
         .findFirst()
-        .map(
-            host ->
-                "invalid host "
-                    + host
-                    + ": a worker's certificate could have the same name; use the fully qualified name");
+        .map(host ->
+            "invalid host "
+                + host
+                + ": a worker's certificate could have the same name; use the fully qualified name");
   }
 
   private static Verdict<List<RemoteClient>> withClient(Cluster cluster, RemoteClient added) {

@@ -29,15 +29,14 @@ public final class ClientRules {
   /** Lists all stored clients, sorted by name. */
   public static List<ClientSummary> list(Cluster cluster, Instant now) {
     return cluster.bookkeeping().clients().stream()
-        .map(
-            c ->
-                new ClientSummary(
-                    c.name(),
-                    state(cluster, c, now),
-                    c.createdAt(),
-                    c.expiresAt(),
-                    c.hosts(),
-                    c.stack()))
+        .map(c ->
+            new ClientSummary(
+                c.name(),
+                state(cluster, c, now),
+                c.createdAt(),
+                c.expiresAt(),
+                c.hosts(),
+                c.stack()))
         .sorted(Comparator.comparing(ClientSummary::name))
         .toList();
   }

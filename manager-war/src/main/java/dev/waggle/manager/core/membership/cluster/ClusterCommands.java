@@ -195,9 +195,8 @@ public final class ClusterCommands {
         .nodes()
         .get(id)
         .map(next)
-        .orElseGet(
-            () ->
-                Verdict.refused(
-                    new Rejection.ByStore(StoreCode.NOT_FOUND, "node " + id + " not found")));
+        .orElseGet(() ->
+            Verdict.refused(
+                new Rejection.ByStore(StoreCode.NOT_FOUND, "node " + id + " not found")));
   }
 }

@@ -49,12 +49,11 @@ public final class DemotionRule {
         node -> node.bookkeeping().raftId().filter(log::isReachable).isPresent();
     List<String> images =
         state.images().stream()
-            .filter(
-                image ->
-                    ImageCopies.holders(state, image).stream()
-                        .filter(answers)
-                        .toList()
-                        .equals(List.of(manager)))
+            .filter(image ->
+                ImageCopies.holders(state, image).stream()
+                    .filter(answers)
+                    .toList()
+                    .equals(List.of(manager)))
             .map(StoredImage::key)
             .toList();
     return images.isEmpty()

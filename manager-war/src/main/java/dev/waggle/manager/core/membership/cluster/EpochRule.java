@@ -102,17 +102,16 @@ public record EpochRule(Epoch epoch, List<Epoch> knownForeign, Leader leader) {
     return peers.stream()
         .filter(other -> other.status().hasLeader() && !other.status().epoch().equals(epoch))
         .findFirst()
-        .map(
-            other ->
-                "The swarm has split in two: manager "
-                    + other.addr()
-                    + " (epoch "
-                    + other.status().count()
-                    + ") and this manager (epoch "
-                    + epoch.count()
-                    + ") are in different swarms, because --force-new-cluster or waggle restore was run while they"
-                    + " could not reach each other. Keep one swarm: run \"docker swarm leave"
-                    + " --force\" on each node of the other, then join those nodes again.");
+        .map(other ->
+            "The swarm has split in two: manager "
+                + other.addr()
+                + " (epoch "
+                + other.status().count()
+                + ") and this manager (epoch "
+                + epoch.count()
+                + ") are in different swarms, because --force-new-cluster or waggle restore was run while they"
+                + " could not reach each other. Keep one swarm: run \"docker swarm leave"
+                + " --force\" on each node of the other, then join those nodes again.");
   }
 
   /**
@@ -135,12 +134,11 @@ public record EpochRule(Epoch epoch, List<Epoch> knownForeign, Leader leader) {
   public static Optional<String> lockedRefusal(Collection<ManagerAddress> locked) {
     return locked.stream()
         .findFirst()
-        .map(
-            other ->
-                "manager "
-                    + other.addr()
-                    + " is online and locked, and may have newer data: unlock it, or stop it to"
-                    + " give up that data");
+        .map(other ->
+            "manager "
+                + other.addr()
+                + " is online and locked, and may have newer data: unlock it, or stop it to"
+                + " give up that data");
   }
 
   private Optional<String> refusalByPeer(PeerStatus other, long lastTerm, long lastIndex) {

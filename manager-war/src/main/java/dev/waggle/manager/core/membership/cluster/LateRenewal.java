@@ -62,15 +62,14 @@ public final class LateRenewal {
     return (draft, context) -> {
       draft.state().nodes().stream()
           .filter(node -> !isRecorded(node, expired))
-          .forEach(
-              node ->
-                  draft.put(
-                      node.withBookkeeping(
-                          node.bookkeeping()
-                              .withCertificateEndedMillis(
-                                  expired.contains(node.id())
-                                      ? OptionalLong.of(context.clusterMillis())
-                                      : OptionalLong.empty()))));
+          .forEach(node ->
+              draft.put(
+                  node.withBookkeeping(
+                      node.bookkeeping()
+                          .withCertificateEndedMillis(
+                              expired.contains(node.id())
+                                  ? OptionalLong.of(context.clusterMillis())
+                                  : OptionalLong.empty()))));
       return Verdict.accepted(expired.size());
     };
   }

@@ -82,10 +82,8 @@ public final class NoLeaderAdvice {
       boolean setAside = fault.filter(EpochStatus.LogFault::setAside).isPresent();
       return fault
           .flatMap(EpochStatus.LogFault::lost)
-          .map(
-              lost ->
-                  new Voter(
-                      id, name, Condition.LOST_RECORD, lost.term(), lost.index(), lost.name()))
+          .map(lost ->
+              new Voter(id, name, Condition.LOST_RECORD, lost.term(), lost.index(), lost.name()))
           .orElseGet(() -> of(id, name, setAside ? Condition.SET_ASIDE : Condition.STOPPED));
     }
 
@@ -138,10 +136,9 @@ public final class NoLeaderAdvice {
     }
     return votersIn(Condition.RECREATED).stream()
         .findFirst()
-        .map(
-            other ->
-                "The swarm was recreated with --force-new-cluster without this manager. On %s %s"
-                    .formatted(other.name(), readmitAdvice(List.of(self))));
+        .map(other ->
+            "The swarm was recreated with --force-new-cluster without this manager. On %s %s"
+                .formatted(other.name(), readmitAdvice(List.of(self))));
   }
 
   private String steps() {

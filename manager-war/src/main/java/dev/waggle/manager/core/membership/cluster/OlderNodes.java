@@ -89,16 +89,15 @@ public final class OlderNodes {
       }
       return admission
           .decide(draft, context)
-          .then(
-              admitted ->
-                  ClusterCommands.withNode(
-                      draft,
-                      admitted.nodeId(),
-                      node -> {
-                        draft.put(
-                            node.withBookkeeping(node.bookkeeping().withReadsFormat(readsFormat)));
-                        return Verdict.accepted(admitted);
-                      }));
+          .then(admitted ->
+              ClusterCommands.withNode(
+                  draft,
+                  admitted.nodeId(),
+                  node -> {
+                    draft.put(
+                        node.withBookkeeping(node.bookkeeping().withReadsFormat(readsFormat)));
+                    return Verdict.accepted(admitted);
+                  }));
     };
   }
 
@@ -109,10 +108,9 @@ public final class OlderNodes {
   static Optional<Rejection> requireExternalCa(Draft draft, DecisionContext context) {
     List<Node> older =
         draft.state().nodes().stream()
-            .filter(
-                node ->
-                    !node.supports(Feature.EXTERNAL_CA)
-                        && !node.id().value().equals(context.leaderNode()))
+            .filter(node ->
+                !node.supports(Feature.EXTERNAL_CA)
+                    && !node.id().value().equals(context.leaderNode()))
             .toList();
     return older.isEmpty()
         ? Features.require(draft, context, Feature.EXTERNAL_CA)
@@ -139,12 +137,10 @@ public final class OlderNodes {
     return state
         .cluster()
         .map(Cluster::bookkeeping)
-        .filter(
-            internal ->
-                internal.unlockKey().isPresent()
-                    || !internal.clients().stream().allMatch(RemoteClient::revoked))
-        .map(
-            internal ->
-                internal.unlockKey().isPresent() ? Feature.AUTOLOCK : Feature.REMOTE_CLIENTS);
+        .filter(internal ->
+            internal.unlockKey().isPresent()
+                || !internal.clients().stream().allMatch(RemoteClient::revoked))
+        .map(internal ->
+            internal.unlockKey().isPresent() ? Feature.AUTOLOCK : Feature.REMOTE_CLIENTS);
   }
 }

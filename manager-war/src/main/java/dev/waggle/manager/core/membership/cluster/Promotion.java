@@ -40,15 +40,14 @@ public final class Promotion implements Decider {
     state
         .cluster()
         .map(cluster -> RaftNumbers.next(draft, cluster, worker.id(), context))
-        .ifPresent(
-            raftId ->
-                draft.put(
-                    worker
-                        .withBookkeeping(
-                            worker
-                                .bookkeeping()
-                                .withObservedRole(Role.MANAGER)
-                                .withRaft(Optional.of(raftId), Optional.empty()))
-                        .withUpdatedAt(context.wallClock())));
+        .ifPresent(raftId ->
+            draft.put(
+                worker
+                    .withBookkeeping(
+                        worker
+                            .bookkeeping()
+                            .withObservedRole(Role.MANAGER)
+                            .withRaft(Optional.of(raftId), Optional.empty()))
+                    .withUpdatedAt(context.wallClock())));
   }
 }

@@ -111,26 +111,19 @@ public final class RootCommands {
         .withRootRotation(
             internal
                 .rootRotation()
-                .map(
-                    next ->
-                        root.equals(next.caCertPem())
-                            ? next.withCaKeyPem(given.caKeyPem())
-                            : next));
+                .map(next ->
+                    root.equals(next.caCertPem()) ? next.withCaKeyPem(given.caKeyPem()) : next));
   }
 
   /** Ties external CAs without a root to the current one, so they never sign for the next. */
   private static ClusterSpec withCaRoots(ClusterSpec spec, String rootPem) {
     return spec.withCaConfig(
         spec.caConfig()
-            .map(
-                ca ->
-                    ca.withExternalCas(
-                        ca.externalCas()
-                            .map(
-                                all ->
-                                    all.stream()
-                                        .map(one -> one.withDefaultRoot(rootPem))
-                                        .toList()))));
+            .map(ca ->
+                ca.withExternalCas(
+                    ca.externalCas()
+                        .map(all ->
+                            all.stream().map(one -> one.withDefaultRoot(rootPem)).toList()))));
   }
 
   /** Returns the nodes that cannot rotate, except joining workers, whose version is unknown. */

@@ -49,11 +49,10 @@ public final class RootRotator implements Decider {
         .filter(Cluster::rootRotationInProgress)
         .map(cluster -> lateNodes(cluster, state, now))
         .filter(nodes -> !nodes.isEmpty())
-        .map(
-            nodes ->
-                "WARNING: The rotation of the root CA waits for "
-                    + NodeNames.of(nodes)
-                    + ". Start, unlock or upgrade these nodes, or remove them with \"docker node rm\". If you remove a manager, rotate again: it may have the new key.");
+        .map(nodes ->
+            "WARNING: The rotation of the root CA waits for "
+                + NodeNames.of(nodes)
+                + ". Start, unlock or upgrade these nodes, or remove them with \"docker node rm\". If you remove a manager, rotate again: it may have the new key.");
   }
 
   private static List<Node> lateNodes(Cluster cluster, ClusterState state, Instant now) {

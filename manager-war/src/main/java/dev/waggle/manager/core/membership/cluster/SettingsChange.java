@@ -144,11 +144,10 @@ public record SettingsChange(
       return Optional.of(Rejection.badParameter("invalid CleanupAfter: must be at least 1 minute"));
     }
     if (logsMaxAge
-        .filter(
-            age ->
-                age.compareTo(LogSettings.MIN_AGE) < 0
-                    || age.compareTo(LogSettings.MAX_AGE) > 0
-                    || age.getNano() != 0)
+        .filter(age ->
+            age.compareTo(LogSettings.MIN_AGE) < 0
+                || age.compareTo(LogSettings.MAX_AGE) > 0
+                || age.getNano() != 0)
         .isPresent()) {
       return Optional.of(
           Rejection.badParameter(

@@ -74,11 +74,8 @@ final class AddressWatch implements Flows.Watch {
         .ask(new MachineAddresses(node.self()), machine -> maySwitch() ? compare(machine) : flow())
         .onFailure(
             failure -> flow().show(Notice.ADDRESS, Optional.of(UNREADABLE + failure.getMessage())))
-        .then(
-            () ->
-                hasSameAddresses(before, node.self().listeners())
-                    ? flow()
-                    : NodeStart.restart(node));
+        .then(() ->
+            hasSameAddresses(before, node.self().listeners()) ? flow() : NodeStart.restart(node));
   }
 
   private boolean maySwitch() {

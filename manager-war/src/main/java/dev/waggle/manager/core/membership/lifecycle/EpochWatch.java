@@ -99,9 +99,8 @@ final class EpochWatch implements Flows.Watch {
       Function<Optional<String>, Flow> then) {
     EpochRule rule = rule(node);
     List<PeerStatus> all = new ArrayList<>(peers);
-    locked.forEach(
-        (peer, epoch) ->
-            epoch.ifPresent(known -> all.add(new PeerStatus(peer.addr(), statusOf(known)))));
+    locked.forEach((peer, epoch) ->
+        epoch.ifPresent(known -> all.add(new PeerStatus(peer.addr(), statusOf(known)))));
     Optional<String> superseded = rule.supersededReason(all);
     // A restored swarm has its own warning.
     boolean explained =

@@ -98,10 +98,9 @@ record Flow(List<Flow.Op> ops) {
   }
 
   Flow fail(RuntimeException cause) {
-    return then(
-        () -> {
-          throw cause;
-        });
+    return then(() -> {
+      throw cause;
+    });
   }
 
   /** Answers the client before the flow's end. */

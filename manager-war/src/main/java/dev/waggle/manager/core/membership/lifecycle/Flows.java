@@ -238,13 +238,12 @@ final class Flows {
     requests.remove(cursor);
     exclusive = Optional.empty();
     owner = owner.filter(one -> one != cursor);
-    watches.forEach(
-        (watch, current) -> {
-          if (current == cursor) {
-            cursor.rewind();
-            cursor.pauseUntil(node.deadlineIn(woken.remove(watch) ? YIELD : watch.period()));
-          }
-        });
+    watches.forEach((watch, current) -> {
+      if (current == cursor) {
+        cursor.rewind();
+        cursor.pauseUntil(node.deadlineIn(woken.remove(watch) ? YIELD : watch.period()));
+      }
+    });
   }
 
   /** An unhandled failure changes the node's state only if the flow owns that state. */

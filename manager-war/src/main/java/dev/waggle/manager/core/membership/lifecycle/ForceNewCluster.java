@@ -61,11 +61,10 @@ final class ForceNewCluster {
         .ask(
             new MachineAddresses(node.self()),
             machine -> force(node, request.listeners().orElse(machine.detected())))
-        .then(
-            () ->
-                node.state() instanceof Manager
-                    ? applyAutolock(node, request)
-                    : NodeStart.resume(node));
+        .then(() ->
+            node.state() instanceof Manager
+                ? applyAutolock(node, request)
+                : NodeStart.resume(node));
   }
 
   private static Flow requireNewestData(LocalNode node, Map<ManagerAddress, EpochStatus> peers) {

@@ -95,9 +95,8 @@ public record LocalStatus(
   }
 
   private Optional<List<Object>> membership() {
-    return identity.map(
-        self ->
-            List.of(self.nodeId(), self.epoch(), self.raftMember().map(RaftMembership::raftId)));
+    return identity.map(self ->
+        List.of(self.nodeId(), self.epoch(), self.raftMember().map(RaftMembership::raftId)));
   }
 
   /** Returns log lines for the errors and warnings that are new, so each is logged once. */
@@ -106,12 +105,11 @@ public record LocalStatus(
     if (!state.error().isEmpty() && !state.error().equals(before.state.error())) {
       lines.add(new NodeEffect.Log(Level.ERROR, state.error(), Optional.empty()));
     }
-    notices.forEach(
-        (notice, text) -> {
-          if (!text.equals(before.notices.get(notice))) {
-            lines.add(new NodeEffect.Log(notice.level, text, Optional.empty()));
-          }
-        });
+    notices.forEach((notice, text) -> {
+      if (!text.equals(before.notices.get(notice))) {
+        lines.add(new NodeEffect.Log(notice.level, text, Optional.empty()));
+      }
+    });
     return lines;
   }
 

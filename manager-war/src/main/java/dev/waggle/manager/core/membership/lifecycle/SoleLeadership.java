@@ -46,12 +46,11 @@ final class SoleLeadership {
   private static Flow submit(LocalNode node, Command<?> command, int attempt) {
     return await(node)
         .ask(new Submit(command), done -> flow())
-        .onFailure(
-            failure ->
-                failure instanceof RejectedException rejected
-                        && LeaderErrors.contains(rejected.rejection())
-                        && attempt < MAX_ATTEMPTS
-                    ? flow().pause(RETRY).then(() -> submit(node, command, attempt + 1))
-                    : flow().fail(failure));
+        .onFailure(failure ->
+            failure instanceof RejectedException rejected
+                    && LeaderErrors.contains(rejected.rejection())
+                    && attempt < MAX_ATTEMPTS
+                ? flow().pause(RETRY).then(() -> submit(node, command, attempt + 1))
+                : flow().fail(failure));
   }
 }

@@ -27,12 +27,11 @@ final class SwarmFounding {
         .enter(new Founding())
         .run(request.install())
         .mark(Step.IDENTITY_KEPT)
-        .then(
-            () ->
-                request
-                    .restored()
-                    .map(state -> restore(node, state))
-                    .orElseGet(() -> init(node, request.commands())))
+        .then(() ->
+            request
+                .restored()
+                .map(state -> restore(node, state))
+                .orElseGet(() -> init(node, request.commands())))
         .then(() -> NodeStart.markComplete(node))
         .enter(new Manager())
         .onFailure(failure -> undo(node).refuse(failure));
@@ -67,11 +66,10 @@ final class SwarmFounding {
       return undo(node);
     }
     return openAndLead(node)
-        .then(
-            () ->
-                node.facts().appliedState().flatMap(ClusterState::cluster).isPresent()
-                    ? NodeStart.markComplete(node).enter(new Manager())
-                    : undo(node));
+        .then(() ->
+            node.facts().appliedState().flatMap(ClusterState::cluster).isPresent()
+                ? NodeStart.markComplete(node).enter(new Manager())
+                : undo(node));
   }
 
   private static Flow openAndLead(LocalNode node) {

@@ -39,16 +39,15 @@ final class SwarmJoin {
   static Flow begin(LocalNode node, PendingJoin join) {
     Preconditions.of(node).requireInactive();
     return save(join)
-        .then(
-            () ->
-                join(
-                    node,
-                    join,
-                    failure ->
-                        flow()
-                            .log(Level.INFO, "this node has not joined the swarm", failure)
-                            .enter(new Inactive())
-                            .refuse(failure)));
+        .then(() ->
+            join(
+                node,
+                join,
+                failure ->
+                    flow()
+                        .log(Level.INFO, "this node has not joined the swarm", failure)
+                        .enter(new Inactive())
+                        .refuse(failure)));
   }
 
   static Flow save(PendingJoin join) {

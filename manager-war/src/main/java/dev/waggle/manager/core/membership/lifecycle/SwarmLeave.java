@@ -53,9 +53,8 @@ final class SwarmLeave {
     return flow()
         .enter(new Leaving())
         .then(() -> node.self().raftMember().isPresent() ? NodeStart.open(node.self()) : flow())
-        .onFailure(
-            failure ->
-                flow().log(Level.INFO, "leaving the swarm without opening the Raft log", failure))
+        .onFailure(failure ->
+            flow().log(Level.INFO, "leaving the swarm without opening the Raft log", failure))
         .then(() -> leave(node));
   }
 

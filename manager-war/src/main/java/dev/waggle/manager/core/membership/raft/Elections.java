@@ -379,11 +379,10 @@ final class Elections {
       return;
     }
     Optional<Ballot> current = m.preVote() ? ballot : candidacy.or(() -> ballot);
-    current.ifPresent(
-        round -> {
-          round.onAnswer(from, log.currentTerm(), m);
-          countVotes(now, round);
-        });
+    current.ifPresent(round -> {
+      round.onAnswer(from, log.currentTerm(), m);
+      countVotes(now, round);
+    });
   }
 
   /** Returns this member's rank among the reachable voters. Lower ranks become candidates first. */

@@ -230,12 +230,11 @@ final class RaftRole {
   /** Answers the reads that a quorum has confirmed, and starts one round for all that wait. */
   void confirmReads(long time) {
     setTime(time);
-    heartbeats.ifPresent(
-        tracker -> {
-          endRoundIfConfirmed(tracker);
-          reads.start(log.commitIndex(), () -> tracker.startRound(now));
-          endRoundIfConfirmed(tracker); // the only voter waits for nobody
-        });
+    heartbeats.ifPresent(tracker -> {
+      endRoundIfConfirmed(tracker);
+      reads.start(log.commitIndex(), () -> tracker.startRound(now));
+      endRoundIfConfirmed(tracker); // the only voter waits for nobody
+    });
   }
 
   private void endRoundIfConfirmed(Heartbeats tracker) {

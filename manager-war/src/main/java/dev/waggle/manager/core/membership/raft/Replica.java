@@ -81,11 +81,10 @@ public final class Replica {
     applied = machine.appliedIndex();
     log.snapshot()
         .filter(snapshot -> snapshot.index() > applied)
-        .ifPresent(
-            snapshot -> {
-              restore(snapshot);
-              snapshot.setEncoder(machine.capture());
-            });
+        .ifPresent(snapshot -> {
+          restore(snapshot);
+          snapshot.setEncoder(machine.capture());
+        });
     if (applied > log.lastAppended()) {
       throw new IllegalArgumentException(
           "the state machine is at index " + applied + ", beyond the end of the Raft log: " + log);
@@ -151,11 +150,10 @@ public final class Replica {
 
   /** Runs {@code onWritten} when a snapshot of all that is applied now is on disk. */
   void snapshot(Runnable onWritten) {
-    snapshots.whenIdle(
-        () -> {
-          beginSnapshot();
-          snapshots.whenIdle(onWritten);
-        });
+    snapshots.whenIdle(() -> {
+      beginSnapshot();
+      snapshots.whenIdle(onWritten);
+    });
   }
 
   private long sinceSnapshot() {

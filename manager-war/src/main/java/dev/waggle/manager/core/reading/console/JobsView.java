@@ -88,12 +88,11 @@ public record JobsView(
         cron.next(),
         age.overdueAt(),
         CronRuns.verifySchedule(job.service())
-            .map(
-                any ->
-                    new Verified(
-                        cron.verification().flatMap(Verification::lastSuccess),
-                        job.service().failedVerification().isPresent(),
-                        job.service().failedVerification().map(Verification.Failure::at),
-                        age.verificationOverdueAt())));
+            .map(any ->
+                new Verified(
+                    cron.verification().flatMap(Verification::lastSuccess),
+                    job.service().failedVerification().isPresent(),
+                    job.service().failedVerification().map(Verification.Failure::at),
+                    age.verificationOverdueAt())));
   }
 }

@@ -87,32 +87,28 @@ public record NetworkView(
     return task.attachmentsOrEmpty().stream()
         .filter(on -> on.network().id().equals(id) && !task.state().isTerminal())
         .findFirst()
-        .map(
-            on ->
-                new Row(
-                    task.key(),
-                    "task",
-                    TasksView.name(swarmHealth, service, task),
-                    Optional.of(service.name()),
-                    task.nodeId().map(swarmHealth::nameOf),
-                    on.addresses().stream().findFirst().map(Ipv4::withoutLength)));
+        .map(on ->
+            new Row(
+                task.key(),
+                "task",
+                TasksView.name(swarmHealth, service, task),
+                Optional.of(service.name()),
+                task.nodeId().map(swarmHealth::nameOf),
+                on.addresses().stream().findFirst().map(Ipv4::withoutLength)));
   }
 
   private static Stream<Row> containers(NetworkId id, NodeHealth node) {
     return StandaloneAttachments.of(node.node()).stream()
-        .flatMap(
-            container ->
-                container.addresses().stream()
-                    .filter(at -> at.network().equals(id))
-                    .map(
-                        at ->
-                            new Row(
-                                container.id(),
-                                "container",
-                                Texts.cut(
-                                    container.names().stream().findFirst().orElse(container.id())),
-                                Optional.empty(),
-                                Optional.of(node.name()),
-                                Optional.of(at.ip()))));
+        .flatMap(container ->
+            container.addresses().stream()
+                .filter(at -> at.network().equals(id))
+                .map(at ->
+                    new Row(
+                        container.id(),
+                        "container",
+                        Texts.cut(container.names().stream().findFirst().orElse(container.id())),
+                        Optional.empty(),
+                        Optional.of(node.name()),
+                        Optional.of(at.ip()))));
   }
 }

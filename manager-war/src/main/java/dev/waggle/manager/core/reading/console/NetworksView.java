@@ -72,10 +72,9 @@ public record NetworksView(
                 : Comparator.comparing(NetworkUse::name));
     List<Published> ports =
         swarmHealth.services().stream()
-            .flatMap(
-                one ->
-                    one.service().endpoint().portsOrEmpty().stream()
-                        .map(port -> new Published(one, port)))
+            .flatMap(one ->
+                one.service().endpoint().portsOrEmpty().stream()
+                    .map(port -> new Published(one, port)))
             .sorted(Comparator.comparingLong(one -> one.port().publishedPortOrZero()))
             .toList();
     return new NetworksView(

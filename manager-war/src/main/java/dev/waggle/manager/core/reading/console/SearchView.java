@@ -26,34 +26,27 @@ public record SearchView(long index, Frame frame, Window window, List<Row> rows)
     List<Row> all =
         Stream.of(
                 swarmHealth.services().stream()
-                    .map(
-                        one ->
-                            new Row(
-                                one.service().key(),
-                                "service",
-                                one.name(),
-                                one.withSites(),
-                                one.summary())),
+                    .map(one ->
+                        new Row(
+                            one.service().key(),
+                            "service",
+                            one.name(),
+                            one.withSites(),
+                            one.summary())),
                 swarmHealth.nodes().stream()
-                    .map(
-                        one ->
-                            new Row(
-                                one.node().key(),
-                                "node",
-                                one.name(),
-                                one.health(),
-                                one.state() + ", " + one.role())),
+                    .map(one ->
+                        new Row(
+                            one.node().key(),
+                            "node",
+                            one.name(),
+                            one.health(),
+                            one.state() + ", " + one.role())),
                 swarmHealth.stacks().stream()
                     .map(one -> new Row(one.name(), "stack", one.name(), one.health(), one.text())),
                 swarmHealth.networks().stream()
-                    .map(
-                        one ->
-                            new Row(
-                                one.network().key(),
-                                "network",
-                                one.name(),
-                                one.health(),
-                                one.text())),
+                    .map(one ->
+                        new Row(
+                            one.network().key(), "network", one.name(), one.health(), one.text())),
                 swarmHealth.secrets().stream()
                     .map(one -> new Row(one.id(), "secret", one.name(), one.health(), one.text())),
                 swarmHealth.configs().stream()

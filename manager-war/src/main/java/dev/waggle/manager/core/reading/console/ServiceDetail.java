@@ -68,11 +68,10 @@ public record ServiceDetail(
     Optional<PendingReasons> waiting = health.waiting();
     List<NodeRefusal> refusals =
         waiting.stream()
-            .flatMap(
-                why ->
-                    why.refusals().stream()
-                        .limit(MAX_REFUSALS)
-                        .map(one -> new NodeRefusal(Ref.of(one.node()), one.text().get())))
+            .flatMap(why ->
+                why.refusals().stream()
+                    .limit(MAX_REFUSALS)
+                    .map(one -> new NodeRefusal(Ref.of(one.node()), one.text().get())))
             .toList();
     return new ServiceDetail(
         health.summary(),

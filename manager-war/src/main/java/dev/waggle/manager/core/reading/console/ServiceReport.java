@@ -52,11 +52,10 @@ public record ServiceReport(
             .toList();
     List<Attempt> notable =
         service.replicas().attempts().stream()
-            .filter(
-                attempt ->
-                    attempt.isCurrent()
-                        && (!attempt.health().isAsWanted()
-                            || !SlotChain.earlierFailures(swarmHealth.state(), attempt).isEmpty()))
+            .filter(attempt ->
+                attempt.isCurrent()
+                    && (!attempt.health().isAsWanted()
+                        || !SlotChain.earlierFailures(swarmHealth.state(), attempt).isEmpty()))
             .sorted(Comparator.comparing(Attempt::health))
             .toList();
     return new ServiceReport(
@@ -83,11 +82,10 @@ public record ServiceReport(
         state
             .services()
             .get(new ServiceId(service.id()))
-            .map(
-                stored ->
-                    policies.stream()
-                        .map(one -> AutoscaleReport.withUsage(one, state, stored, usage))
-                        .toList())
+            .map(stored ->
+                policies.stream()
+                    .map(one -> AutoscaleReport.withUsage(one, state, stored, usage))
+                    .toList())
             .orElse(policies);
     return new ServiceReport(
         index, service, health, summary, why, failing, help, nodes, moreNodes, slots, moreSlots,

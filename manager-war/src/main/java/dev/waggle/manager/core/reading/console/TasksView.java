@@ -93,11 +93,9 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
       case "state" -> Comparator.comparing(one -> one.attempt().health());
       case "node" -> {
         Map<Optional<NodeId>, String> names = new HashMap<>();
-        yield Comparator.comparing(
-            one ->
-                names.computeIfAbsent(
-                    one.attempt().task().nodeId(),
-                    id -> nodeName(swarmHealth, one.attempt().task())));
+        yield Comparator.comparing(one ->
+            names.computeIfAbsent(
+                one.attempt().task().nodeId(), id -> nodeName(swarmHealth, one.attempt().task())));
       }
       case "since" ->
           Comparator.<SwarmHealth.Placed, Instant>comparing(one -> one.attempt().since())

@@ -86,37 +86,32 @@ public record ViewQuery(
   private static Map<String, String> singleValues(Map<String, List<String>> parameters) {
     Map<String, String> given = new HashMap<>();
     new TreeMap<>(parameters)
-        .forEach(
-            (name, values) -> {
-              if (!PARAMETERS.contains(name)) {
-                throw refused(
-                    "unknown parameter "
-                        + Texts.cut(name)
-                        + ": use "
-                        + String.join(", ", PARAMETERS));
-              }
-              for (String value : values) {
-                if (value.length() > LONGEST_VALUE) {
-                  throw invalid(name, value, "use at most " + LONGEST_VALUE + " characters");
-                }
-                if (!value.isEmpty() && given.put(name, value) != null) {
-                  throw refused("parameter " + name + " is repeated: give it once");
-                }
-              }
-            });
+        .forEach((name, values) -> {
+          if (!PARAMETERS.contains(name)) {
+            throw refused(
+                "unknown parameter " + Texts.cut(name) + ": use " + String.join(", ", PARAMETERS));
+          }
+          for (String value : values) {
+            if (value.length() > LONGEST_VALUE) {
+              throw invalid(name, value, "use at most " + LONGEST_VALUE + " characters");
+            }
+            if (!value.isEmpty() && given.put(name, value) != null) {
+              throw refused("parameter " + name + " is repeated: give it once");
+            }
+          }
+        });
     return given;
   }
 
   private static Set<Health> states(String word) {
     Set<Health> states =
         Stream.of(Health.values())
-            .filter(
-                health ->
-                    switch (word) {
-                      case "", "all" -> true;
-                      case "trouble" -> !health.isAsWanted();
-                      default -> health.apiName().equals(word);
-                    })
+            .filter(health ->
+                switch (word) {
+                  case "", "all" -> true;
+                  case "trouble" -> !health.isAsWanted();
+                  default -> health.apiName().equals(word);
+                })
             .collect(Collectors.toUnmodifiableSet());
     if (states.isEmpty()) {
       throw invalid("state", word, "use one of bad, warn, busy, ok, idle, trouble, all");
@@ -127,14 +122,13 @@ public record ViewQuery(
   private static Optional<Integer> number(
       Map<String, String> given, String name, int min, int max) {
     return Optional.ofNullable(given.get(name))
-        .map(
-            text -> {
-              long number = text.matches("[0-9]{1,10}") ? Long.parseLong(text) : -1;
-              if (number < min || number > max) {
-                throw invalid(name, text, "use a number from " + min + " to " + max);
-              }
-              return (int) number;
-            });
+        .map(text -> {
+          long number = text.matches("[0-9]{1,10}") ? Long.parseLong(text) : -1;
+          if (number < min || number > max) {
+            throw invalid(name, text, "use a number from " + min + " to " + max);
+          }
+          return (int) number;
+        });
   }
 
   private static RejectedException invalid(String name, String value, String advice) {

@@ -77,11 +77,10 @@ final class VolumeRows {
         place.services.addAll(idle);
         advice =
             pin.map(node -> pinAdvice(data, place, services))
-                .orElseGet(
-                    () ->
-                        hasSeveralCopies && place.presence == Presence.PRESENT
-                            ? Optional.of(chooseCopyAdvice(data, place))
-                            : Optional.empty())
+                .orElseGet(() ->
+                    hasSeveralCopies && place.presence == Presence.PRESENT
+                        ? Optional.of(chooseCopyAdvice(data, place))
+                        : Optional.empty())
                 .or(() -> trouble(data, services));
       }
       rows.add(
@@ -140,12 +139,11 @@ final class VolumeRows {
     }
     return place.writers.stream()
         .findFirst()
-        .map(
-            name ->
-                plain(
-                    "The container "
-                        + name
-                        + " can write to it, too. Stop it, unless the data allows two writers"));
+        .map(name ->
+            plain(
+                "The container "
+                    + name
+                    + " can write to it, too. Stop it, unless the data allows two writers"));
   }
 
   private Advice oldCopyAdvice(CopyAges ages, Node node) {
@@ -176,30 +174,27 @@ final class VolumeRows {
       return Optional.empty();
     }
     return services.stream()
-        .filter(
-            service ->
-                place.services.contains(service.name()) && !service.dataPolicy().ignoresPins())
+        .filter(service ->
+            place.services.contains(service.name()) && !service.dataPolicy().ignoresPins())
         .findFirst()
-        .map(
-            service ->
-                plain(
-                    "%s uses this copy, but the pinned one is on %s. Keep its tasks there with a constraint, or accept that with the label %s"
-                        .formatted(service.name(), holder.displayName(), DataAdvice.PER_NODE)));
+        .map(service ->
+            plain(
+                "%s uses this copy, but the pinned one is on %s. Keep its tasks there with a constraint, or accept that with the label %s"
+                    .formatted(service.name(), holder.displayName(), DataAdvice.PER_NODE)));
   }
 
   /** Returns the first problem of the services that concerns this data, not another volume. */
   private Optional<Advice> trouble(LocalData data, List<Service> services) {
     return services.stream()
-        .flatMap(
-            service ->
-                troubles
-                    .computeIfAbsent(
-                        service.name(),
-                        name ->
-                            new DataAdvice(state, pins, service)
-                                .trouble()
-                                .map(why -> name + ": " + why))
-                    .stream())
+        .flatMap(service ->
+            troubles
+                .computeIfAbsent(
+                    service.name(),
+                    name ->
+                        new DataAdvice(state, pins, service)
+                            .trouble()
+                            .map(why -> name + ": " + why))
+                .stream())
         .filter(why -> FrozenText.names(why, data.kindAndName()))
         .findFirst()
         .map(VolumeRows::plain);

@@ -78,9 +78,8 @@ public final class VolumeScan {
   /** Returns the nodes to query, including older versions, which the listing shows as silent. */
   public List<Node> nodes() {
     return state.nodes().stream()
-        .filter(
-            node ->
-                !NodeConditions.hasLeft(state, node.id()) || !Labels.pins(node.spec()).isEmpty())
+        .filter(node ->
+            !NodeConditions.hasLeft(state, node.id()) || !Labels.pins(node.spec()).isEmpty())
         .toList();
   }
 

@@ -49,15 +49,13 @@ public final class SwarmEvents {
     Map<String, StoredObject> old = objects(before);
     Map<String, StoredObject> next = objects(after);
     // Removals come first: a new object may have taken the name.
-    old.forEach(
-        (key, object) -> {
-          if (!next.containsKey(key)) {
-            collector.add(object, "remove", Map.of());
-          }
-        });
-    next.forEach(
-        (key, object) ->
-            collector.addChange(Optional.ofNullable(old.get(key)), Optional.of(object), false));
+    old.forEach((key, object) -> {
+      if (!next.containsKey(key)) {
+        collector.add(object, "remove", Map.of());
+      }
+    });
+    next.forEach((key, object) ->
+        collector.addChange(Optional.ofNullable(old.get(key)), Optional.of(object), false));
     return collector.events;
   }
 

@@ -157,12 +157,11 @@ final class DeterminismCheck {
   private static boolean reservesResources(ClusterState state, Task task) {
     return state
         .specOf(task)
-        .filter(
-            spec ->
-                !FreeResources.of(Resources.NONE).has(spec.taskTemplate().reservations())
-                    || spec.endpoint().stream()
-                        .flatMap(endpoint -> endpoint.portsOrEmpty().stream())
-                        .anyMatch(port -> port.publishModeOrDefault() == PublishMode.HOST))
+        .filter(spec ->
+            !FreeResources.of(Resources.NONE).has(spec.taskTemplate().reservations())
+                || spec.endpoint().stream()
+                    .flatMap(endpoint -> endpoint.portsOrEmpty().stream())
+                    .anyMatch(port -> port.publishModeOrDefault() == PublishMode.HOST))
         .isPresent();
   }
 
@@ -177,11 +176,9 @@ final class DeterminismCheck {
       if (!task.state().isBefore(TaskState.ASSIGNED) && !task.state().isTerminal()) {
         state
             .specOf(task)
-            .ifPresent(
-                spec ->
-                    free.reserve(
-                        spec.taskTemplate().reservations(),
-                        task.genericResources().orElse(List.of())));
+            .ifPresent(spec ->
+                free.reserve(
+                    spec.taskTemplate().reservations(), task.genericResources().orElse(List.of())));
       }
     }
     return !reservations.stream().allMatch(free::has);

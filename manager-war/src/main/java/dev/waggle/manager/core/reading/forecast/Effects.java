@@ -47,14 +47,13 @@ public final class Effects {
     Map<ServiceId, List<Task>> waitingAnyway = baseline.waiting();
     this.services =
         withRequest.services().stream()
-            .map(
-                trace ->
-                    ServiceEffect.of(
-                        trace,
-                        withRequest,
-                        baseline,
-                        waiting.getOrDefault(trace.service().id(), List.of()),
-                        waitingAnyway.getOrDefault(trace.service().id(), List.of())))
+            .map(trace ->
+                ServiceEffect.of(
+                    trace,
+                    withRequest,
+                    baseline,
+                    waiting.getOrDefault(trace.service().id(), List.of()),
+                    waitingAnyway.getOrDefault(trace.service().id(), List.of())))
             .filter(
                 effect -> effect.touchesTasks() || withRequest.isInRequest(effect.service().id()))
             .sorted(
@@ -128,19 +127,18 @@ public final class Effects {
     return Stream.of(withRequest.requestNodes(), start.keySet(), stop.keySet())
         .flatMap(Set::stream)
         .distinct()
-        .map(
-            id -> {
-              int ran = before.getOrDefault(id, 0L).intValue();
-              int others = withRequest.requestNodes().contains(id) ? runningAtFirst(id) - ran : 0;
-              return new PlannedNode(
-                  initial.nodes().contains(id) ? id.value() : "",
-                  nameOf(id),
-                  others + ran,
-                  others + after.getOrDefault(id, 0L).intValue(),
-                  start.getOrDefault(id, 0L).intValue(),
-                  stop.getOrDefault(id, 0L).intValue(),
-                  fateOf(id));
-            })
+        .map(id -> {
+          int ran = before.getOrDefault(id, 0L).intValue();
+          int others = withRequest.requestNodes().contains(id) ? runningAtFirst(id) - ran : 0;
+          return new PlannedNode(
+              initial.nodes().contains(id) ? id.value() : "",
+              nameOf(id),
+              others + ran,
+              others + after.getOrDefault(id, 0L).intValue(),
+              start.getOrDefault(id, 0L).intValue(),
+              stop.getOrDefault(id, 0L).intValue(),
+              fateOf(id));
+        })
         // Nodes named in the request go first, so that truncation keeps them.
         .sorted(
             Comparator.comparing((PlannedNode row) -> !isNamed(row))
@@ -191,22 +189,21 @@ public final class Effects {
                     TreeMap::new,
                     Collectors.toList()));
     return byReason.entrySet().stream()
-        .map(
-            group ->
-                new PlannedWait(
-                    service.name(),
-                    group.getValue().size(),
-                    group.getValue().stream()
-                        .limit(NAMED_TASKS)
-                        .map(task -> task.nodeId().map(this::nameOf).orElse("" + task.slot()))
-                        .map(place -> service.name() + "." + place)
-                        .toList(),
-                    group.getKey(),
-                    "%s of %s would be pending: %s."
-                        .formatted(
-                            Words.count(group.getValue().size(), "task"),
-                            service.name(),
-                            group.getKey())));
+        .map(group ->
+            new PlannedWait(
+                service.name(),
+                group.getValue().size(),
+                group.getValue().stream()
+                    .limit(NAMED_TASKS)
+                    .map(task -> task.nodeId().map(this::nameOf).orElse("" + task.slot()))
+                    .map(place -> service.name() + "." + place)
+                    .toList(),
+                group.getKey(),
+                "%s of %s would be pending: %s."
+                    .formatted(
+                        Words.count(group.getValue().size(), "task"),
+                        service.name(),
+                        group.getKey())));
   }
 
   ForecastTrace withRequest() {

@@ -168,10 +168,9 @@ public final class ForecastTrace {
   /** Whether the pace of rolling updates is known, and too many steps remain to simulate. */
   public boolean isRepeating() {
     return services.entrySet().stream()
-            .mapToLong(
-                row ->
-                    row.getValue().stepsToRepeat(2)
-                        * (last.taskCountOf(row.getKey()) + last.nodes().size()))
+            .mapToLong(row ->
+                row.getValue().stepsToRepeat(2)
+                    * (last.taskCountOf(row.getKey()) + last.nodes().size()))
             .sum()
         > MAX_REPEATED_WORK;
   }

@@ -77,11 +77,10 @@ public final class IdealAgents {
   private long startMillis(ClusterState state, Task task) {
     return task.serviceId()
         .flatMap(state.services()::get)
-        .map(
-            service ->
-                startTimes
-                    .computeIfAbsent(service.id(), id -> StartTimes.of(real, service))
-                    .forTask(state, task, earlyCheckRule))
+        .map(service ->
+            startTimes
+                .computeIfAbsent(service.id(), id -> StartTimes.of(real, service))
+                .forTask(state, task, earlyCheckRule))
         .orElse(Task.Bookkeeping.QUICK_START_MILLIS);
   }
 

@@ -78,11 +78,10 @@ final class LostRequests {
         .filter(key -> key.endsWith(".lbswarm"))
         .findFirst()
         .map(key -> "false".equalsIgnoreCase(labels.get(key)))
-        .orElseGet(
-            () ->
-                labels.keySet().stream().anyMatch(key -> key.contains(".loadbalancer.sticky"))
-                    || spec.endpointSpec()
-                        .filter(endpoint -> endpoint.modeOrDefault() == ResolutionMode.DNSRR)
-                        .isPresent());
+        .orElseGet(() ->
+            labels.keySet().stream().anyMatch(key -> key.contains(".loadbalancer.sticky"))
+                || spec.endpointSpec()
+                    .filter(endpoint -> endpoint.modeOrDefault() == ResolutionMode.DNSRR)
+                    .isPresent());
   }
 }

@@ -152,10 +152,9 @@ public final class OutageAnalysis {
 
   private Stream<String> pinsOf(Task task) {
     return pins.pinnedData(task).stream()
-        .flatMap(
-            data ->
-                pins.holder(data).filter(node -> dies(node.id())).stream()
-                    .map(node -> data.kindAndName() + " is pinned to " + Texts.name(node)));
+        .flatMap(data ->
+            pins.holder(data).filter(node -> dies(node.id())).stream()
+                .map(node -> data.kindAndName() + " is pinned to " + Texts.name(node)));
   }
 
   /** Waggle cannot see what the members need, so it assumes a majority. */

@@ -43,20 +43,18 @@ record ServiceEffect(
     List<Moves> moves = new ArrayList<>();
     trace
         .moves()
-        .forEach(
-            (taskSlot, own) -> {
-              // For a drained or lost node, report all tasks, even those that an update would have
-              // replaced later.
-              boolean isVacated =
-                  own.stops().stream()
-                      .map(Move::node)
-                      .filter(withRequest.requestNodes()::contains)
-                      .anyMatch(node -> NodeConditions.losesTasks(withRequest.latest(), node));
-              if (isVacated
-                  || !own.haveSameSpecs(otherMoves.getOrDefault(taskSlot, Moves.none()))) {
-                moves.add(own);
-              }
-            });
+        .forEach((taskSlot, own) -> {
+          // For a drained or lost node, report all tasks, even those that an update would have
+          // replaced later.
+          boolean isVacated =
+              own.stops().stream()
+                  .map(Move::node)
+                  .filter(withRequest.requestNodes()::contains)
+                  .anyMatch(node -> NodeConditions.losesTasks(withRequest.latest(), node));
+          if (isVacated || !own.haveSameSpecs(otherMoves.getOrDefault(taskSlot, Moves.none()))) {
+            moves.add(own);
+          }
+        });
     SortedMap<TaskSlot, List<Task>> taskSlots = TaskSlot.group(trace.service(), waiting);
     waitingAnyway.forEach(task -> taskSlots.remove(TaskSlot.of(trace.service(), task)));
     List<Task> caused = taskSlots.values().stream().flatMap(List::stream).toList();

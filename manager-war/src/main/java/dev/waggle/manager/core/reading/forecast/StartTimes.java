@@ -25,10 +25,9 @@ record StartTimes(long usual, long first) {
   static StartTimes of(ClusterState real, Service service) {
     List<Task.Bookkeeping> started =
         real.streamTasksOf(service.id())
-            .filter(
-                task ->
-                    task.state() == TaskState.RUNNING
-                        || task.bookkeeping().startedAtMillis().isPresent())
+            .filter(task ->
+                task.state() == TaskState.RUNNING
+                    || task.bookkeeping().startedAtMillis().isPresent())
             .map(Task::bookkeeping)
             .toList();
     long usual =
@@ -71,13 +70,11 @@ record StartTimes(long usual, long first) {
             .max()
             .orElse(0);
     return started.stream()
-        .flatMapToLong(
-            task ->
-                task.monitorPeriod().filter(monitorPeriod -> monitorPeriod.run() == run).stream()
-                    .flatMapToLong(monitorPeriod -> monitorPeriod.ranAtMillis().stream())
-                    .map(
-                        confirmed ->
-                            startup(task) + inWholeSeconds(confirmed - task.runningSinceMillis())))
+        .flatMapToLong(task ->
+            task.monitorPeriod().filter(monitorPeriod -> monitorPeriod.run() == run).stream()
+                .flatMapToLong(monitorPeriod -> monitorPeriod.ranAtMillis().stream())
+                .map(confirmed ->
+                    startup(task) + inWholeSeconds(confirmed - task.runningSinceMillis())))
         .max()
         .orElse(0);
   }

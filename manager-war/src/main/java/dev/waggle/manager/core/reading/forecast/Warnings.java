@@ -74,12 +74,11 @@ final class Warnings {
         .flatMap(task -> task.serviceId().stream())
         .distinct()
         .flatMap(id -> last.services().get(id).stream())
-        .flatMap(
-            service ->
-                Unavailability.of(last, service)
-                    .flatMap(Unavailability::drainText)
-                    .map(text -> "Service " + service.name() + ": " + text + ".")
-                    .stream());
+        .flatMap(service ->
+            Unavailability.of(last, service)
+                .flatMap(Unavailability::drainText)
+                .map(text -> "Service " + service.name() + ": " + text + ".")
+                .stream());
   }
 
   private static Optional<String> silentNodes(Effects effects, Predicate<NodeId> isReachable) {

@@ -41,10 +41,9 @@ public record CronAge(ClusterState state, Service job) {
     return Stopped.is(job.spec())
         && job.stack().stream()
             .flatMap(stack -> state.servicesOfStack(stack).stream())
-            .allMatch(
-                other ->
-                    Stopped.is(other.spec())
-                        || other.isUnscheduledJob()
-                        || (other.spec().isReplicated() && other.spec().replicas() == 0));
+            .allMatch(other ->
+                Stopped.is(other.spec())
+                    || other.isUnscheduledJob()
+                    || (other.spec().isReplicated() && other.spec().replicas() == 0));
   }
 }

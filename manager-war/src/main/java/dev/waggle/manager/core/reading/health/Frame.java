@@ -67,10 +67,9 @@ public record Frame(
         new Counts(
             swarmHealth.services().size(),
             swarmHealth.services().stream()
-                .mapToLong(
-                    one ->
-                        one.replicas().attempts().size()
-                            - one.replicas().inPhase(Attempt.Phase.OVER).size())
+                .mapToLong(one ->
+                    one.replicas().attempts().size()
+                        - one.replicas().inPhase(Attempt.Phase.OVER).size())
                 .sum(),
             swarmHealth.nodes().size(),
             swarmHealth.stacks().size(),

@@ -38,11 +38,10 @@ public record NetworkUse(
           .forEach(id -> users.computeIfAbsent(id, first -> new ArrayList<>()).add(service));
     }
     return state.networks().stream()
-        .filter(
-            network ->
-                !PredefinedNetworks.isPredefined(network)
-                    || network.spec().isIngress()
-                    || users.containsKey(network.key()))
+        .filter(network ->
+            !PredefinedNetworks.isPredefined(network)
+                || network.spec().isIngress()
+                || users.containsKey(network.key()))
         .sorted(Comparator.comparing(Network::name))
         .map(network -> of(state, network, users.getOrDefault(network.key(), List.of())))
         .toList();
@@ -62,13 +61,8 @@ public record NetworkUse(
     if (network.spec().isAttachable()) {
       used +=
           state.nodes().stream()
-              .flatMap(
-                  node ->
-                      node
-                          .bookkeeping()
-                          .network()
-                          .flatMap(part -> part.shareOf(network.id()))
-                          .stream())
+              .flatMap(node ->
+                  node.bookkeeping().network().flatMap(part -> part.shareOf(network.id())).stream())
               .mapToLong(Subnet::size)
               .filter(size -> size > 1)
               .sum();

@@ -147,10 +147,7 @@ public record NodeHealth(
   public Stream<String> labels() {
     return node.spec().labelsOrEmpty().entrySet().stream()
         .filter(label -> !label.getKey().startsWith(Label.PIN.key()))
-        .map(
-            label ->
-                label.getValue().isEmpty()
-                    ? label.getKey()
-                    : label.getKey() + "=" + label.getValue());
+        .map(label ->
+            label.getValue().isEmpty() ? label.getKey() : label.getKey() + "=" + label.getValue());
   }
 }

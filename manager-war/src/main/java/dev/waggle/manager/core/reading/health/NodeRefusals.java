@@ -98,9 +98,8 @@ public final class NodeRefusals {
   String unmetBy(List<Node> nodes) {
     List<Constraint> nowhere =
         constraints.stream()
-            .filter(
-                one ->
-                    nodes.stream().noneMatch(node -> ConstraintMatcher.matches(node, List.of(one))))
+            .filter(one ->
+                nodes.stream().noneMatch(node -> ConstraintMatcher.matches(node, List.of(one))))
             .toList();
     return Texts.cut(
         (nowhere.isEmpty() ? constraints : nowhere)

@@ -47,11 +47,8 @@ public record PayloadUse(
     Map<SecretId, List<Service>> registryUsers = new HashMap<>();
     for (Service service : state.services()) {
       RegistrySecrets.of(state, service.spec().taskTemplateOrEmpty())
-          .ifPresent(
-              secret ->
-                  registryUsers
-                      .computeIfAbsent(secret.id(), first -> new ArrayList<>())
-                      .add(service));
+          .ifPresent(secret ->
+              registryUsers.computeIfAbsent(secret.id(), first -> new ArrayList<>()).add(service));
     }
     Set<String> ofVolumes =
         state.volumes().stream()

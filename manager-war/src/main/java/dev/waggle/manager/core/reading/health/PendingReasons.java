@@ -170,11 +170,10 @@ public final class PendingReasons {
 
   List<String> remedies() {
     return refusals
-        .map(
-            checks ->
-                Stream.of(stopFirst(), nodeRemedies(checks), specRemedies(checks))
-                    .flatMap(some -> some)
-                    .toList())
+        .map(checks ->
+            Stream.of(stopFirst(), nodeRemedies(checks), specRemedies(checks))
+                .flatMap(some -> some)
+                .toList())
         .orElse(List.of());
   }
 
@@ -195,11 +194,10 @@ public final class PendingReasons {
     return refusals().stream()
         .filter(one -> one.isUnavailable() && one.eligible() && isLargeEnough(checks, one))
         .limit(NAMED_NODES)
-        .map(
-            one ->
-                one.node().spec().availabilityOrDefault() == Availability.ACTIVE
-                    ? "Bring " + one.name() + " back."
-                    : "Set " + one.name() + " to active.");
+        .map(one ->
+            one.node().spec().availabilityOrDefault() == Availability.ACTIVE
+                ? "Bring " + one.name() + " back."
+                : "Set " + one.name() + " to active.");
   }
 
   private Stream<String> specRemedies(NodeRefusals checks) {
@@ -212,9 +210,8 @@ public final class PendingReasons {
           swarmHealth
               .pins()
               .holder(pin.get())
-              .map(
-                  node ->
-                      NodePins.howToMove(swarmHealth.state(), node, pin.get(), serviceSpec) + ".")
+              .map(node ->
+                  NodePins.howToMove(swarmHealth.state(), node, pin.get(), serviceSpec) + ".")
               .stream());
     }
     return switch (nearest.eligible() ? nearest.cause() : NodeChecks.Cause.CONSTRAINTS) {

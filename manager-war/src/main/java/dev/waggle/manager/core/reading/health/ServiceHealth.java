@@ -169,13 +169,11 @@ public final class ServiceHealth {
             diagnosis.remedies().stream(),
             replicas().inPhase(Attempt.Phase.UNHEALTHY).stream()
                 .limit(1)
-                .flatMap(
-                    any ->
-                        Stream.of(
-                            "See what its health check says: docker service ps --no-trunc "
-                                + name(),
-                            "If it hangs, replace its tasks now: docker service update --force "
-                                + name())),
+                .flatMap(any ->
+                    Stream.of(
+                        "See what its health check says: docker service ps --no-trunc " + name(),
+                        "If it hangs, replace its tasks now: docker service update --force "
+                            + name())),
             waiting().stream().flatMap(why -> why.remedies().stream()))
         .flatMap(Function.identity())
         .toList();
@@ -186,10 +184,9 @@ public final class ServiceHealth {
         swarmHealth.state().serviceNamed(service.verifierName()).stream()
             .map(run -> "See what the verification said: docker service logs " + run.name()),
         stack().stream()
-            .map(
-                stack ->
-                    "Verify again: waggle stack run --stack %s --rm %s verify"
-                        .formatted(stack, StackName.shortName(stack, name()))));
+            .map(stack ->
+                "Verify again: waggle stack run --stack %s --rm %s verify"
+                    .formatted(stack, StackName.shortName(stack, name()))));
   }
 
   private Optional<String> logHint() {

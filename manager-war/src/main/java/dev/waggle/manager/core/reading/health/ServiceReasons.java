@@ -86,16 +86,14 @@ final class ServiceReasons {
   private Optional<String> crashLoopText() {
     return replicas
         .failing()
-        .map(
-            failing ->
-                failing.text(
-                    replicas.wanted(),
-                    replicas.attempts().stream()
-                        .filter(one -> one.crashLoop().isPresent())
-                        .max(
-                            Comparator.comparingLong(
-                                one -> one.task().bookkeeping().createdAtMillis()))
-                        .flatMap(newest -> newest.lastError(swarmHealth.state()))));
+        .map(failing ->
+            failing.text(
+                replicas.wanted(),
+                replicas.attempts().stream()
+                    .filter(one -> one.crashLoop().isPresent())
+                    .max(
+                        Comparator.comparingLong(one -> one.task().bookkeeping().createdAtMillis()))
+                    .flatMap(newest -> newest.lastError(swarmHealth.state()))));
   }
 
   private Optional<String> moveText() {
@@ -134,12 +132,11 @@ final class ServiceReasons {
       return Optional.empty();
     }
     return UpdateFailure.reasonOf(service.service())
-        .map(
-            why ->
-                FrozenText.WAITS
-                    .parse(why)
-                    .map(wait -> "The last update was rolled back because of " + wait.group(1))
-                    .orElseGet(() -> becauseOfTask("The last update was rolled back")));
+        .map(why ->
+            FrozenText.WAITS
+                .parse(why)
+                .map(wait -> "The last update was rolled back because of " + wait.group(1))
+                .orElseGet(() -> becauseOfTask("The last update was rolled back")));
   }
 
   private Optional<String> tasks(Attempt.Phase phase, String one, String many) {
@@ -149,15 +146,14 @@ final class ServiceReasons {
             .toList();
     return matching.stream()
         .findFirst()
-        .map(
-            first ->
-                Words.of(
-                        matching.size(),
-                        Math.max(matching.size(), replicas.wanted()),
-                        "task",
-                        one,
-                        many)
-                    + cause(first).map(cause -> ": " + cause).orElse(""));
+        .map(first ->
+            Words.of(
+                    matching.size(),
+                    Math.max(matching.size(), replicas.wanted()),
+                    "task",
+                    one,
+                    many)
+                + cause(first).map(cause -> ": " + cause).orElse(""));
   }
 
   private Optional<String> cause(Attempt attempt) {
@@ -175,9 +171,8 @@ final class ServiceReasons {
     }
     if (diagnosis.isUpdating()) {
       return UpdateProgress.of(swarmHealth.state(), service)
-          .map(
-              update ->
-                  (diagnosis.isUpdate(UpdateState.UPDATING) ? "Updating: " : "") + update.text());
+          .map(update ->
+              (diagnosis.isUpdate(UpdateState.UPDATING) ? "Updating: " : "") + update.text());
     }
     long missing = replicas.wanted() - replicas.running() - replicas.completed();
     if (missing > 0) {

@@ -160,11 +160,10 @@ public final class SwarmHealth {
           attempt
               .task()
               .nodeId()
-              .ifPresent(
-                  node ->
-                      byNode
-                          .computeIfAbsent(node, first -> new ArrayList<>())
-                          .add(new Placed(service, attempt)));
+              .ifPresent(node ->
+                  byNode
+                      .computeIfAbsent(node, first -> new ArrayList<>())
+                      .add(new Placed(service, attempt)));
         }
       }
     }
@@ -175,13 +174,12 @@ public final class SwarmHealth {
     return Some.of(
         nodes().stream()
             .filter(node -> !node.isDown())
-            .filter(
-                node ->
-                    node.node()
-                        .bookkeeping()
-                        .network()
-                        .filter(part -> part.reported().overlayReady())
-                        .isPresent())
+            .filter(node ->
+                node.node()
+                    .bookkeeping()
+                    .network()
+                    .filter(part -> part.reported().overlayReady())
+                    .isPresent())
             .map(NodeHealth::name));
   }
 

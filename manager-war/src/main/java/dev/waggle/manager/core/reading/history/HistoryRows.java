@@ -138,11 +138,10 @@ public final class HistoryRows {
           HistoryFacts.named(network.name())
               .withMessage(
                   Overlay.of(network)
-                      .map(
-                          overlay ->
-                              overlay.pools().configs().stream()
-                                  .flatMap(pool -> pool.subnet().stream())
-                                  .collect(Collectors.joining(", ", "subnet ", "")))
+                      .map(overlay ->
+                          overlay.pools().configs().stream()
+                              .flatMap(pool -> pool.subnet().stream())
+                              .collect(Collectors.joining(", ", "subnet ", "")))
                       .orElse("")));
     } else if (object instanceof Volume volume) {
       HistoryFacts current = volume(volume);
@@ -242,11 +241,10 @@ public final class HistoryRows {
     return applied
         .state()
         .specWithDefaultsOf(task)
-        .or(
-            () ->
-                task.serviceId()
-                    .map(id -> RetainedSpec.key(id, task.bookkeeping().specVersion()))
-                    .map(removedSpecs::get));
+        .or(() ->
+            task.serviceId()
+                .map(id -> RetainedSpec.key(id, task.bookkeeping().specVersion()))
+                .map(removedSpecs::get));
   }
 
   private static HistoryFacts taskFacts(Task task, Optional<RetainedSpec> spec) {
@@ -355,17 +353,14 @@ public final class HistoryRows {
       current
           .restoration()
           .filter(done -> done.restoredAt().isPresent())
-          .ifPresent(
-              done ->
-                  words.add(
-                      RESTORED + done.takenAt() + (done.rehearsal() ? ", as a rehearsal" : "")));
+          .ifPresent(done ->
+              words.add(RESTORED + done.takenAt() + (done.rehearsal() ? ", as a rehearsal" : "")));
     }
     List<RemoteClient> known = old.clients().stream().map(RemoteClient::withoutRoot).toList();
     current.clients().stream()
         .filter(client -> !known.contains(client.withoutRoot()))
-        .forEach(
-            client ->
-                words.add("client " + client.name() + (client.revoked() ? " revoked" : " added")));
+        .forEach(client ->
+            words.add("client " + client.name() + (client.revoked() ? " revoked" : " added")));
     words.removeIf(String::isEmpty);
     return String.join(", ", words);
   }

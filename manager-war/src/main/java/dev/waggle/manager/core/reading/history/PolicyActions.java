@@ -20,17 +20,16 @@ final class PolicyActions {
     List<String> messages = new ArrayList<>();
     after
         .cron()
-        .ifPresent(
-            cron -> {
-              Schedule schedule = after.policies().cron().orElseThrow();
-              List<CronState.Past> previous = before.cron().map(CronState::past).orElse(List.of());
-              cron.past().stream()
-                  .filter(past -> !previous.contains(past))
-                  .forEach(past -> messages.add(past.text(schedule)));
-              if (cron.run().isPresent() && !before.jobStatus().equals(after.jobStatus())) {
-                messages.add(FrozenText.RUN_BEGAN.text(schedule.show(cron.run().get().due())));
-              }
-            });
+        .ifPresent(cron -> {
+          Schedule schedule = after.policies().cron().orElseThrow();
+          List<CronState.Past> previous = before.cron().map(CronState::past).orElse(List.of());
+          cron.past().stream()
+              .filter(past -> !previous.contains(past))
+              .forEach(past -> messages.add(past.text(schedule)));
+          if (cron.run().isPresent() && !before.jobStatus().equals(after.jobStatus())) {
+            messages.add(FrozenText.RUN_BEGAN.text(schedule.show(cron.run().get().due())));
+          }
+        });
     after.endedMoves().stream()
         .filter(move -> !before.endedMoves().contains(move))
         .forEach(move -> messages.add(move.text()));
@@ -57,16 +56,14 @@ final class PolicyActions {
     return after
         .move()
         .map(move -> FrozenText.MOVE.text(move.dataAndTarget()) + " began")
-        .or(
-            () ->
-                before
-                    .move()
-                    .map(
-                        move ->
-                            FrozenText.MOVE.text(move.dataAndTarget())
-                                + (NodePins.has(after, move.data().get(0).key())
-                                    ? " was taken back"
-                                    : " ended")));
+        .or(() ->
+            before
+                .move()
+                .map(move ->
+                    FrozenText.MOVE.text(move.dataAndTarget())
+                        + (NodePins.has(after, move.data().get(0).key())
+                            ? " was taken back"
+                            : " ended")));
   }
 
   static Optional<String> imageCleanup(Node before, Node after) {
@@ -76,11 +73,10 @@ final class PolicyActions {
         .removedImages()
         .filter(total -> !total.equals(previous))
         .map(total -> total.since(previous))
-        .map(
-            imageCleanup ->
-                "removed %s (%s)"
-                    .formatted(
-                        Words.count(imageCleanup.count(), "unused image"),
-                        Words.bytes(imageCleanup.bytes())));
+        .map(imageCleanup ->
+            "removed %s (%s)"
+                .formatted(
+                    Words.count(imageCleanup.count(), "unused image"),
+                    Words.bytes(imageCleanup.bytes())));
   }
 }

@@ -50,13 +50,12 @@ public record PolicyRow(HistoryRow row) {
     return FrozenText.RUN_LOST
         .findAll(message())
         .reduce((older, newer) -> newer)
-        .map(
-            found ->
-                new CronState.Past(
-                    row.at(),
-                    row.at(),
-                    CronState.Result.valueOf(found.group(2).toUpperCase(Locale.ROOT)),
-                    found.group(3)));
+        .map(found ->
+            new CronState.Past(
+                row.at(),
+                row.at(),
+                CronState.Result.valueOf(found.group(2).toUpperCase(Locale.ROOT)),
+                found.group(3)));
   }
 
   public boolean isSetback() {

@@ -29,11 +29,10 @@ public record TaskRow(HistoryRow row) {
     }
     return task.bookkeeping()
         .failures()
-        .map(
-            row ->
-                row.recovered()
-                    ? RECOVERED
-                    : "after " + Words.count(row.count(), "failure") + " since " + row.since())
+        .map(row ->
+            row.recovered()
+                ? RECOVERED
+                : "after " + Words.count(row.count(), "failure") + " since " + row.since())
         .orElse("");
   }
 
@@ -47,14 +46,13 @@ public record TaskRow(HistoryRow row) {
         .changed()
         .map(FAILURES::matcher)
         .filter(Matcher::matches)
-        .map(
-            found ->
-                new Failures(
-                    Long.parseLong(found.group(1)),
-                    Instant.parse(found.group(2)),
-                    "",
-                    Long.MAX_VALUE / 2,
-                    false));
+        .map(found ->
+            new Failures(
+                Long.parseLong(found.group(1)),
+                Instant.parse(found.group(2)),
+                "",
+                Long.MAX_VALUE / 2,
+                false));
   }
 
   public boolean hasRecovered() {

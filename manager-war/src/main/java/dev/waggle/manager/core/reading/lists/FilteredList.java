@@ -82,11 +82,8 @@ final class FilteredList {
   boolean exactLabels(String key, Map<String, String> actual) {
     return values(key).stream()
         .map(wanted -> wanted.split("=", 2))
-        .allMatch(
-            pair ->
-                pair.length == 1
-                    ? actual.containsKey(pair[0])
-                    : pair[1].equals(actual.get(pair[0])));
+        .allMatch(pair ->
+            pair.length == 1 ? actual.containsKey(pair[0]) : pair[1].equals(actual.get(pair[0])));
   }
 
   private static boolean hasLabel(Map<String, String> actual, String wanted) {

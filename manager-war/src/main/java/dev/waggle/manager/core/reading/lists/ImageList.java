@@ -25,16 +25,15 @@ public final class ImageList {
         name -> state.serviceNamed(name).flatMap(Service::stack).equals(Optional.of(stack));
     return of(state).stream()
         .filter(image -> isOwn.test(image.name()))
-        .map(
-            image ->
-                new ImageSummary(
-                    image.name(),
-                    image.size(),
-                    image.platform(),
-                    image.createdAt(),
-                    image.copies(),
-                    image.services().stream().filter(isOfStack).toList(),
-                    image.stacks().stream().filter(stack::equals).toList()))
+        .map(image ->
+            new ImageSummary(
+                image.name(),
+                image.size(),
+                image.platform(),
+                image.createdAt(),
+                image.copies(),
+                image.services().stream().filter(isOfStack).toList(),
+                image.stacks().stream().filter(stack::equals).toList()))
         .toList();
   }
 
@@ -45,19 +44,15 @@ public final class ImageList {
         .sorted(
             Comparator.comparing((StoredImage image) -> image.name().repository())
                 .thenComparing(StoredImage::createdAt, Comparator.reverseOrder()))
-        .map(
-            image ->
-                new ImageSummary(
-                    image.key(),
-                    image.content().size(),
-                    image.content().platform(),
-                    image.createdAt(),
-                    ImageCopies.holders(state, image).stream()
-                        .map(Node::displayName)
-                        .sorted()
-                        .toList(),
-                    List.copyOf(services.getOrDefault(image.key(), Set.of())),
-                    List.copyOf(stacks.getOrDefault(image.key(), Set.of()))))
+        .map(image ->
+            new ImageSummary(
+                image.key(),
+                image.content().size(),
+                image.content().platform(),
+                image.createdAt(),
+                ImageCopies.holders(state, image).stream().map(Node::displayName).sorted().toList(),
+                List.copyOf(services.getOrDefault(image.key(), Set.of())),
+                List.copyOf(stacks.getOrDefault(image.key(), Set.of()))))
         .toList();
   }
 }

@@ -39,9 +39,8 @@ public final class NetworkList {
                 .filter(
                     network -> list.any("name", regex -> BoundedMatch.finds(regex, network.name())))
                 .filter(network -> list.any("id", regex -> BoundedMatch.finds(regex, network.id())))
-                .filter(
-                    network ->
-                        list.any("dangling", word -> YES.contains(word) == unused.test(network)))
+                .filter(network ->
+                    list.any("dangling", word -> YES.contains(word) == unused.test(network)))
                 .toList());
   }
 

@@ -27,12 +27,11 @@ public final class NodeList {
     Optional<Rejection> refusal =
         list.unknownKey(KEYS)
             .or(() -> list.unknownValue("role", "role", word -> Role.fromApi(word).isPresent()))
-            .or(
-                () ->
-                    list.unknownValue(
-                        "membership",
-                        "membership",
-                        word -> MEMBERSHIPS.stream().anyMatch(word::equalsIgnoreCase)));
+            .or(() ->
+                list.unknownValue(
+                    "membership",
+                    "membership",
+                    word -> MEMBERSHIPS.stream().anyMatch(word::equalsIgnoreCase)));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }

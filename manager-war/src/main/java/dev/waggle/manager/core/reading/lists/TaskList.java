@@ -45,10 +45,9 @@ public final class TaskList {
       return Verdict.refused(refusal.get());
     }
     return resolveAll(list.values("service"), ref -> References.service(state, ref), Service::id)
-        .then(
-            services ->
-                resolveAll(list.values("node"), ref -> References.node(state, ref), Node::id)
-                    .then(nodes -> Verdict.accepted(tasks(state, list, services, nodes))));
+        .then(services ->
+            resolveAll(list.values("node"), ref -> References.node(state, ref), Node::id)
+                .then(nodes -> Verdict.accepted(tasks(state, list, services, nodes))));
   }
 
   private static <T, K extends Comparable<K>> Verdict<Set<K>> resolveAll(
@@ -57,15 +56,13 @@ public final class TaskList {
     Verdict<Set<K>> result = Verdict.accepted(found);
     for (String reference : references) {
       result =
-          result.then(
-              ids ->
-                  resolve
-                      .apply(reference)
-                      .then(
-                          one -> {
-                            ids.add(id.apply(one));
-                            return Verdict.accepted(ids);
-                          }));
+          result.then(ids ->
+              resolve
+                  .apply(reference)
+                  .then(one -> {
+                    ids.add(id.apply(one));
+                    return Verdict.accepted(ids);
+                  }));
     }
     return result;
   }

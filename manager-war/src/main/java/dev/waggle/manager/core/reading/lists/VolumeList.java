@@ -21,10 +21,8 @@ public final class VolumeList {
     }
     return state.volumes().stream()
         .filter(volume -> list.any("name", regex -> BoundedMatch.finds(regex, volume.name())))
-        .filter(
-            volume ->
-                list.any(
-                    "driver", name -> List.of(name, name + ":latest").contains(volume.plugin())))
+        .filter(volume ->
+            list.any("driver", name -> List.of(name, name + ":latest").contains(volume.plugin())))
         .filter(volume -> list.exactLabels("label", volume.bookkeeping().labels()))
         .toList();
   }

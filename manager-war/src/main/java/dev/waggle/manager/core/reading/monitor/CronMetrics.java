@@ -48,12 +48,11 @@ final class CronMetrics {
 
   private static List<Sample> times(List<CronAge> jobs, Function<CronAge, Optional<Instant>> time) {
     return jobs.stream()
-        .map(
-            age ->
-                Sample.of(
-                    "service",
-                    age.job().name(),
-                    (double) time.apply(age).orElse(Instant.EPOCH).getEpochSecond()))
+        .map(age ->
+            Sample.of(
+                "service",
+                age.job().name(),
+                (double) time.apply(age).orElse(Instant.EPOCH).getEpochSecond()))
         .toList();
   }
 }

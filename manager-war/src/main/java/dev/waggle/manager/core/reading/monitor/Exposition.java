@@ -30,10 +30,8 @@ public final class Exposition {
   public static String distinct(String text) {
     Set<String> seen = new HashSet<>();
     return text.lines()
-        .filter(
-            line ->
-                seen.add(
-                    line.startsWith("#") ? line : line.substring(0, line.lastIndexOf(' ') + 1)))
+        .filter(line ->
+            seen.add(line.startsWith("#") ? line : line.substring(0, line.lastIndexOf(' ') + 1)))
         .map(line -> line + "\n")
         .collect(Collectors.joining());
   }

@@ -41,14 +41,13 @@ public record ManagerCondition(LocalSwarm local, Optional<LogCondition> log) {
       return Optional.empty();
     }
     return log.flatMap(LogCondition::failure)
-        .or(
-            () ->
-                switch (local.state()) {
-                  case ERROR -> Optional.of(local.error());
-                  case LOCKED -> Optional.of("the manager is locked: run docker swarm unlock");
-                  case PENDING -> Optional.of("the manager is joining, or opening its log");
-                  case ACTIVE, INACTIVE -> Optional.empty();
-                });
+        .or(() ->
+            switch (local.state()) {
+              case ERROR -> Optional.of(local.error());
+              case LOCKED -> Optional.of("the manager is locked: run docker swarm unlock");
+              case PENDING -> Optional.of("the manager is joining, or opening its log");
+              case ACTIVE, INACTIVE -> Optional.empty();
+            });
   }
 
   public List<Metric> metrics() {

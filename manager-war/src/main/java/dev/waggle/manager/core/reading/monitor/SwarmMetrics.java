@@ -107,12 +107,11 @@ final class SwarmMetrics {
                 .orElse(0L)));
     state
         .cluster()
-        .map(
-            cluster ->
-                gauge(
-                    "waggle_swarm_created_timestamp_seconds",
-                    "When the swarm was created.",
-                    (double) cluster.createdAt().getEpochSecond()))
+        .map(cluster ->
+            gauge(
+                "waggle_swarm_created_timestamp_seconds",
+                "When the swarm was created.",
+                (double) cluster.createdAt().getEpochSecond()))
         .ifPresent(metrics::add);
     return metrics;
   }
@@ -236,12 +235,11 @@ final class SwarmMetrics {
         .collect(Collectors.groupingBy(why -> why, TreeMap::new, Collectors.counting()))
         .entrySet()
         .stream()
-        .map(
-            one ->
-                new Sample(
-                    "",
-                    new TreeMap<>(Map.of("service", service.name(), "reason", one.getKey())),
-                    one.getValue()));
+        .map(one ->
+            new Sample(
+                "",
+                new TreeMap<>(Map.of("service", service.name(), "reason", one.getKey())),
+                one.getValue()));
   }
 
   private record AddressStock(String network, long size, long free) {

@@ -125,11 +125,9 @@ public final class UsageMetrics {
           name,
           help,
           all.stream()
-              .flatMap(
-                  one ->
-                      value.apply(one).stream()
-                          .mapToObj(
-                              amount -> new Metric.Sample("", labels.apply(one), amount / unit)))
+              .flatMap(one ->
+                  value.apply(one).stream()
+                      .mapToObj(amount -> new Metric.Sample("", labels.apply(one), amount / unit)))
               .toList());
     }
   }

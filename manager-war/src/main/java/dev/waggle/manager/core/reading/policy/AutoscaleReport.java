@@ -39,9 +39,8 @@ public final class AutoscaleReport {
     }
     service
         .scaleSteps()
-        .forEach(
-            step ->
-                facts.add(new PolicyReport.PolicyFact(step.text(), Optional.of(step.at()), false)));
+        .forEach(step ->
+            facts.add(new PolicyReport.PolicyFact(step.text(), Optional.of(step.at()), false)));
     return new PolicyReport(
         Label.AUTOSCALE.key(),
         Autoscaler.whyPaused(state, service).map(why -> "takes no step while " + why).orElse(rule),

@@ -81,13 +81,9 @@ public record PolicyReport(
     }
     policies
         .timeout()
-        .ifPresent(
-            time ->
-                reports.add(
-                    of(
-                        Label.TIMEOUT,
-                        "a run is stopped after " + Words.time(time),
-                        Stream.empty())));
+        .ifPresent(time ->
+            reports.add(
+                of(Label.TIMEOUT, "a run is stopped after " + Words.time(time), Stream.empty())));
     Unavailability.of(state, service).map(PolicyReport::limit).ifPresent(reports::add);
     Labels.replaceUnhealthy(service.spec()).map(PolicyReport::unhealthy).ifPresent(reports::add);
     pins(state, service).ifPresent(reports::add);
@@ -125,19 +121,16 @@ public record PolicyReport(
     Schedule schedule = CronRuns.schedule(job);
     Stream<PolicyFact> open =
         cron.run().stream()
-            .map(
-                run ->
-                    PolicyFact.of(
-                        "the run of " + schedule.show(run.due()) + " is under way", false));
+            .map(run ->
+                PolicyFact.of("the run of " + schedule.show(run.due()) + " is under way", false));
     Stream<PolicyFact> past =
         newestFirst(cron.past())
-            .map(
-                run ->
-                    new PolicyFact(
-                        run.text(schedule),
-                        Optional.of(run.endedAt()),
-                        run.result() != CronState.Result.COMPLETED,
-                        run.tookPlace() ? Optional.of(run.due()) : Optional.empty()));
+            .map(run ->
+                new PolicyFact(
+                    run.text(schedule),
+                    Optional.of(run.endedAt()),
+                    run.result() != CronState.Result.COMPLETED,
+                    run.tookPlace() ? Optional.of(run.due()) : Optional.empty()));
     return new PolicyReport(
         Label.CRON.key(),
         CronRuns.nextRunText(job),
@@ -157,16 +150,13 @@ public record PolicyReport(
                     : "it is not verified before its first success"),
         Stream.of(
                 job.failedVerification()
-                    .map(
-                        last ->
-                            new PolicyFact(
-                                "it failed: " + last.why(), Optional.of(last.at()), true)),
+                    .map(last ->
+                        new PolicyFact("it failed: " + last.why(), Optional.of(last.at()), true)),
                 known
                     .flatMap(Verification::lastSuccess)
-                    .map(
-                        at ->
-                            new PolicyFact(
-                                "last verified " + schedule.show(at), Optional.of(at), false)))
+                    .map(at ->
+                        new PolicyFact(
+                            "last verified " + schedule.show(at), Optional.of(at), false)))
             .flatMap(Optional::stream));
   }
 
@@ -182,14 +172,11 @@ public record PolicyReport(
         Label.DEPENDS_ON,
         summary,
         service.policies().dependsOn().stream()
-            .map(
-                name ->
-                    dependencies
-                        .of(name)
-                        .map(
-                            unready ->
-                                PolicyFact.of(name + " is not ready: " + unready.why(), true))
-                        .orElse(PolicyFact.of(name + " is ready", false))));
+            .map(name ->
+                dependencies
+                    .of(name)
+                    .map(unready -> PolicyFact.of(name + " is not ready: " + unready.why(), true))
+                    .orElse(PolicyFact.of(name + " is ready", false))));
   }
 
   /** Reports on the run options without quoting them, because viewers can read the report. */
@@ -206,26 +193,22 @@ public record PolicyReport(
                 eligible,
                 Words.count(state.nodes().size(), "node")),
         state.nodes().stream()
-            .flatMap(
-                node ->
-                    RunFilter.refusal(node, policies)
-                        .map(
-                            why ->
-                                PolicyFact.of(
-                                    "not on " + node.displayName() + ": " + why, eligible == 0))
-                        .stream()));
+            .flatMap(node ->
+                RunFilter.refusal(node, policies)
+                    .map(why ->
+                        PolicyFact.of("not on " + node.displayName() + ": " + why, eligible == 0))
+                    .stream()));
   }
 
   /** Reports only the secret's name, not the account or prefix, because viewers can read it. */
   private static Optional<PolicyReport> registry(ClusterState state, Service service) {
     return RegistrySecrets.of(state, service.spec().taskTemplateOrEmpty())
-        .map(
-            secret ->
-                new PolicyReport(
-                    Label.REGISTRY.key(),
-                    "its image is pulled with the secret " + secret.name(),
-                    Optional.empty(),
-                    List.of()));
+        .map(secret ->
+            new PolicyReport(
+                Label.REGISTRY.key(),
+                "its image is pulled with the secret " + secret.name(),
+                Optional.empty(),
+                List.of()));
   }
 
   private static Optional<PolicyReport> pins(ClusterState state, Service service) {
@@ -238,11 +221,9 @@ public record PolicyReport(
     for (LocalData data : pinnedData) {
       facts.add(
           pins.holder(data)
-              .map(
-                  node ->
-                      PolicyFact.of(
-                          VolumePins.describe(node, data),
-                          NodeConditions.losesTasks(state, node.id())))
+              .map(node ->
+                  PolicyFact.of(
+                      VolumePins.describe(node, data), NodeConditions.losesTasks(state, node.id())))
               .orElse(
                   PolicyFact.of(
                       data.kindAndName() + " is pinned when a task first starts", false)));
@@ -264,15 +245,12 @@ public record PolicyReport(
             .filter(move -> move.service().id().equals(service.id()))
             .findFirst()
             .map(move -> "moving " + move.route())
-            .or(
-                () ->
-                    plan.next().stream()
-                        .findFirst()
-                        .map(
-                            move ->
-                                "next move: %s.%d from %s to %s, once task and node have been steady for a minute"
-                                    .formatted(
-                                        move.service(), move.slot(), move.from(), move.to())))
+            .or(() ->
+                plan.next().stream()
+                    .findFirst()
+                    .map(move ->
+                        "next move: %s.%d from %s to %s, once task and node have been steady for a minute"
+                            .formatted(move.service(), move.slot(), move.from(), move.to())))
             .orElseGet(() -> "its tasks stay: " + plan.staying().get(0).why());
     return of(
         Label.REBALANCE,
@@ -280,10 +258,9 @@ public record PolicyReport(
         Stream.concat(
             PolicyWarnings.ofRisk(service).stream().map(risk -> PolicyFact.of(risk, true)),
             newestFirst(service.endedMoves())
-                .map(
-                    move ->
-                        new PolicyFact(
-                            move.text(), Optional.of(move.at()), move.failedOn().isPresent()))));
+                .map(move ->
+                    new PolicyFact(
+                        move.text(), Optional.of(move.at()), move.failedOn().isPresent()))));
   }
 
   private static <T> Stream<T> newestFirst(List<T> all) {

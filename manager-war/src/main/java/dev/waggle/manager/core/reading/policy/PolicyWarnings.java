@@ -46,43 +46,38 @@ public final class PolicyWarnings {
         Stream.of(
                 DataLoss.all(state).stream().map(loss -> "WARNING: " + Texts.sentence(loss.text())),
                 state.services().stream()
-                    .flatMap(
-                        service ->
-                            prefixed(
-                                "Service",
-                                service.name(),
-                                Unavailability.of(state, service)
-                                    .flatMap(Unavailability::drainText)
-                                    .stream())),
+                    .flatMap(service ->
+                        prefixed(
+                            "Service",
+                            service.name(),
+                            Unavailability.of(state, service)
+                                .flatMap(Unavailability::drainText)
+                                .stream())),
                 (pins.isEmpty() ? Stream.<Service>empty() : state.services().stream())
-                    .flatMap(
-                        service ->
-                            prefixed(
-                                "Service",
-                                service.name(),
-                                new DataAdvice(state, pins, service).trouble().stream())),
+                    .flatMap(service ->
+                        prefixed(
+                            "Service",
+                            service.name(),
+                            new DataAdvice(state, pins, service).trouble().stream())),
                 state.servicesWithPolicies().stream()
-                    .flatMap(
-                        service ->
-                            prefixed("Service", service.name(), troubles(state, service, now))),
+                    .flatMap(service ->
+                        prefixed("Service", service.name(), troubles(state, service, now))),
                 state.services().stream()
                     .flatMap(
                         service -> prefixed("Service", service.name(), ofLabels(service).stream())),
                 state.nodes().stream()
-                    .flatMap(
-                        node ->
-                            prefixed(
-                                "Node",
-                                node.displayName(),
-                                labels(Labels.faults(node.spec()), node.spec().labelsOrEmpty()))),
+                    .flatMap(node ->
+                        prefixed(
+                            "Node",
+                            node.displayName(),
+                            labels(Labels.faults(node.spec()), node.spec().labelsOrEmpty()))),
                 state.secrets().stream().flatMap(secret -> payload("Secret", secret)),
                 state.secrets().stream()
-                    .flatMap(
-                        secret ->
-                            prefixed(
-                                "Secret",
-                                secret.name(),
-                                RegistrySecrets.warning(state, secret).stream())),
+                    .flatMap(secret ->
+                        prefixed(
+                            "Secret",
+                            secret.name(),
+                            RegistrySecrets.warning(state, secret).stream())),
                 state.configs().stream().flatMap(config -> payload("Config", config)))
             .flatMap(some -> some)
             .toList();
@@ -113,11 +108,10 @@ public final class PolicyWarnings {
     return Stream.concat(
         faults.stream().map(LabelFault::text),
         Labels.unknown(labels).stream()
-            .map(
-                key ->
-                    "the label "
-                        + LabelFault.printableKey(key)
-                        + " has no effect in this version of Waggle"));
+            .map(key ->
+                "the label "
+                    + LabelFault.printableKey(key)
+                    + " has no effect in this version of Waggle"));
   }
 
   /** Returns the warnings about a service's labels. Create and update return them, too. */
@@ -163,20 +157,17 @@ public final class PolicyWarnings {
         service.hold().filter(hold -> hold.since().plus(MISSING_GRACE).isBefore(now)).stream()
             .flatMap(any -> service.policies().dependsOn().stream())
             .filter(name -> state.serviceNamed(name).isEmpty())
-            .map(
-                name ->
-                    "it waits for "
-                        + name
-                        + ", which does not exist. Create it, or correct the label "
-                        + Label.DEPENDS_ON.key());
+            .map(name ->
+                "it waits for "
+                    + name
+                    + ", which does not exist. Create it, or correct the label "
+                    + Label.DEPENDS_ON.key());
     Stream<String> waits =
         service
             .hold()
             .filter(hold -> service.isUpdatePaused() || hold.since().plus(LONG_WAIT).isBefore(now))
-            .flatMap(
-                any ->
-                    new Dependencies(state, node -> true, state.clusterMillis())
-                        .blockerOfHold(service))
+            .flatMap(any ->
+                new Dependencies(state, node -> true, state.clusterMillis()).blockerOfHold(service))
             .filter(unready -> state.serviceNamed(unready.name()).isPresent())
             .map(unready -> (service.cron().isPresent() ? "its new spec " : "it ") + unready.text())
             .stream();
@@ -196,33 +187,29 @@ public final class PolicyWarnings {
     Schedule schedule = CronRuns.schedule(job);
     List<String> found = new ArrayList<>();
     cron.last()
-        .filter(
-            last ->
-                last.result() == CronState.Result.FAILED
-                    || (last.result() == CronState.Result.MISSED && cron.run().isEmpty()))
-        .ifPresent(
-            last ->
-                found.add(
-                    last.text(schedule)
-                        + ". \"docker service update --force "
-                        + job.name()
-                        + "\" runs it now"));
+        .filter(last ->
+            last.result() == CronState.Result.FAILED
+                || (last.result() == CronState.Result.MISSED && cron.run().isEmpty()))
+        .ifPresent(last ->
+            found.add(
+                last.text(schedule)
+                    + ". \"docker service update --force "
+                    + job.name()
+                    + "\" runs it now"));
     cron.lostRun()
         .filter(lost -> lost.result() != CronState.Result.MISSED)
-        .ifPresent(
-            lost ->
-                found.add(
-                    lost.text(schedule)
-                        + ". See \"docker service ps %s\". The label %s limits a run's time"
-                            .formatted(job.name(), Label.TIMEOUT.key())));
+        .ifPresent(lost ->
+            found.add(
+                lost.text(schedule)
+                    + ". See \"docker service ps %s\". The label %s limits a run's time"
+                        .formatted(job.name(), Label.TIMEOUT.key())));
     cron.clockWasWrongAt()
         .filter(at -> at.plus(WRONG_CLOCK).isAfter(now))
-        .ifPresent(
-            at ->
-                found.add(
-                    "the leader's clock went back by more than an hour, to "
-                        + schedule.show(at)
-                        + ", so runs may repeat. Check the clocks of all managers"));
+        .ifPresent(at ->
+            found.add(
+                "the leader's clock went back by more than an hour, to "
+                    + schedule.show(at)
+                    + ", so runs may repeat. Check the clocks of all managers"));
     if (cron.next().isEmpty() && !schedule.isManual()) {
       found.add(CronRuns.nextRunText(job));
     }

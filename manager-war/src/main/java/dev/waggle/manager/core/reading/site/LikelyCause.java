@@ -99,10 +99,9 @@ final class LikelyCause {
         .filter(other -> TraefikLabels.of(other.spec()).rules().containsKey(site.router()))
         .filter(other -> proxy.serves(other.spec()))
         .findFirst()
-        .map(
-            other ->
-                "%s also has a router %s, so Traefik drops both: rename one"
-                    .formatted(other.name(), Printable.cut(site.router(), MAX_QUOTE)));
+        .map(other ->
+            "%s also has a router %s, so Traefik drops both: rename one"
+                .formatted(other.name(), Printable.cut(site.router(), MAX_QUOTE)));
   }
 
   private static Optional<String> transport(Watched watched) {

@@ -60,12 +60,11 @@ public record ListenerCheck(State state, Optional<String> cause) {
     return state
         .streamTasksOf(service.id())
         .filter(task -> DesiredState.isWanted(task) && !TaskStaleness.isDirty(state, service, task))
-        .filter(
-            task ->
-                task.nodeId()
-                    .flatMap(state.nodes()::get)
-                    .filter(node -> node.status().state() != NodeState.DOWN)
-                    .isPresent())
+        .filter(task ->
+            task.nodeId()
+                .flatMap(state.nodes()::get)
+                .filter(node -> node.status().state() != NodeState.DOWN)
+                .isPresent())
         .filter(task -> task.state() == TaskState.STARTING || task.state() == TaskState.RUNNING)
         .map(task -> ofTask(state, task, site, network, port.get()))
         .min(Comparator.comparing(ListenerCheck::state))

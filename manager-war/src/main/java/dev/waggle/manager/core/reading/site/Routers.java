@@ -68,10 +68,9 @@ final class Routers {
   /** Returns the routers that compete with the site's own. Those that share its balancer do not. */
   List<Router> rivals(Site site, TraefikLabels labels) {
     return matching(site.secure(), site.host(), site.path()).stream()
-        .filter(
-            router ->
-                router.service.name().equals(site.service())
-                    || !router.labels.service(router.name).equals(labels.service(site.router())))
+        .filter(router ->
+            router.service.name().equals(site.service())
+                || !router.labels.service(router.name).equals(labels.service(site.router())))
         .toList();
   }
 

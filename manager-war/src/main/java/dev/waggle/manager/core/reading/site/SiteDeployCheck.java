@@ -41,13 +41,12 @@ record SiteDeployCheck(
     Set<String> foreign = new HashSet<>();
     stack
         .newest()
-        .ifPresent(
-            newest -> {
-              foreign.addAll(newest.leftOver());
-              Drift.of(stack, newest).stream()
-                  .filter(Drift::isBeyondScaling)
-                  .forEach(change -> foreign.add(change.name()));
-            });
+        .ifPresent(newest -> {
+          foreign.addAll(newest.leftOver());
+          Drift.of(stack, newest).stream()
+              .filter(Drift::isBeyondScaling)
+              .forEach(change -> foreign.add(change.name()));
+        });
     Set<String> succeeding = new HashSet<>();
     sites.stream()
         .filter(site -> site.answer().is(Grade.SUCCESS) && !site.provesNothing())

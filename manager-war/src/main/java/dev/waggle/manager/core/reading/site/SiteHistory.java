@@ -25,9 +25,8 @@ record SiteHistory(Optional<Answer> before, boolean hasAnswered, boolean hadSucc
   /** Begins a release after a good one. */
   SiteHistory next(Optional<Answer> last) {
     return last.filter(answer -> answer.grade().isPresent())
-        .map(
-            answer ->
-                new SiteHistory(last, hasAnswered, hadSuccess && !answer.is(Grade.CLIENT_ERROR)))
+        .map(answer ->
+            new SiteHistory(last, hasAnswered, hadSuccess && !answer.is(Grade.CLIENT_ERROR)))
         .orElseGet(this::withoutExcuse);
   }
 

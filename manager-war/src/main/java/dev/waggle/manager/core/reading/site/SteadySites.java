@@ -27,15 +27,14 @@ public final class SteadySites {
 
   private static List<?> withoutTimes(List<SiteStatus> sites) {
     return sites.stream()
-        .map(
-            one ->
-                List.of(
-                    one.url(),
-                    one.service(),
-                    one.state(),
-                    one.answer(),
-                    one.cause(),
-                    one.certificate()))
+        .map(one ->
+            List.of(
+                one.url(),
+                one.service(),
+                one.state(),
+                one.answer(),
+                one.cause(),
+                one.certificate()))
         .toList();
   }
 }

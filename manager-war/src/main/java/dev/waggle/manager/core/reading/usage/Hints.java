@@ -152,13 +152,11 @@ record Hints(
   /** Returns the per-task samples since that time and the last deploy, in ascending order. */
   private long[] samples(Measure measure, long sinceMillis) {
     return hour.points().stream()
-        .filter(
-            point ->
-                point.atMillis() >= Math.max(sinceMillis, hour.deployedMillis())
-                    && point.amount(measure).isPresent())
-        .mapToLong(
-            point ->
-                (long) (measure == Measure.CPU ? point.cpu() / point.tasks() : point.peakMemory()))
+        .filter(point ->
+            point.atMillis() >= Math.max(sinceMillis, hour.deployedMillis())
+                && point.amount(measure).isPresent())
+        .mapToLong(point ->
+            (long) (measure == Measure.CPU ? point.cpu() / point.tasks() : point.peakMemory()))
         .sorted()
         .toArray();
   }

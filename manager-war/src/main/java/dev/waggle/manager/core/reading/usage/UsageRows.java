@@ -150,22 +150,19 @@ record UsageRows(ClusterState state, NodeChecks checks, UsageSnapshot usage, Ins
         new UsageChart(
             UsageHour.STEP_MILLIS / 1_000,
             hour.points().stream()
-                .map(
-                    point ->
-                        new UsageChart.ChartPoint(
-                            instant(point.atMillis()),
-                            point.amount(Measure.CPU),
-                            point.amount(Measure.MEMORY),
-                            point.tasks()))
+                .map(point ->
+                    new UsageChart.ChartPoint(
+                        instant(point.atMillis()),
+                        point.amount(Measure.CPU),
+                        point.amount(Measure.MEMORY),
+                        point.tasks()))
                 .toList(),
             hour.marks().stream()
-                .map(
-                    mark ->
-                        new UsageChart.ChartMark(
-                            instant(mark.atMillis()),
-                            mark.cause().name().toLowerCase(Locale.ROOT),
-                            mark.text()
-                                + (mark.more() == 0 ? "" : " (and " + mark.more() + " more)")))
+                .map(mark ->
+                    new UsageChart.ChartMark(
+                        instant(mark.atMillis()),
+                        mark.cause().name().toLowerCase(Locale.ROOT),
+                        mark.text() + (mark.more() == 0 ? "" : " (and " + mark.more() + " more)")))
                 .toList()));
   }
 

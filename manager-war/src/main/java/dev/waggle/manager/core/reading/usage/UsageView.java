@@ -63,23 +63,21 @@ public final class UsageView {
       if (query.show().contains("tasks")) {
         own.stream()
             .sorted(Comparator.comparingLong(Task::slot))
-            .forEach(
-                task ->
-                    tasks.add(
-                        new Ranked<>(
-                            task, service.name(), List.of(task), rank(query, usage.use(task)))));
+            .forEach(task ->
+                tasks.add(
+                    new Ranked<>(
+                        task, service.name(), List.of(task), rank(query, usage.use(task)))));
       }
     }
     List<Ranked<Node>> nodes =
         query.show().contains("nodes")
             ? chosen.stream()
-                .map(
-                    node ->
-                        new Ranked<>(
-                            node,
-                            node.displayName(),
-                            UsageSnapshot.running(state, state.tasksOn(node.id())),
-                            rank(query, rows.machine(node))))
+                .map(node ->
+                    new Ranked<>(
+                        node,
+                        node.displayName(),
+                        UsageSnapshot.running(state, state.tasksOn(node.id())),
+                        rank(query, rows.machine(node))))
                 .toList()
             : List.of();
     return new UsageAnswer(
@@ -122,9 +120,8 @@ public final class UsageView {
             .limit(query.limit())
             .toList();
     return IntStream.range(0, shown.size())
-        .mapToObj(
-            index ->
-                row.apply(shown.get(index), index < MAX_CHARTS && query.show().contains("charts")))
+        .mapToObj(index ->
+            row.apply(shown.get(index), index < MAX_CHARTS && query.show().contains("charts")))
         .toList();
   }
 }

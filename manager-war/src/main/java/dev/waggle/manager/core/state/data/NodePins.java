@@ -138,10 +138,9 @@ public final class NodePins {
     return state.servicesWithPolicies().stream()
         .map(Service::spec)
         .filter(spec -> spec.isReplicated() && spec.replicas() == 0)
-        .anyMatch(
-            spec ->
-                AnonymousVolumes.serviceOf(key).equals(spec.name())
-                    || DataClaims.mounted(spec).stream().anyMatch(data -> data.key().equals(key)));
+        .anyMatch(spec ->
+            AnonymousVolumes.serviceOf(key).equals(spec.name())
+                || DataClaims.mounted(spec).stream().anyMatch(data -> data.key().equals(key)));
   }
 
   /** Stores the node if the change makes a difference. */
@@ -218,10 +217,9 @@ public final class NodePins {
     notes.putAll(added);
     notes
         .entrySet()
-        .removeIf(
-            pin ->
-                has(node, pin.getKey()) == pin.getValue().movedAway()
-                    || pin.getValue().equals(PinNote.NONE));
+        .removeIf(pin ->
+            has(node, pin.getKey()) == pin.getValue().movedAway()
+                || pin.getValue().equals(PinNote.NONE));
     return node.withBookkeeping(
         node.bookkeeping().withPins(notes.isEmpty() ? Optional.empty() : Optional.of(notes)));
   }

@@ -61,10 +61,8 @@ public final class VolumePins {
         .filter(spec -> !spec.taskTemplate().containerOrEmpty().mountsOrEmpty().isEmpty())
         .map(RetainedSpec::serviceId)
         .distinct()
-        .filter(
-            id ->
-                state.services().get(id).stream()
-                    .allMatch(found -> found.dataPolicy().followsPins()))
+        .filter(id ->
+            state.services().get(id).stream().allMatch(found -> found.dataPolicy().followsPins()))
         .forEach(service -> pins.assignTasksOf(service, TaskData::mounted));
     return pins;
   }
@@ -128,18 +126,16 @@ public final class VolumePins {
     String prefix = AnonymousVolumes.prefix(service.name(), slot);
     return Stream.concat(
             mounted.stream()
-                .filter(
-                    data ->
-                        service.dataPolicy().followsPins()
-                            && ((isPinned(data) && !isUnrelatedPath(service.spec(), data))
-                                || (policies.pinned() && policies.volumeRules().covers(data)))),
+                .filter(data ->
+                    service.dataPolicy().followsPins()
+                        && ((isPinned(data) && !isUnrelatedPath(service.spec(), data))
+                            || (policies.pinned() && policies.volumeRules().covers(data)))),
             Stream.of(holders.navigableKeySet(), moved)
                 .flatMap(keys -> keys.subSet(prefix, prefix + Character.MAX_VALUE).stream())
                 .distinct()
-                .filter(
-                    key ->
-                        service.dataPolicy().keepsAnonymous(true)
-                            && AnonymousVolumes.serviceOf(key).isPresent())
+                .filter(key ->
+                    service.dataPolicy().keepsAnonymous(true)
+                        && AnonymousVolumes.serviceOf(key).isPresent())
                 .map(LocalData::volume))
         .toList();
   }

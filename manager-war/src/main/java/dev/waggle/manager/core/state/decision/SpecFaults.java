@@ -19,10 +19,9 @@ public final class SpecFaults {
    * @throws RejectedException with the fault, if there is one
    */
   public static void throwIfPresent(Optional<Violation> fault) {
-    fault.ifPresent(
-        found -> {
-          throw new RejectedException(rejection(found));
-        });
+    fault.ifPresent(found -> {
+      throw new RejectedException(rejection(found));
+    });
   }
 
   /** Maps a violation to the status and message prefix that Docker uses for it. */

@@ -17,11 +17,10 @@ public record StackKey(String stack, String actor) {
   public boolean owns(ClusterState state, Map<String, String> labels) {
     return Optional.ofNullable(labels.get(Labels.STACK))
         .or(() -> OneOff.stack(labels))
-        .or(
-            () ->
-                Optional.ofNullable(labels.get(OneOff.SERVICE))
-                    .flatMap(state::serviceNamed)
-                    .flatMap(Service::stack))
+        .or(() ->
+            Optional.ofNullable(labels.get(OneOff.SERVICE))
+                .flatMap(state::serviceNamed)
+                .flatMap(Service::stack))
         .equals(Optional.of(stack));
   }
 

@@ -73,13 +73,12 @@ public final class NetworkTargets {
         .filter(config -> !isBuiltIn(config))
         .flatMap(config -> refusal(config.target().orElse(""), matches(state, config)).stream())
         .findFirst()
-        .or(
-            () ->
-                lacksIngress
-                    ? Optional.of(
-                        Rejection.failedPrecondition(
-                            "service needs ingress network, but no ingress network is present"))
-                    : Optional.empty());
+        .or(() ->
+            lacksIngress
+                ? Optional.of(
+                    Rejection.failedPrecondition(
+                        "service needs ingress network, but no ingress network is present"))
+                : Optional.empty());
   }
 
   private static Optional<Rejection> refusal(String target, List<Network> matches) {
@@ -124,12 +123,11 @@ public final class NetworkTargets {
     }
     for (NetworkAttachmentConfig config : configs) {
       find(state, config)
-          .ifPresent(
-              network ->
-                  all.putIfAbsent(
-                      network.id(),
-                      new NetworkAttachment(
-                          network, List.of(), config.aliases(), config.driverOpts())));
+          .ifPresent(network ->
+              all.putIfAbsent(
+                  network.id(),
+                  new NetworkAttachment(
+                      network, List.of(), config.aliases(), config.driverOpts())));
     }
     return List.copyOf(all.values());
   }

@@ -60,15 +60,12 @@ public final class PayloadReferences {
         spec,
         name ->
             container.secretsOrEmpty().stream()
-                .anyMatch(
-                    used ->
-                        used.secretId().isPresent() && used.secretName().equals(Optional.of(name))),
+                .anyMatch(used ->
+                    used.secretId().isPresent() && used.secretName().equals(Optional.of(name))),
         name ->
             container.configsOrEmpty().stream()
-                .anyMatch(
-                    used ->
-                        used.configId().isPresent()
-                            && used.configName().equals(Optional.of(name))));
+                .anyMatch(used ->
+                    used.configId().isPresent() && used.configName().equals(Optional.of(name))));
   }
 
   /** Fills in the current id of each reference that has only a name. */
@@ -107,9 +104,8 @@ public final class PayloadReferences {
   private static Privileges replaceIds(Privileges old, NewId next) {
     return new Privileges(
         old.credentialSpec()
-            .map(
-                c ->
-                    new CredentialSpec(next.of(c.config(), ""), c.file(), c.registry(), c.extra())),
+            .map(c ->
+                new CredentialSpec(next.of(c.config(), ""), c.file(), c.registry(), c.extra())),
         old.selinuxContext(),
         old.seccomp(),
         old.appArmor(),

@@ -62,11 +62,10 @@ public final class PublishedPorts {
             + (isIngress(taken) ? "an ingress port" : "a host-published port")
             + taken
                 .hostIp()
-                .map(
-                    ip ->
-                        " on "
-                            + ip
-                            + ", which takes the number at all addresses: give one of them another number")
+                .map(ip ->
+                    " on "
+                        + ip
+                        + ", which takes the number at all addresses: give one of them another number")
                 .orElse(""));
   }
 }

@@ -15,9 +15,8 @@ public final class StandaloneAttachments {
   public static List<String> on(ClusterState state, NetworkId network) {
     return state.nodes().stream()
         .flatMap(node -> of(node).stream())
-        .filter(
-            container ->
-                container.addresses().stream().anyMatch(at -> at.network().equals(network)))
+        .filter(container ->
+            container.addresses().stream().anyMatch(at -> at.network().equals(network)))
         .map(NodeNetwork.StandaloneContainer::id)
         .distinct()
         .toList();

@@ -60,12 +60,11 @@ public final class DirtySlots {
         .services()
         .get(id)
         .map(service -> of(draft, service).values().stream().flatMap(List::stream))
-        .orElseGet(
-            () ->
-                draft.dirtyTasks(id).stream()
-                    .map(Task::id)
-                    .distinct()
-                    .flatMap(task -> state.tasks().get(task).stream()))
+        .orElseGet(() ->
+            draft.dirtyTasks(id).stream()
+                .map(Task::id)
+                .distinct()
+                .flatMap(task -> state.tasks().get(task).stream()))
         .sorted(Comparator.comparing(Task::id))
         .toList();
   }

@@ -62,11 +62,10 @@ public record TaskSlot(long slot, Optional<NodeId> node) implements Comparable<T
 
   /** The service's tasks here, in the order of their ids. */
   public List<Task> tasks(ClusterState state, ServiceId service) {
-    return node.map(
-            id ->
-                state.tasksOn(id).stream()
-                    .filter(task -> task.serviceId().equals(Optional.of(service)))
-                    .toList())
+    return node.map(id ->
+            state.tasksOn(id).stream()
+                .filter(task -> task.serviceId().equals(Optional.of(service)))
+                .toList())
         .orElseGet(() -> state.tasksIn(service, slot));
   }
 

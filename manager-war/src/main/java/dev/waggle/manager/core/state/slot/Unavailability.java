@@ -57,10 +57,8 @@ public record Unavailability(
     return DesiredState.isWanted(task)
         && task.status().isConfirmedRunning()
         && task.nodeId()
-            .filter(
-                node ->
-                    !NodeConditions.isLost(state, node)
-                        && !NodeConditions.isShuttingDown(state, node))
+            .filter(node ->
+                !NodeConditions.isLost(state, node) && !NodeConditions.isShuttingDown(state, node))
             .isPresent();
   }
 
@@ -118,10 +116,9 @@ public record Unavailability(
         .filter(task -> isAvailable(state, task))
         .map(Task::slot)
         .distinct()
-        .filter(
-            slot ->
-                state.tasksIn(service.id(), slot).stream()
-                    .noneMatch(other -> isReliable(state, other) && !stopping.contains(other.id())))
+        .filter(slot ->
+            state.tasksIn(service.id(), slot).stream()
+                .noneMatch(other -> isReliable(state, other) && !stopping.contains(other.id())))
         .toList();
   }
 
@@ -176,9 +173,8 @@ public record Unavailability(
   public Optional<String> drainText() {
     return Optional.of(waitingDrains())
         .filter(nodes -> !nodes.isEmpty())
-        .map(
-            nodes ->
-                "the drain of %s waits, because %s. Do not turn that machine off yet"
-                    .formatted(Words.names(nodes), text()));
+        .map(nodes ->
+            "the drain of %s waits, because %s. Do not turn that machine off yet"
+                .formatted(Words.names(nodes), text()));
   }
 }

@@ -60,14 +60,13 @@ record ChartEvent(ServiceId service, Optional<NodeId> node, UsageHour.Cause caus
         .flatMap(state.services()::get)
         .filter(
             service -> failed || (task.state() == TaskState.COMPLETE && !service.spec().isJob()))
-        .map(
-            service ->
-                new ChartEvent(
-                    service.id(),
-                    task.nodeId(),
-                    UsageHour.Cause.RESTART,
-                    service.name()
-                        + (task.slot() > 0 ? "." + task.slot() : "")
-                        + (failed ? " failed" : " exited")));
+        .map(service ->
+            new ChartEvent(
+                service.id(),
+                task.nodeId(),
+                UsageHour.Cause.RESTART,
+                service.name()
+                    + (task.slot() > 0 ? "." + task.slot() : "")
+                    + (failed ? " failed" : " exited")));
   }
 }

@@ -36,20 +36,18 @@ public record NodeSample(
         plausible(report.size()),
         report
             .disk()
-            .filter(
-                disk ->
-                    disk.usedBytes() >= 0
-                        && disk.totalBytes() > 0
-                        && disk.usedBytes() <= disk.totalBytes()),
+            .filter(disk ->
+                disk.usedBytes() >= 0
+                    && disk.totalBytes() > 0
+                    && disk.usedBytes() <= disk.totalBytes()),
         Map.copyOf(nodeTasks));
   }
 
   private static Use plausible(Use use) {
-    return Use.by(
-        measure -> {
-          long amount = measure.of(use).orElse(-1);
-          return amount >= 0 && amount <= MAX ? measure.of(use) : OptionalLong.empty();
-        });
+    return Use.by(measure -> {
+      long amount = measure.of(use).orElse(-1);
+      return amount >= 0 && amount <= MAX ? measure.of(use) : OptionalLong.empty();
+    });
   }
 
   /** Keeps only autoscaled tasks, since only the autoscaler reads older samples. */
@@ -57,15 +55,14 @@ public record NodeSample(
     Map<TaskId, Use> autoscaled = new HashMap<>(tasks);
     autoscaled
         .keySet()
-        .removeIf(
-            id ->
-                state
-                    .tasks()
-                    .get(id)
-                    .flatMap(Task::serviceId)
-                    .flatMap(state.servicesWithPolicies()::get)
-                    .flatMap(service -> service.policies().autoscale())
-                    .isEmpty());
+        .removeIf(id ->
+            state
+                .tasks()
+                .get(id)
+                .flatMap(Task::serviceId)
+                .flatMap(state.servicesWithPolicies()::get)
+                .flatMap(service -> service.policies().autoscale())
+                .isEmpty());
     return new NodeSample(atMillis, machine, size, disk, Map.copyOf(autoscaled));
   }
 

@@ -98,10 +98,9 @@ public final class UsageCollector {
     List<Task> tasks = UsageSnapshot.running(state, state.tasksOf(service.id()));
     long expected =
         tasks.stream()
-            .filter(
-                task ->
-                    usage.nowMillis() - task.bookkeeping().runningSinceMillis()
-                        > UsageSnapshot.FRESH_MILLIS)
+            .filter(task ->
+                usage.nowMillis() - task.bookkeeping().runningSinceMillis()
+                    > UsageSnapshot.FRESH_MILLIS)
             .count();
     LongSummaryStatistics cpu = usage.summary(tasks, Measure.CPU);
     LongSummaryStatistics memory = usage.summary(tasks, Measure.MEMORY);
@@ -125,11 +124,10 @@ public final class UsageCollector {
     long nowMillis = entry.state().clusterMillis();
     for (ClusterEvent event : entry.events()) {
       ChartEvent.of(entry.state(), event)
-          .ifPresent(
-              mark -> {
-                services = withMark(services, mark.service(), mark, nowMillis);
-                mark.node().ifPresent(node -> nodes = withMark(nodes, node, mark, nowMillis));
-              });
+          .ifPresent(mark -> {
+            services = withMark(services, mark.service(), mark, nowMillis);
+            mark.node().ifPresent(node -> nodes = withMark(nodes, node, mark, nowMillis));
+          });
     }
   }
 

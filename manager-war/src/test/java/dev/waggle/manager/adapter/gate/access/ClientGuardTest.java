@@ -113,11 +113,10 @@ class ClientGuardTest {
   }
 
   private void engineEchoesAtTheEnd() {
-    node.engine.script(
-        (head, wire) -> {
-          wire.send(UPGRADED).send(new String(wire.in.readAllBytes(), UTF_8));
-          return false;
-        });
+    node.engine.script((head, wire) -> {
+      wire.send(UPGRADED).send(new String(wire.in.readAllBytes(), UTF_8));
+      return false;
+    });
   }
 
   @Test
@@ -142,11 +141,10 @@ class ClientGuardTest {
   @Test
   void a_slow_reader_that_still_sends_gets_the_end_of_the_output() throws Exception {
     int much = 400_000;
-    node.engine.script(
-        (head, wire) -> {
-          wire.send(UPGRADED).send("x".repeat(much));
-          return false;
-        });
+    node.engine.script((head, wire) -> {
+      wire.send(UPGRADED).send("x".repeat(much));
+      return false;
+    });
     try (Wire stream = attached()) {
       // Keep sending for longer than the gate waits for a client on the local socket.
       for (int i = 0; i < 13; i++) {

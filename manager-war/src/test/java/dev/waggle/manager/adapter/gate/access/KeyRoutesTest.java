@@ -79,10 +79,9 @@ class KeyRoutesTest {
 
     assertThat(
             paths
-                .flatMap(
-                    path ->
-                        Stream.of("GET", "HEAD", "POST", "PUT", "DELETE")
-                            .map(method -> method + " " + path.replaceAll("/+", "/")))
+                .flatMap(path ->
+                    Stream.of("GET", "HEAD", "POST", "PUT", "DELETE")
+                        .map(method -> method + " " + path.replaceAll("/+", "/")))
                 .distinct()
                 .filter(request -> isOpen("x", request)))
         .containsExactlyInAnyOrderElementsOf(OPEN.lines().toList());

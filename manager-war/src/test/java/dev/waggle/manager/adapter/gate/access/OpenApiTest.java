@@ -120,10 +120,9 @@ class OpenApiTest {
   @Test
   void each_row_of_the_gate_and_each_own_path_has_an_operation() throws IllegalAccessException {
     assertThat(Routes.TABLE)
-        .filteredOn(
-            row ->
-                described.keySet().stream()
-                    .noneMatch(request -> row.matches(method(request), segments(request))))
+        .filteredOn(row ->
+            described.keySet().stream()
+                .noneMatch(request -> row.matches(method(request), segments(request))))
         .extracting(row -> String.join("/", row.path()))
         .as("the page's files")
         .containsExactly("", "ui");
@@ -138,23 +137,21 @@ class OpenApiTest {
 
   @Test
   void parameters_and_bodies_are_those_of_the_resources() {
-    served.forEach(
-        (request, method) -> {
-          JsonNode operation = described.get(request);
-          assertThat(operation.get("parameters").findValuesAsText("name"))
-              .as(request)
-              .containsAll(Stream.of(method.getParameters()).flatMap(OpenApiTest::name).toList());
-          assertThat(operation.has("requestBody"))
-              .as(request)
-              .isEqualTo(List.of(method.getParameterTypes()).contains(byte[].class));
-          if (method.getReturnType().isRecord() || method.getReturnType() == List.class) {
-            JsonNode returned =
-                json.valueToTree(new ApiSchemas().of(method.getGenericReturnType()));
-            assertThat(operation.at("/responses/200/content/application~1json/schema"))
-                .as(request)
-                .isEqualTo(returned);
-          }
-        });
+    served.forEach((request, method) -> {
+      JsonNode operation = described.get(request);
+      assertThat(operation.get("parameters").findValuesAsText("name"))
+          .as(request)
+          .containsAll(Stream.of(method.getParameters()).flatMap(OpenApiTest::name).toList());
+      assertThat(operation.has("requestBody"))
+          .as(request)
+          .isEqualTo(List.of(method.getParameterTypes()).contains(byte[].class));
+      if (method.getReturnType().isRecord() || method.getReturnType() == List.class) {
+        JsonNode returned = json.valueToTree(new ApiSchemas().of(method.getGenericReturnType()));
+        assertThat(operation.at("/responses/200/content/application~1json/schema"))
+            .as(request)
+            .isEqualTo(returned);
+      }
+    });
   }
 
   /** Returns the parameter's name, unless it is a header that only the gate sets. */
@@ -173,9 +170,8 @@ class OpenApiTest {
         .isNotEmpty()
         .allMatch(to -> document.at(to.substring(1)).isObject());
     assertThat(document.findValuesAsText("operationId")).doesNotHaveDuplicates();
-    described.forEach(
-        (request, operation) ->
-            assertThat(operation.get("responses").size()).as(request).isGreaterThan(1));
+    described.forEach((request, operation) ->
+        assertThat(operation.get("responses").size()).as(request).isGreaterThan(1));
   }
 
   @Test

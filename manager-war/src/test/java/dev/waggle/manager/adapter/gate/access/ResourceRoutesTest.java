@@ -71,12 +71,11 @@ class ResourceRoutesTest {
   /** Returns the requests that the resource serves, such as {@code GET /nodes/x}. */
   static Stream<String> requests(Class<?> resource) {
     return Arrays.stream(resource.getMethods())
-        .flatMap(
-            method ->
-                Arrays.stream(method.getAnnotations())
-                    .map(annotation -> annotation.annotationType().getAnnotation(HttpMethod.class))
-                    .flatMap(Stream::ofNullable)
-                    .map(http -> http.value() + " " + path(resource, method)));
+        .flatMap(method ->
+            Arrays.stream(method.getAnnotations())
+                .map(annotation -> annotation.annotationType().getAnnotation(HttpMethod.class))
+                .flatMap(Stream::ofNullable)
+                .map(http -> http.value() + " " + path(resource, method)));
   }
 
   static String path(Class<?> resource, Method method) {

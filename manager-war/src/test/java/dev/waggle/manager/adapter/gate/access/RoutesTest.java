@@ -294,15 +294,12 @@ class RoutesTest {
   void every_row_of_the_table_is_tried_for_the_console() {
     List<Routes.Row> deciding =
         AT_CONSOLE.stream()
-            .map(
-                line ->
-                    Routes.TABLE.stream()
-                        .filter(
-                            row ->
-                                row.matches(
-                                    line.get(0), RequestPath.ofRouted(line.get(1)).segments()))
-                        .findFirst()
-                        .orElseThrow())
+            .map(line ->
+                Routes.TABLE.stream()
+                    .filter(row ->
+                        row.matches(line.get(0), RequestPath.ofRouted(line.get(1)).segments()))
+                    .findFirst()
+                    .orElseThrow())
             .toList();
     assertThat(deciding).containsAll(Routes.TABLE);
   }

@@ -82,11 +82,10 @@ class ContainerStreamTest {
     manager = new TestNode("m", limits);
     manager.tls = Optional.of(ca.manager("m"));
     manager.gate.setStateSource(() -> Optional.of(STATE));
-    manager.engine.script(
-        (head, wire) -> {
-          wire.send("HTTP/1.1 404 No\r\nContent-Length: 3\r\n\r\nown");
-          return true;
-        });
+    manager.engine.script((head, wire) -> {
+      wire.send("HTTP/1.1 404 No\r\nContent-Length: 3\r\n\r\nown");
+      return true;
+    });
     clusterPort = manager.openLocal().openCluster();
     client = manager.connect();
   }
@@ -311,14 +310,13 @@ class ContainerStreamTest {
       AtomicInteger sent = new AtomicInteger();
       Threads.daemon(
               "agent",
-              new FutureTask<>(
-                  () -> {
-                    while (sent.getAndIncrement() < frames) {
-                      agent.send(text);
-                    }
-                    agent.end();
-                    return true;
-                  }))
+              new FutureTask<>(() -> {
+                while (sent.getAndIncrement() < frames) {
+                  agent.send(text);
+                }
+                agent.end();
+                return true;
+              }))
           .start();
       AtomicInteger seen = new AtomicInteger(-1);
       await()

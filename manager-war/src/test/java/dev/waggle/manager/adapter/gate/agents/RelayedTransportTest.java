@@ -175,10 +175,8 @@ class RelayedTransportTest {
                     .toJsonBytes(
                         new Result(
                             Optional.ofNullable(realPaths.poll())
-                                .map(
-                                    path ->
-                                        new MoveStep.Source(
-                                            1, path, "", Map.of(), false, Map.of())),
+                                .map(path ->
+                                    new MoveStep.Source(1, path, "", Map.of(), false, Map.of())),
                             Optional.of(digest),
                             Optional.of("old\nname")))));
       } else {

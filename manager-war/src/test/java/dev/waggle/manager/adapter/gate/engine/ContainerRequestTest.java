@@ -47,8 +47,9 @@ class ContainerRequestTest {
   void a_bind_of_the_engines_socket_becomes_the_nodes_directory_and_a_link() {
     ContainerRequest request =
         of("""
-                {"Image":"t","HostConfig":{"Memory":9007199254740993,"Binds":[
-                "/data:/data:ro","/run/engine.sock:/var/run/docker.sock:ro"]}}""")
+        {"Image":"t","HostConfig":{"Memory":9007199254740993,"Binds":[
+        "/data:/data:ro","/run/engine.sock:/var/run/docker.sock:ro"]}}\
+        """)
             .orElseThrow();
 
     assertThat(request.links()).containsExactly("/var/run/docker.sock");
@@ -63,8 +64,9 @@ class ContainerRequestTest {
   void a_mount_where_no_link_can_be_is_the_socket_itself() {
     ContainerRequest request =
         of("""
-                {"HostConfig":{"ReadonlyRootfs":true,"Binds":null,"Mounts":[
-                {"Type":"bind","Source":"/run/engine.sock","Target":"/var/run/docker.sock"}]}}""")
+        {"HostConfig":{"ReadonlyRootfs":true,"Binds":null,"Mounts":[
+        {"Type":"bind","Source":"/run/engine.sock","Target":"/var/run/docker.sock"}]}}\
+        """)
             .orElseThrow();
 
     assertThat(request.links()).isEmpty();
@@ -79,7 +81,8 @@ class ContainerRequestTest {
     String readOnly =
         """
         {"HostConfig":{"ReadonlyRootfs":true,"RestartPolicy":{"Name":"always"},
-        "Binds":["/run/engine.sock:/var/run/docker.sock"]}}""";
+        "Binds":["/run/engine.sock:/var/run/docker.sock"]}}\
+        """;
     assertThat(of(readOnly)).isEmpty();
     assertThat(of(readOnly.replace("always", "no"))).isPresent();
     assertThat(of(readOnly.replace("true", "false"))).as("a link lasts").isPresent();

@@ -39,22 +39,20 @@ class EngineTranslationTest {
   @BeforeEach
   void make() throws IOException {
     node = new TestNode();
-    node.engine.script(
-        (head, wire) -> {
-          String call =
-              QueryStringDecoder.decodeComponent(head.substring(0, head.indexOf(" HTTP/")));
-          String body = new String(wire.in.readNBytes(FakeEngine.contentLength(head)), UTF_8);
-          heard.add((call + " " + body).strip().replace('"', '\''));
-          String answer = answers.getOrDefault(call.replace('"', '\''), "200{}").replace('\'', '"');
-          wire.send(
-              "HTTP/1.1 "
-                  + answer.substring(0, 3)
-                  + " X\r\nApi-Version: 1.41\r\nContent-Length: "
-                  + (answer.length() - 3)
-                  + "\r\n\r\n"
-                  + answer.substring(3));
-          return true;
-        });
+    node.engine.script((head, wire) -> {
+      String call = QueryStringDecoder.decodeComponent(head.substring(0, head.indexOf(" HTTP/")));
+      String body = new String(wire.in.readNBytes(FakeEngine.contentLength(head)), UTF_8);
+      heard.add((call + " " + body).strip().replace('"', '\''));
+      String answer = answers.getOrDefault(call.replace('"', '\''), "200{}").replace('\'', '"');
+      wire.send(
+          "HTTP/1.1 "
+              + answer.substring(0, 3)
+              + " X\r\nApi-Version: 1.41\r\nContent-Length: "
+              + (answer.length() - 3)
+              + "\r\n\r\n"
+              + answer.substring(3));
+      return true;
+    });
   }
 
   @AfterEach

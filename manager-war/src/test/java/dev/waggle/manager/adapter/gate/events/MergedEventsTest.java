@@ -78,9 +78,9 @@ class MergedEventsTest {
     assertThat(next())
         .isEqualTo(
             """
-        {"Type":"service","Action":"create","Actor":{"ID":"%s","Attributes":{"name":"web"}},\
-        "scope":"swarm","time":%d,"timeNano":%d000000000}
-        """
+            {"Type":"service","Action":"create","Actor":{"ID":"%s","Attributes":{"name":"web"}},\
+            "scope":"swarm","time":%d,"timeNano":%d000000000}
+            """
                 .formatted(service("web").build().key(), START + 2, START + 2));
     engine.send(chunk("\"image\"}\n"));
     assertThat(next()).isEqualTo("{\"Type\":\"image\"}\n");

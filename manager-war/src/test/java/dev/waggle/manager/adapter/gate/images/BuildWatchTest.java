@@ -43,15 +43,14 @@ class BuildWatchTest implements NoImages {
       throws Exception {
     boolean isTunnel = path.equals("/grpc");
     free = freeMb * MB;
-    node.engine.script(
-        (head, wire) -> {
-          wire.send(
-              isTunnel
-                  ? "HTTP/1.1 101 UPGRADED\r\nConnection: Upgrade\r\nUpgrade: h2c\r\n\r\n"
-                  : "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
-          isCancelled.set(wire.in.read() < 0);
-          return false;
-        });
+    node.engine.script((head, wire) -> {
+      wire.send(
+          isTunnel
+              ? "HTTP/1.1 101 UPGRADED\r\nConnection: Upgrade\r\nUpgrade: h2c\r\n\r\n"
+              : "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
+      isCancelled.set(wire.in.read() < 0);
+      return false;
+    });
     try (Wire wire = node.connect()) {
       wire.request(
           "POST", path, isTunnel ? "Connection: Upgrade\r\nUpgrade: h2c" : "Content-Length: 0");
@@ -70,11 +69,10 @@ class BuildWatchTest implements NoImages {
 
   @Test
   void the_connection_of_a_finished_build_stays() throws Exception {
-    node.engine.script(
-        (head, wire) -> {
-          wire.send("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}");
-          return true;
-        });
+    node.engine.script((head, wire) -> {
+      wire.send("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}");
+      return true;
+    });
     try (Wire wire = node.connect()) {
       wire.post("/build", "");
       free = 0;

@@ -507,14 +507,13 @@ class ClusterListenerTest {
         channel.close();
       }
     }
-    Eventually.holds(
-        () -> {
-          try (Wire wire = as(ca.manager("node2"))) {
-            return wire.get("/services").status() == 200;
-          } catch (IOException stillFull) {
-            return false;
-          }
-        });
+    Eventually.holds(() -> {
+      try (Wire wire = as(ca.manager("node2"))) {
+        return wire.get("/services").status() == 200;
+      } catch (IOException stillFull) {
+        return false;
+      }
+    });
   }
 
   @Test

@@ -69,7 +69,8 @@ class MetricsListenerTest {
   void health_has_no_reasons_and_an_error_of_the_server_is_not_up() throws IOException {
     String down =
         """
-        {"status":"DOWN","checks":[{"name":"a","status":"DOWN","data":{"reason":"/srv is full"}}]}""";
+        {"status":"DOWN","checks":[{"name":"a","status":"DOWN","data":{"reason":"/srv is full"}}]}\
+        """;
     node.server.on("/health/ready", exchange -> FakeServer.answer(exchange, 503, down));
     node.server.on("/health", exchange -> FakeServer.answer(exchange, 200, "{}"));
     node.server.on("/metrics", exchange -> FakeServer.answer(exchange, 500, "trace of /srv"));

@@ -53,14 +53,13 @@ class SocketListenerTest {
     Set<String> modes = new ConcurrentSkipListSet<>();
     AtomicBoolean over = new AtomicBoolean();
     Thread watcher =
-        new Thread(
-            () -> {
-              while (!over.get()) {
-                mode(node.socket()).ifPresent(modes::add);
+        new Thread(() -> {
+          while (!over.get()) {
+            mode(node.socket()).ifPresent(modes::add);
 
-                mode(node.dir.resolve(".gate")).ifPresent(modes::add);
-              }
-            });
+            mode(node.dir.resolve(".gate")).ifPresent(modes::add);
+          }
+        });
     watcher.start();
     node.openLocal();
     Eventually.holds(() -> modes.contains("rw-------"));
@@ -199,18 +198,16 @@ class SocketListenerTest {
     AtomicInteger linked = new AtomicInteger(200);
     AtomicReference<String> hidden = new AtomicReference<>("nothing");
     node.engine.seen.clear();
-    node.engine.script(
-        (head, wire) -> {
-          byte[] body = wire.in.readNBytes(FakeEngine.contentLength(head));
-          bodies.add(new String(body, StandardCharsets.ISO_8859_1));
-          boolean unseen = bodies.get(bodies.size() - 1).contains(hidden.get());
-          int made = unseen ? 400 : 201;
-          int status = head.startsWith("POST") ? made : head.startsWith("PUT") ? linked.get() : 204;
-          String id = status == 204 ? "" : "{\"Id\":\"c1\"}";
-          wire.send(
-              "HTTP/1.1 " + status + " X\r\nContent-Length: " + id.length() + "\r\n\r\n" + id);
-          return true;
-        });
+    node.engine.script((head, wire) -> {
+      byte[] body = wire.in.readNBytes(FakeEngine.contentLength(head));
+      bodies.add(new String(body, StandardCharsets.ISO_8859_1));
+      boolean unseen = bodies.get(bodies.size() - 1).contains(hidden.get());
+      int made = unseen ? 400 : 201;
+      int status = head.startsWith("POST") ? made : head.startsWith("PUT") ? linked.get() : 204;
+      String id = status == 204 ? "" : "{\"Id\":\"c1\"}";
+      wire.send("HTTP/1.1 " + status + " X\r\nContent-Length: " + id.length() + "\r\n\r\n" + id);
+      return true;
+    });
     String asks = "{\"HostConfig\":{\"Binds\":[\"" + socket.engine() + ":/var/run/docker.sock\"]}}";
     try (Wire client = node.connect()) {
       Answer made = client.post("/v1.41/containers/create?name=tool", asks);

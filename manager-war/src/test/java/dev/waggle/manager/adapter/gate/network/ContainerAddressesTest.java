@@ -109,11 +109,10 @@ class ContainerAddressesTest {
         "{'HostConfig':{'NetworkMode':'vvv'},'NetworkingConfig':{'EndpointsConfig':{'ov':null}}}");
     assertThat(node.sent)
         .hasSize(2)
-        .allMatch(
-            sent ->
-                sent.contains("{'ov-x':{")
-                    && sent.contains(LEASED)
-                    && sent.contains(CHOSEN.formatted(7)));
+        .allMatch(sent ->
+            sent.contains("{'ov-x':{")
+                && sent.contains(LEASED)
+                && sent.contains(CHOSEN.formatted(7)));
     assertThat(tickets).containsExactly("CREATE any", "done after 1", "CREATE any", "done after 2");
   }
 

@@ -177,10 +177,9 @@ public final class FakeUpstreams implements Upstreams {
         ? ok(networks)
         : networks.stream()
             .map(FakeUpstreams::ok)
-            .filter(
-                one ->
-                    JsonTree.text(JsonTree.parse(one), "Name").equals(reference)
-                        || JsonTree.text(JsonTree.parse(one), "Id").startsWith(reference))
+            .filter(one ->
+                JsonTree.text(JsonTree.parse(one), "Name").equals(reference)
+                    || JsonTree.text(JsonTree.parse(one), "Id").startsWith(reference))
             .findFirst()
             .orElse(DockerAnswer.error(404, "not found"));
   }

@@ -54,31 +54,31 @@ class NetworkRequestTest {
       quoteCharacter = '"',
       textBlock =
           """
-      GET    | /mine             |                                    | engine /v1.41/networks/mine
-      GET    | /abc              |                                    | engine /v1.41/networks/abc
-      GET    | /mine?scope=swarm |                                    | 404
-      GET    | /ov?scope=local   |                                    | 404
-      GET    | /swi              |                                    | 200 {'Name':'idle'
-      GET    | /db0123456789ov   |                                    | 200 {'Name':'ov'
-      GET    | /ov-x             |                                    | 200 {'Name':'ov'
-      GET    | /gone-x           |                                    | 404
-      GET    | ?filters=[        |                                    | 400
-      GET    | ?filters=%zz      |                                    | 400
-      DELETE | /ov               |                                    | leader /v1.41/networks/swov
-      DELETE | /mine             |                                    | engine
-      DELETE | /nosuch           |                                    | engine
-      DELETE | /db               |                                    | 404
-      POST   | /create           | {'Name':'new','Driver':'overlay'}  | leader
-      POST   | /create           | {'Name':'new','Scope':'swarm'}     | leader
-      POST   | /create           | {'Name':'ov-x','Driver':'overlay'} | leader
-      POST   | /create           | {'Name':'mine','Driver':'overlay'} | 409
-      POST   | /create           | {'Name':'idle'}                    | 409
-      POST   | /create           | {'Name':'swi'}                     | engine
-      POST   | /create           | {                                  | engine
-      POST   | /swov/connect     | {}                                 | engine /v1.41/networks/ov-x/
-      POST   | /swov/disconnect  | {}                                 | engine /v1.41/networks/ov-x/
-      POST   | /gone/disconnect  | {}                                 | engine /v1.41/networks/gone-x
-      """)
+          GET    | /mine             |                                    | engine /v1.41/networks/mine
+          GET    | /abc              |                                    | engine /v1.41/networks/abc
+          GET    | /mine?scope=swarm |                                    | 404
+          GET    | /ov?scope=local   |                                    | 404
+          GET    | /swi              |                                    | 200 {'Name':'idle'
+          GET    | /db0123456789ov   |                                    | 200 {'Name':'ov'
+          GET    | /ov-x             |                                    | 200 {'Name':'ov'
+          GET    | /gone-x           |                                    | 404
+          GET    | ?filters=[        |                                    | 400
+          GET    | ?filters=%zz      |                                    | 400
+          DELETE | /ov               |                                    | leader /v1.41/networks/swov
+          DELETE | /mine             |                                    | engine
+          DELETE | /nosuch           |                                    | engine
+          DELETE | /db               |                                    | 404
+          POST   | /create           | {'Name':'new','Driver':'overlay'}  | leader
+          POST   | /create           | {'Name':'new','Scope':'swarm'}     | leader
+          POST   | /create           | {'Name':'ov-x','Driver':'overlay'} | leader
+          POST   | /create           | {'Name':'mine','Driver':'overlay'} | 409
+          POST   | /create           | {'Name':'idle'}                    | 409
+          POST   | /create           | {'Name':'swi'}                     | engine
+          POST   | /create           | {                                  | engine
+          POST   | /swov/connect     | {}                                 | engine /v1.41/networks/ov-x/
+          POST   | /swov/disconnect  | {}                                 | engine /v1.41/networks/ov-x/
+          POST   | /gone/disconnect  | {}                                 | engine /v1.41/networks/gone-x
+          """)
   void a_request_goes_to_the_owner_of_the_network_with_a_leader_or_without(
       String method, String below, String body, String outcome) {
     for (boolean answers : List.of(true, false)) {

@@ -40,8 +40,7 @@ class PairedAddressTest {
   void any_other_is_refused(String ip, String ip6, String why) {
     assertThatThrownBy(
             () -> PairedAddress.requestedIpv4(BACKING_NETWORK.toInspect(), endpoint(ip, ip6)))
-        .satisfies(
-            refusal ->
-                assertThat(NextHop.failed(refusal).answer().body()).asString().contains(why));
+        .satisfies(refusal ->
+            assertThat(NextHop.failed(refusal).answer().body()).asString().contains(why));
   }
 }

@@ -33,10 +33,10 @@ class SocketMountRewriterTest {
   private static Map<String, @Nullable Object> mounting(String source) {
     return JsonTree.parse(
         """
-    {"Config":{"Labels":{"dev.waggle.socket":"/s"}},
-     "Mounts":[{"Source":"%1$s","Destination":"/run/waggle"}],
-     "HostConfig":{"Mounts":[{"Source":"%1$s","Target":"/run/waggle"}]}}
-    """
+        {"Config":{"Labels":{"dev.waggle.socket":"/s"}},
+         "Mounts":[{"Source":"%1$s","Destination":"/run/waggle"}],
+         "HostConfig":{"Mounts":[{"Source":"%1$s","Target":"/run/waggle"}]}}
+        """
             .formatted(source)
             .getBytes(StandardCharsets.UTF_8));
   }

@@ -386,12 +386,11 @@ class GateHttpTest {
         wire.close();
       }
     }
-    Eventually.holds(
-        () -> {
-          try (Wire wire = node.connect()) {
-            return wire.post("/configs/create", large).status() == 200;
-          }
-        });
+    Eventually.holds(() -> {
+      try (Wire wire = node.connect()) {
+        return wire.post("/configs/create", large).status() == 200;
+      }
+    });
   }
 
   @Test
@@ -431,11 +430,10 @@ class GateHttpTest {
 
   @Test
   void an_engine_that_answers_early_and_hangs_up_is_heard() throws IOException {
-    node.engine.script(
-        (head, wire) -> {
-          wire.send("HTTP/1.1 400 Bad\r\nContent-Length: 4\r\nConnection: close\r\n\r\nstop");
-          return false;
-        });
+    node.engine.script((head, wire) -> {
+      wire.send("HTTP/1.1 400 Bad\r\nContent-Length: 4\r\nConnection: close\r\n\r\nstop");
+      return false;
+    });
     try (Wire wire = node.connect()) {
       wire.request("POST", "/build", "Transfer-Encoding: chunked");
       try {

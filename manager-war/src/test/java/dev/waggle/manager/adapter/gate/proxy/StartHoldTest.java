@@ -41,14 +41,13 @@ class StartHoldTest {
     node.leaders.starting = true;
     node.swarm = Optional.of("cluster1");
     node.server.on("/networks/ov", asked -> FakeServer.answer(asked, 404, ""));
-    node.engine.script(
-        (head, wire) -> {
-          if (!head.startsWith("GET /networks HTTP")) {
-            return FakeEngine.describe(head, wire);
-          }
-          wire.send("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n[]");
-          return true;
-        });
+    node.engine.script((head, wire) -> {
+      if (!head.startsWith("GET /networks HTTP")) {
+        return FakeEngine.describe(head, wire);
+      }
+      wire.send("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n[]");
+      return true;
+    });
     node.server.seen.clear();
     return node;
   }

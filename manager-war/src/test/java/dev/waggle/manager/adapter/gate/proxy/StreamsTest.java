@@ -79,16 +79,15 @@ class StreamsTest {
     int streams = 500;
     AtomicInteger open = new AtomicInteger();
     AtomicInteger began = new AtomicInteger();
-    node.engine.script(
-        (head, wire) -> {
-          open.incrementAndGet();
-          began.incrementAndGet();
-          wire.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
-          if (wire.in.read() < 0) {
-            open.decrementAndGet();
-          }
-          return false;
-        });
+    node.engine.script((head, wire) -> {
+      open.incrementAndGet();
+      began.incrementAndGet();
+      wire.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
+      if (wire.in.read() < 0) {
+        open.decrementAndGet();
+      }
+      return false;
+    });
     List<Wire> wires = new ArrayList<>();
     try {
       for (int i = 0; i < streams; i++) {
@@ -115,19 +114,18 @@ class StreamsTest {
   @Test
   void a_client_that_does_not_read_stops_the_writer_and_not_the_others() throws Exception {
     AtomicLong written = new AtomicLong();
-    node.engine.script(
-        (head, wire) -> {
-          wire.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
-          byte[] block = new byte[1 << 16];
-          for (int i = 0; i < 4096; i++) {
-            wire.send("10000\r\n");
-            wire.out.write(block);
-            wire.send("\r\n");
-            written.addAndGet(block.length);
-          }
-          wire.send("0\r\n\r\n");
-          return true;
-        });
+    node.engine.script((head, wire) -> {
+      wire.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
+      byte[] block = new byte[1 << 16];
+      for (int i = 0; i < 4096; i++) {
+        wire.send("10000\r\n");
+        wire.out.write(block);
+        wire.send("\r\n");
+        written.addAndGet(block.length);
+      }
+      wire.send("0\r\n\r\n");
+      return true;
+    });
     try (Wire slow = node.connect()) {
       slow.request("GET", "/images/x/get");
       Eventually.holds(() -> written.get() > 0);
@@ -145,27 +143,25 @@ class StreamsTest {
   void a_server_that_does_not_read_stops_the_uploader() throws Exception {
     AtomicLong sent = new AtomicLong();
     BlockingQueue<String> go = new LinkedBlockingQueue<>();
-    node.engine.script(
-        (head, wire) -> {
-          take(go);
-          return FakeEngine.describe(head, wire);
-        });
+    node.engine.script((head, wire) -> {
+      take(go);
+      return FakeEngine.describe(head, wire);
+    });
     int size = 128 << 20;
     try (Wire wire = node.connect()) {
       wire.request("POST", "/images/load", "Content-Length: " + size);
       Thread upload =
-          new Thread(
-              () -> {
-                try {
-                  byte[] block = new byte[1 << 16];
-                  while (sent.get() < size) {
-                    wire.out.write(block);
-                    sent.addAndGet(block.length);
-                  }
-                } catch (IOException e) {
-                  throw new AssertionError(e);
-                }
-              });
+          new Thread(() -> {
+            try {
+              byte[] block = new byte[1 << 16];
+              while (sent.get() < size) {
+                wire.out.write(block);
+                sent.addAndGet(block.length);
+              }
+            } catch (IOException e) {
+              throw new AssertionError(e);
+            }
+          });
       upload.start();
       Eventually.holds(() -> sent.get() > 0);
       awaitStandstill(sent);
@@ -180,13 +176,12 @@ class StreamsTest {
   private static void awaitStandstill(AtomicLong count) {
     AtomicLong last = new AtomicLong(-1);
     AtomicLong since = new AtomicLong(System.nanoTime());
-    Eventually.holds(
-        () -> {
-          long now = count.get();
-          if (last.getAndSet(now) != now) {
-            since.set(System.nanoTime());
-          }
-          return System.nanoTime() - since.get() > TimeUnit.MILLISECONDS.toNanos(500);
-        });
+    Eventually.holds(() -> {
+      long now = count.get();
+      if (last.getAndSet(now) != now) {
+        since.set(System.nanoTime());
+      }
+      return System.nanoTime() - since.get() > TimeUnit.MILLISECONDS.toNanos(500);
+    });
   }
 }

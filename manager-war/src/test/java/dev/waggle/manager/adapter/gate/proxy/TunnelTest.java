@@ -50,15 +50,14 @@ class TunnelTest {
 
   @Test
   void output_after_the_end_of_input_arrives_whole() throws IOException {
-    node.engine.script(
-        (head, wire) -> {
-          assertThat(head).containsIgnoringCase("Upgrade: tcp");
-          wire.send(UPGRADED);
-          byte[] input = wire.in.readAllBytes();
-          wire.send(new String(input, StandardCharsets.UTF_8));
-          pour(wire, MUCH);
-          return false;
-        });
+    node.engine.script((head, wire) -> {
+      assertThat(head).containsIgnoringCase("Upgrade: tcp");
+      wire.send(UPGRADED);
+      byte[] input = wire.in.readAllBytes();
+      wire.send(new String(input, StandardCharsets.UTF_8));
+      pour(wire, MUCH);
+      return false;
+    });
     try (Wire wire = attached()) {
       assertThat(Answer.readHead(wire.in).status()).isEqualTo(101);
       wire.send("a\nb\n");
@@ -72,14 +71,13 @@ class TunnelTest {
   @Test
   void input_after_the_end_of_output_arrives_whole() throws Exception {
     CompletableFuture<Long> taken = new CompletableFuture<>();
-    node.engine.script(
-        (head, wire) -> {
-          wire.send(UPGRADED);
-          wire.send("done");
-          wire.halfClose();
-          taken.complete(count(wire.in));
-          return false;
-        });
+    node.engine.script((head, wire) -> {
+      wire.send(UPGRADED);
+      wire.send("done");
+      wire.halfClose();
+      taken.complete(count(wire.in));
+      return false;
+    });
     try (Wire wire = attached()) {
       assertThat(Answer.readHead(wire.in).status()).isEqualTo(101);
       assertThat(new String(wire.in.readAllBytes(), StandardCharsets.UTF_8)).isEqualTo("done");
@@ -93,28 +91,26 @@ class TunnelTest {
   @Test
   void both_directions_flow_at_once() throws Exception {
     CompletableFuture<Long> taken = new CompletableFuture<>();
-    node.engine.script(
-        (head, wire) -> {
-          wire.send(UPGRADED);
-          Thread reader = new Thread(() -> taken.complete(countOrFail(wire.in)));
-          reader.start();
-          pour(wire, MUCH);
-          wire.halfClose();
-          join(reader);
-          return false;
-        });
+    node.engine.script((head, wire) -> {
+      wire.send(UPGRADED);
+      Thread reader = new Thread(() -> taken.complete(countOrFail(wire.in)));
+      reader.start();
+      pour(wire, MUCH);
+      wire.halfClose();
+      join(reader);
+      return false;
+    });
     try (Wire wire = attached()) {
       assertThat(Answer.readHead(wire.in).status()).isEqualTo(101);
       CompletableFuture<Void> sent =
-          CompletableFuture.runAsync(
-              () -> {
-                try {
-                  pour(wire, MUCH);
-                  wire.halfClose();
-                } catch (IOException e) {
-                  throw new AssertionError(e);
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            try {
+              pour(wire, MUCH);
+              wire.halfClose();
+            } catch (IOException e) {
+              throw new AssertionError(e);
+            }
+          });
       assertThat(count(wire.in)).isEqualTo(MUCH);
       sent.get(30, TimeUnit.SECONDS);
       assertThat(taken.get(30, TimeUnit.SECONDS)).isEqualTo(MUCH);
@@ -123,12 +119,11 @@ class TunnelTest {
 
   @Test
   void input_that_does_not_wait_for_the_upgrade_arrives_and_so_does_the_next() throws IOException {
-    node.engine.script(
-        (head, wire) -> {
-          wire.send(UPGRADED + "ready\n");
-          wire.send(Answer.readLine(wire.in) + Answer.readLine(wire.in));
-          return false;
-        });
+    node.engine.script((head, wire) -> {
+      wire.send(UPGRADED + "ready\n");
+      wire.send(Answer.readLine(wire.in) + Answer.readLine(wire.in));
+      return false;
+    });
     try (Wire wire = node.connect()) {
       wire.send(
           "POST /containers/c/attach?stdin=1&stream=1 HTTP/1.1\r\nHost: x\r\n"
@@ -144,14 +139,12 @@ class TunnelTest {
 
   @Test
   void an_old_hijack_without_an_upgrade_is_a_tunnel_too() throws IOException {
-    node.engine.script(
-        (head, wire) -> {
-          wire.send(
-              "HTTP/1.1 200 OK\r\nContent-Type: application/vnd.docker.raw-stream\r\n\r\nhi\n");
-          byte[] input = wire.in.readAllBytes();
-          wire.send("got " + input.length);
-          return false;
-        });
+    node.engine.script((head, wire) -> {
+      wire.send("HTTP/1.1 200 OK\r\nContent-Type: application/vnd.docker.raw-stream\r\n\r\nhi\n");
+      byte[] input = wire.in.readAllBytes();
+      wire.send("got " + input.length);
+      return false;
+    });
     try (Wire wire = node.connect()) {
       wire.request("POST", "/containers/c/attach?stream=1", "Content-Length: 0");
       assertThat(Answer.readHead(wire.in).status()).isEqualTo(200);
@@ -164,27 +157,25 @@ class TunnelTest {
 
   @RepeatedTest(20)
   void output_is_not_lost_when_the_engine_stops_taking_input() throws IOException {
-    node.engine.script(
-        (head, wire) -> {
-          wire.send(UPGRADED);
-          Answer.readLine(wire.in);
-          pour(wire, 1 << 20);
-          return false;
-        });
+    node.engine.script((head, wire) -> {
+      wire.send(UPGRADED);
+      Answer.readLine(wire.in);
+      pour(wire, 1 << 20);
+      return false;
+    });
     Thread endless;
     try (Wire wire = attached()) {
       assertThat(Answer.readHead(wire.in).status()).isEqualTo(101);
       endless =
-          new Thread(
-              () -> {
-                try {
-                  while (true) {
-                    wire.send("y\n".repeat(1000));
-                  }
-                } catch (IOException refused) {
-                  // Expected once the peer has stopped reading.
-                }
-              });
+          new Thread(() -> {
+            try {
+              while (true) {
+                wire.send("y\n".repeat(1000));
+              }
+            } catch (IOException refused) {
+              // Expected once the peer has stopped reading.
+            }
+          });
       endless.start();
       assertThat(count(wire.in)).isEqualTo(1 << 20);
     }
@@ -194,12 +185,11 @@ class TunnelTest {
 
   @Test
   void a_client_that_leaves_ends_the_connection_to_the_engine() throws IOException {
-    node.engine.script(
-        (head, wire) -> {
-          wire.send(UPGRADED);
-          wire.in.readAllBytes();
-          return false;
-        });
+    node.engine.script((head, wire) -> {
+      wire.send(UPGRADED);
+      wire.in.readAllBytes();
+      return false;
+    });
     try (Wire wire = attached()) {
       assertThat(Answer.readHead(wire.in).status()).isEqualTo(101);
     }
@@ -208,13 +198,11 @@ class TunnelTest {
 
   @Test
   void an_upgrade_that_the_engine_declines_leaves_the_connection_in_use() throws IOException {
-    node.engine.script(
-        (head, wire) -> {
-          String text = "{\"message\":\"No such container: c\"}\n";
-          wire.send(
-              "HTTP/1.1 404 Not Found\r\nContent-Length: " + text.length() + "\r\n\r\n" + text);
-          return true;
-        });
+    node.engine.script((head, wire) -> {
+      String text = "{\"message\":\"No such container: c\"}\n";
+      wire.send("HTTP/1.1 404 Not Found\r\nContent-Length: " + text.length() + "\r\n\r\n" + text);
+      return true;
+    });
     try (Wire wire = attached()) {
       assertThat(wire.answer().status()).isEqualTo(404);
       assertThat(wire.get("/services").status()).isEqualTo(200);

@@ -43,11 +43,10 @@ final class Link implements AutoCloseable {
         Socket far = new Socket(to.getAddress(), to.getPort());
         sockets.addAll(List.of(near, far));
         threads.execute(() -> copy(far, near));
-        threads.execute(
-            () -> {
-              copy(near, far);
-              closedByDialer.incrementAndGet();
-            });
+        threads.execute(() -> {
+          copy(near, far);
+          closedByDialer.incrementAndGet();
+        });
       }
     } catch (IOException e) {
       // Closed.

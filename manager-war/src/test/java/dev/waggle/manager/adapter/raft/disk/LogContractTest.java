@@ -573,11 +573,10 @@ class LogContractTest {
     try (Stream<Path> made = Files.list(dir.resolve("raft"))) {
       assertThat(made)
           .isNotEmpty()
-          .allSatisfy(
-              file ->
-                  assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
-                      .as("%s", file)
-                      .isEqualTo("rw-------"));
+          .allSatisfy(file ->
+              assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                  .as("%s", file)
+                  .isEqualTo("rw-------"));
     }
     ChecksummedLog again = ChecksummedLog.open(DirectoryFiles.open(dir.resolve("raft")), cipher);
     assertThat(again.lastAppended()).isEqualTo(11);

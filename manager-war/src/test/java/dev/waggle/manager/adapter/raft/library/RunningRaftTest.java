@@ -69,11 +69,10 @@ class RunningRaftTest {
             (work, then) -> {});
     RunningRaft raft = new RunningRaft(replica, (to, message) -> {}, false, failure::complete);
     raft.start();
-    raft.submit(
-        (node, now) -> {
-          raft.submit(new Next());
-          throw cause;
-        });
+    raft.submit((node, now) -> {
+      raft.submit(new Next());
+      throw cause;
+    });
     assertThat(fateOfNext).succeedsWithin(TIMEOUT);
     raft.stop();
   }

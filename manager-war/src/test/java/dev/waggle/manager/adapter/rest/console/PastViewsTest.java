@@ -68,10 +68,9 @@ class PastViewsTest {
     ExecutorService threads = Executors.newCachedThreadPool();
     try {
       List<CompletableFuture<Map<String, Object>>> requests =
-          Stream.generate(
-                  () ->
-                      CompletableFuture.supplyAsync(
-                          () -> busy.answer(log.state(), "nodes", at), threads))
+          Stream.generate(() ->
+                  CompletableFuture.supplyAsync(
+                      () -> busy.answer(log.state(), "nodes", at), threads))
               .limit(20)
               .toList();
       await().until(() -> requests.stream().filter(CompletableFuture::isDone).count() >= 12);

@@ -105,10 +105,8 @@ class NetworkPoolsTest {
   void an_older_node_gets_no_task() {
     create("a", "", subnets("10.9.0.0/24 10.9.1.0/24"));
     Node node = swarm.state().nodes().get(Clusters.nodeId("n1")).orElseThrow();
-    swarm.write(
-        draft ->
-            draft.put(
-                node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.of(4)))));
+    swarm.write(draft ->
+        draft.put(node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.of(4)))));
     addressesOfTasks(1);
     assertThat(swarm.tasks("web").get(0).status().err().orElse("")).contains("upgrade it");
   }

@@ -32,7 +32,8 @@ class RequestsTest {
   private static final String SERVICE =
       """
       {'Method':'POST','Path':'/services/create','Body':{'Name':'web','TaskTemplate':{'ContainerSpec':
-        {'Image':'web:1','Secrets':[{'SecretName':'pw','File':{'Name':'pw','UID':'0','GID':'0'}}]}}}}""";
+        {'Image':'web:1','Secrets':[{'SecretName':'pw','File':{'Name':'pw','UID':'0','GID':'0'}}]}}}}\
+      """;
   private static final String WEB = "/waggle/v1/services/web/update";
   private static final String NODE = "/waggle/v1/nodes/n1/update";
 

@@ -38,13 +38,12 @@ class IdleSwarmTest {
   void further_turns_visit_no_nodes() {
     long quiet = swarm.costOf(() -> swarm.passWithPings(1));
     long woken =
-        swarm.costOf(
-            () -> {
-              for (int i = 0; i < 3; i++) {
-                swarm.passQuietly(333);
-                swarm.sendHeartbeat(ONE);
-              }
-            });
+        swarm.costOf(() -> {
+          for (int i = 0; i < 3; i++) {
+            swarm.passQuietly(333);
+            swarm.sendHeartbeat(ONE);
+          }
+        });
 
     assertThat(woken).isLessThan(quiet * 3 / 2);
   }

@@ -59,11 +59,10 @@ class RegistrySecretsTest {
   }
 
   private void store(StoredObject object) {
-    runner.done(
-        (draft, context) -> {
-          draft.put(object);
-          return Verdict.accepted("");
-        });
+    runner.done((draft, context) -> {
+      draft.put(object);
+      return Verdict.accepted("");
+    });
   }
 
   /** The credentials that the node is sent because of the command. Only the first task pulls. */
@@ -103,11 +102,10 @@ class RegistrySecretsTest {
                 .tasks())
         .filteredOn(one -> one.task().slot() == 1)
         .singleElement()
-        .satisfies(
-            one -> {
-              assertThat(one.logins()).hasSize(2).endsWith("b3du");
-              assertThat(one.withoutCredentials().logins()).isEmpty();
-            });
+        .satisfies(one -> {
+          assertThat(one.logins()).hasSize(2).endsWith("b3du");
+          assertThat(one.withoutCredentials().logins()).isEmpty();
+        });
   }
 
   @Test

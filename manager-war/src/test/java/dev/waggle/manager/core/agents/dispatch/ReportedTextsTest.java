@@ -33,7 +33,8 @@ class ReportedTextsTest {
        "Resources":{"New~":1,"GenericResources":[{"NamedResourceSpec":{"Kind":"a~b","Value":"a~b"}}]},
        "Engine":{"EngineVersion":"a~b","Labels":{"a~b":"a~b"},"Plugins":[{"Type":"a~b","Name":"a~b"}]},
        "TLSInfo":{"TrustRoot":"a~b","CertIssuerSubject":"a~b","CertIssuerPublicKey":"a~b"},
-       "CSIInfo":[{"PluginName":"a~b","NodeID":"a~b"}]}""";
+       "CSIInfo":[{"PluginName":"a~b","NodeID":"a~b"}]}\
+      """;
 
   private final World world = new World().withWorkers("w1");
 

@@ -167,16 +167,14 @@ class DataPathConflictsTest {
     Node n2 = node("n2");
     swarm.losesMajorityAfter(1);
     swarm.agent("n2").runs = false;
-    swarm.write(
-        draft ->
-            draft.put(
-                n2.withBookkeeping(
-                    n2.bookkeeping()
-                        .withNetwork(
-                            n2.bookkeeping()
-                                .network()
-                                .map(
-                                    p -> p.withReported(p.reported().withAddress("192.0.2.3")))))));
+    swarm.write(draft ->
+        draft.put(
+            n2.withBookkeeping(
+                n2.bookkeeping()
+                    .withNetwork(
+                        n2.bookkeeping()
+                            .network()
+                            .map(p -> p.withReported(p.reported().withAddress("192.0.2.3")))))));
     swarm.newLeader();
     swarm.agent("n2").runs = true;
     swarm.pass(2);

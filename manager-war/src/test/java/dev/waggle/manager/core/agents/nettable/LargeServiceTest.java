@@ -137,11 +137,10 @@ class LargeServiceTest {
     List<Task> tasks = first.tasks().stream().toList();
     swarm.onApplied =
         entry -> entry.events().forEach(event -> table.onApplied(event, entry.state()));
-    swarm.write(
-        draft -> {
-          Stream.of(0, 500).map(tasks::get).forEach(draft::remove);
-          Stream.of(1, 501).map(tasks::get).map(this::running).forEach(draft::put);
-        });
+    swarm.write(draft -> {
+      Stream.of(0, 500).map(tasks::get).forEach(draft::remove);
+      Stream.of(1, 501).map(tasks::get).map(this::running).forEach(draft::put);
+    });
 
     assertThat(table.build(swarm.state(), Set.of(), TASKS)).isTrue();
     assertThat(table.fullTable(table.networksOf(node), Set.of()))

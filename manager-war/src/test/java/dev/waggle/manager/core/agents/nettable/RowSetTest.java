@@ -21,11 +21,10 @@ class RowSetTest {
   private final SplittableRandom random = new SplittableRandom(1);
   private int visits;
   private final RowSet<MemberRow> rows =
-      new RowSet<>(
-          row -> {
-            visits++;
-            return List.of(row.addresses().get(0).network());
-          });
+      new RowSet<>(row -> {
+        visits++;
+        return List.of(row.addresses().get(0).network());
+      });
 
   private void change(int count, int among) {
     for (int i = 0; i < count; i++) {

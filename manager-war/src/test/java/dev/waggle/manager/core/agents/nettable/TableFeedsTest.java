@@ -432,12 +432,11 @@ class TableFeedsTest {
   @Test
   void a_lack_shows_once_networks_are_needed_troubles_and_the_small_form_always() {
     Stream.of("n1", "n2", "n3")
-        .forEach(
-            node ->
-                swarm.reports(
-                    node,
-                    report ->
-                        report.withMode(Optional.empty()).withWhyNotReady(Optional.of("no nft"))));
+        .forEach(node ->
+            swarm.reports(
+                node,
+                report ->
+                    report.withMode(Optional.empty()).withWhyNotReady(Optional.of("no nft"))));
     assertThat(swarm.remark("n1")).isEmpty();
     swarm.create(publishing(on("web", 1), 80, 80));
     assertThat(swarm.remark("n1")).isEqualTo("no nft");

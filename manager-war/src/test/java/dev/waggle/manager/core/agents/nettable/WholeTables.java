@@ -21,11 +21,10 @@ public final class WholeTables {
   public static NetworkTable undrained(NetworkTable told) {
     return told.withMembers(
         told.members().stream()
-            .map(
-                row ->
-                    row.trafficState() == MemberRow.TrafficState.DRAINED
-                        ? row.withTrafficState(MemberRow.TrafficState.LEAVING)
-                        : row)
+            .map(row ->
+                row.trafficState() == MemberRow.TrafficState.DRAINED
+                    ? row.withTrafficState(MemberRow.TrafficState.LEAVING)
+                    : row)
             .toList());
   }
 }

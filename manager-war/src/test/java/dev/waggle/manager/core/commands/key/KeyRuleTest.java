@@ -284,13 +284,12 @@ class KeyRuleTest {
   }
 
   private void addKey() {
-    shop.world.change(
-        draft -> {
-          Cluster cluster = draft.state().cluster().orElseThrow();
-          RemoteClient ci =
-              new RemoteClient("ci", "k/shop", "", List.of(), Instant.EPOCH, Instant.EPOCH, false);
-          draft.put(cluster.withBookkeeping(cluster.bookkeeping().withClients(List.of(ci))));
-        });
+    shop.world.change(draft -> {
+      Cluster cluster = draft.state().cluster().orElseThrow();
+      RemoteClient ci =
+          new RemoteClient("ci", "k/shop", "", List.of(), Instant.EPOCH, Instant.EPOCH, false);
+      draft.put(cluster.withBookkeeping(cluster.bookkeeping().withClients(List.of(ci))));
+    });
   }
 
   @Test
@@ -460,11 +459,10 @@ class KeyRuleTest {
                 with(keys, "volume", "new_data: {}").replace("# network", "new_default: {}")))
         .isEmpty();
 
-    assertThatThrownBy(
-            () ->
-                key.asAdministrator(
-                    "shop_new",
-                    "services: {db: {image: db, volumes: ['data:/d']}}\nvolumes: {data: {}}"))
+    assertThatThrownBy(() ->
+            key.asAdministrator(
+                "shop_new",
+                "services: {db: {image: db, volumes: ['data:/d']}}\nvolumes: {data: {}}"))
         .hasMessageContaining("is of the stack shop, which has a key");
   }
 

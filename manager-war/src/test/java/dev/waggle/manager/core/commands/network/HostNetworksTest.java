@@ -43,10 +43,9 @@ class HostNetworksTest {
   private static ServiceSpec on(String... networks) {
     List<NetworkAttachmentConfig> targets =
         List.of(networks).stream()
-            .map(
-                name ->
-                    new NetworkAttachmentConfig(
-                        Optional.of(name), Optional.empty(), Optional.empty(), Extra.NONE))
+            .map(name ->
+                new NetworkAttachmentConfig(
+                    Optional.of(name), Optional.empty(), Optional.empty(), Extra.NONE))
             .toList();
     TaskSpec task = TaskSpec.of(ContainerSpec.of("alpine")).withNetworks(targets);
     return ServiceSpec.of("web", task, ServiceMode.Replicated.ONE);
@@ -116,11 +115,10 @@ class HostNetworksTest {
     List<Task> tasks = draft.state().tasksOf(service.id());
     assertThat(tasks)
         .singleElement()
-        .satisfies(
-            task ->
-                assertThat(task.attachmentsOrEmpty())
-                    .extracting(attachment -> attachment.network().name())
-                    .containsExactly("host"));
+        .satisfies(task ->
+            assertThat(task.attachmentsOrEmpty())
+                .extracting(attachment -> attachment.network().name())
+                .containsExactly("host"));
   }
 
   @Test

@@ -66,10 +66,9 @@ class DrivenSecretTest {
   void it_has_no_bytes_to_replace_or_to_pull_with() {
     CommandRunner runner = new CommandRunner(ofFormat(5));
     assertThat(
-            runner.refused(
-                () ->
-                    SecretCommands.create(
-                        Driven.SPEC.withLabels(Map.of("dev.waggle.registry", "example.com")))))
+            runner.refused(() ->
+                SecretCommands.create(
+                    Driven.SPEC.withLabels(Map.of("dev.waggle.registry", "example.com")))))
         .contains("cannot have a driver");
     runner.done(SecretCommands.create(Driven.SPEC));
     assertThat(

@@ -203,12 +203,11 @@ class PayloadCommandsTest {
         .contains("33554432");
     SecretId small = created(secret("small", "x"));
     assertThat(
-            runner.refused(
-                () ->
-                    SecretCommands.update(
-                        "small",
-                        version(small),
-                        secret("small", "").withLabels(Map.of("l", "z".repeat((int) left))))))
+            runner.refused(() ->
+                SecretCommands.update(
+                    "small",
+                    version(small),
+                    secret("small", "").withLabels(Map.of("l", "z".repeat((int) left))))))
         .contains("33554432");
   }
 

@@ -99,12 +99,11 @@ class PayloadReplacerTest {
   }
 
   private void decide(Decider decider) {
-    runner.done(
-        (draft, context) -> {
-          draft.requestFullCheck();
-          decider.decide(draft, context);
-          return Verdict.accepted("");
-        });
+    runner.done((draft, context) -> {
+      draft.requestFullCheck();
+      decider.decide(draft, context);
+      return Verdict.accepted("");
+    });
   }
 
   @Test
@@ -204,12 +203,11 @@ class PayloadReplacerTest {
     new PayloadReaper().decide(quiet, Clusters.at(0));
     assertThat(quiet.isUnchanged()).isTrue();
 
-    runner.done(
-        (draft, context) -> {
-          Verdict<Replaced> replaced = replace("pw", "newer").decide(draft, context);
-          new PayloadReaper().decide(draft, context);
-          return replaced;
-        });
+    runner.done((draft, context) -> {
+      Verdict<Replaced> replaced = replace("pw", "newer").decide(draft, context);
+      new PayloadReaper().decide(draft, context);
+      return replaced;
+    });
     assertThat(runner.state().supersededSecrets()).extracting(Secret::id).containsExactly(old);
   }
 

@@ -146,11 +146,10 @@ class OperatorChangesTest {
     long first = created(spec("web:1")).version().index();
     runner.done(image("web:2"));
     long seen = version();
-    runner.done(
-        (draft, context) -> {
-          draft.put(web().withUpdatedAt(Instant.EPOCH));
-          return Verdict.accepted("progress");
-        });
+    runner.done((draft, context) -> {
+      draft.put(web().withUpdatedAt(Instant.EPOCH));
+      return Verdict.accepted("progress");
+    });
 
     assertThat(runner.refused(() -> scale(2, Optional.of(first))))
         .contains("web has changed since");

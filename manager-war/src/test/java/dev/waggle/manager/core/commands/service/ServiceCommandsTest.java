@@ -217,11 +217,10 @@ class ServiceCommandsTest {
     long version = stored(runner, id).version().index() + off;
 
     assertThat(
-            runner.refused(
-                () ->
-                    ServiceCommands.update(
-                        "web",
-                        new ServiceUpdate(version, spec("web"), Optional.empty(), AuthFrom.SPEC))))
+            runner.refused(() ->
+                ServiceCommands.update(
+                    "web",
+                    new ServiceUpdate(version, spec("web"), Optional.empty(), AuthFrom.SPEC))))
         .isEqualTo("rpc error: code = Unknown desc = update out of sequence");
   }
 
@@ -309,12 +308,11 @@ class ServiceCommandsTest {
     long version = stored(runner, id).version().index();
 
     assertThat(
-            runner.refused(
-                () ->
-                    ServiceCommands.update(
-                        "web",
-                        new ServiceUpdate(
-                            version, spec("web"), Optional.empty(), AuthFrom.PREVIOUS_SPEC))))
+            runner.refused(() ->
+                ServiceCommands.update(
+                    "web",
+                    new ServiceUpdate(
+                        version, spec("web"), Optional.empty(), AuthFrom.PREVIOUS_SPEC))))
         .isEqualTo("service does not have a previous spec");
   }
 
@@ -392,11 +390,9 @@ class ServiceCommandsTest {
     assertThat(refusedRollback(runner, id, image("No Image"))).contains("ContainerSpec");
     long stale = stored(runner, id).version().index() - 1;
     assertThat(
-            runner.refused(
-                () ->
-                    ServiceCommands.rollback(
-                        "web",
-                        new ServiceUpdate(stale, spec("web"), Optional.empty(), AuthFrom.SPEC))))
+            runner.refused(() ->
+                ServiceCommands.rollback(
+                    "web", new ServiceUpdate(stale, spec("web"), Optional.empty(), AuthFrom.SPEC))))
         .isEqualTo("rpc error: code = Unknown desc = update out of sequence");
     assertThat(
             runner.refused(() -> ServiceCommands.rollback("no", updateOf(runner, id, spec("web")))))

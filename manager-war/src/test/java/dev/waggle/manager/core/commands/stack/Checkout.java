@@ -59,16 +59,15 @@ public final class Checkout {
   public Checkout() {
     Disks.upgrade(world);
     Node first = world.node("n1");
-    world.change(
-        draft ->
-            draft.put(
-                first
-                    .withSpec(first.spec().withRole(Role.MANAGER))
-                    .withBookkeeping(
-                        first
-                            .bookkeeping()
-                            .withObservedRole(Role.MANAGER)
-                            .withRaftId(Optional.of("n1")))));
+    world.change(draft ->
+        draft.put(
+            first
+                .withSpec(first.spec().withRole(Role.MANAGER))
+                .withBookkeeping(
+                    first
+                        .bookkeeping()
+                        .withObservedRole(Role.MANAGER)
+                        .withRaftId(Optional.of("n1")))));
   }
 
   /**
@@ -147,11 +146,10 @@ public final class Checkout {
     Map<String, ClientDirectory> found = new TreeMap<>();
     loaded.binds().stream()
         .filter(bind -> rules >= StackMemory.DATA_STAYS && bind.use().isPresent())
-        .forEach(
-            bind ->
-                found.computeIfAbsent(
-                    bind.relative().orElseThrow(),
-                    path -> describe(path, bind.use().orElseThrow()).orElse(null)));
+        .forEach(bind ->
+            found.computeIfAbsent(
+                bind.relative().orElseThrow(),
+                path -> describe(path, bind.use().orElseThrow()).orElse(null)));
     return DeployRequest.of(source.withFiles(read))
         .withRules(Optional.of(rules))
         .withDirectories(Optional.of(found).filter(any -> !found.isEmpty()))
@@ -178,15 +176,14 @@ public final class Checkout {
   /** The files directly in the directory. */
   private TreeMap<String, DirectoryArchive.Entry> below(String directory) {
     TreeMap<String, DirectoryArchive.Entry> entries = new TreeMap<>();
-    files.forEach(
-        (path, text) -> {
-          Path file = Path.of(".", path);
-          if (file.getParent().normalize().equals(Path.of(directory).normalize())) {
-            entries.put(
-                file.getFileName().toString(),
-                new DirectoryArchive.Entry(DirectoryArchive.Kind.FILE, Shop.bytes(text)));
-          }
-        });
+    files.forEach((path, text) -> {
+      Path file = Path.of(".", path);
+      if (file.getParent().normalize().equals(Path.of(directory).normalize())) {
+        entries.put(
+            file.getFileName().toString(),
+            new DirectoryArchive.Entry(DirectoryArchive.Kind.FILE, Shop.bytes(text)));
+      }
+    });
     return entries;
   }
 

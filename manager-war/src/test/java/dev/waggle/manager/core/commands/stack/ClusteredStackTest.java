@@ -272,11 +272,10 @@ class ClusteredStackTest {
             : world.write(
                 spec.withTaskTemplate(
                     task.withContainerSpec(task.containerOrEmpty().withImage("pg:2"))));
-    world.change(
-        draft -> {
-          assertThat(begin.decide(draft, world.now()).orThrow()).isNotEmpty();
-          work.decide(draft, world.now()).orThrow();
-        });
+    world.change(draft -> {
+      assertThat(begin.decide(draft, world.now()).orThrow()).isNotEmpty();
+      work.decide(draft, world.now()).orThrow();
+    });
     assertThat(pass(10)).isEqualTo(2);
   }
 

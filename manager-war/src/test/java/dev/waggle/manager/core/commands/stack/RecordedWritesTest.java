@@ -121,15 +121,14 @@ class RecordedWritesTest {
     lines.add("before: " + String.join(" ", before));
     scene
         .writes(labels)
-        .forEach(
-            (name, commands) ->
-                recordAnswer(
-                    name,
-                    () -> {
-                      Draft draft = scene.decide(commands);
-                      return changes(before, scene.facts(draft.state()))
-                          + (draft.writtenServices().isEmpty() ? " unmarked" : "");
-                    }));
+        .forEach((name, commands) ->
+            recordAnswer(
+                name,
+                () -> {
+                  Draft draft = scene.decide(commands);
+                  return changes(before, scene.facts(draft.state()))
+                      + (draft.writtenServices().isEmpty() ? " unmarked" : "");
+                }));
   }
 
   private void recordDecider(String name, WriteScene scene, Runnable event) {

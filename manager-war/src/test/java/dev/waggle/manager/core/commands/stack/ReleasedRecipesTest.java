@@ -130,20 +130,18 @@ class ReleasedRecipesTest {
   private void installWireGuard() {
     String json = "{\"Reported\":{\"Carries\":true,\"TunnelKey\":\"key\"}}";
     Optional<NodeNetwork> network = Optional.of(EngineJson.log().fromJson(json, NodeNetwork.class));
-    checkout.world.change(
-        draft -> {
-          for (Node node : draft.state().nodes()) {
-            draft.put(node.withBookkeeping(node.bookkeeping().withNetwork(network)));
-          }
-        });
+    checkout.world.change(draft -> {
+      for (Node node : draft.state().nodes()) {
+        draft.put(node.withBookkeeping(node.bookkeeping().withNetwork(network)));
+      }
+    });
   }
 
   private void doWhatTheSetUpsDo() {
     Stream.of("ingress", "web", "metrics")
-        .map(
-            name ->
-                "{\"Name\":\"%s\",\"Driver\":\"overlay\",\"Ingress\":%s}"
-                    .formatted(name, name.equals("ingress")))
+        .map(name ->
+            "{\"Name\":\"%s\",\"Driver\":\"overlay\",\"Ingress\":%s}"
+                .formatted(name, name.equals("ingress")))
         .map(json -> NetworkCommands.create(EngineJson.api().fromJson(json, NetworkSpec.class)))
         .forEach(checkout.world::submit);
     Stream.of("https_state", "https_token")

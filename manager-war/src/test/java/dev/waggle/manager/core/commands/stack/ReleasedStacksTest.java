@@ -69,11 +69,10 @@ class ReleasedStacksTest {
       Snapshot stored = EntryCodec.decodeSnapshot(bytes(snapshot + ".snapshot"));
       Shop shop = swarm(snapshot);
       shop.world.pass(stored.clusterMillis() / 1_000);
-      shop.world.change(
-          draft -> {
-            stored.objects().forEach(draft::put);
-            draft.requestFullCheck();
-          });
+      shop.world.change(draft -> {
+        stored.objects().forEach(draft::put);
+        draft.requestFullCheck();
+      });
       shop.world.pass(SETTLE_SECONDS);
       UPGRADED.put(snapshot, shop);
     }

@@ -157,16 +157,13 @@ public final class Shop {
   public Shop() {
     NodeNetwork ready =
         EngineJson.log().fromJson("{\"Reported\":{\"Carries\":true}}", NodeNetwork.class);
-    world.change(
-        draft ->
-            draft
-                .state()
-                .nodes()
-                .forEach(
-                    node ->
-                        draft.put(
-                            node.withBookkeeping(
-                                node.bookkeeping().withNetwork(Optional.of(ready))))));
+    world.change(draft ->
+        draft
+            .state()
+            .nodes()
+            .forEach(node ->
+                draft.put(
+                    node.withBookkeeping(node.bookkeeping().withNetwork(Optional.of(ready))))));
   }
 
   public Stack stack() {
@@ -296,14 +293,13 @@ public final class Shop {
 
   static List<String> lines(List<StackPlan.Change> changes) {
     return changes.stream()
-        .map(
-            change ->
-                change.action().apiName()
-                    + " "
-                    + change.name()
-                    + change.fields().stream()
-                        .map(field -> " " + field.name())
-                        .collect(Collectors.joining()))
+        .map(change ->
+            change.action().apiName()
+                + " "
+                + change.name()
+                + change.fields().stream()
+                    .map(field -> " " + field.name())
+                    .collect(Collectors.joining()))
         .toList();
   }
 }

@@ -52,17 +52,17 @@ class SiteOwnersTest {
   /** The rule is on line 7, the port on line 8. */
   private static String plain(String router, String balancer, String rule, String... more) {
     return """
-        services:
-          web:
-            image: web:1
-            networks: [web]
-            deploy:
-              labels:
-                traefik.http.routers.%s.rule: '%s'
-                traefik.http.services.%s.loadbalancer.server.port: 8000
-                %s
-        networks: {web: {external: true}}
-        """
+    services:
+      web:
+        image: web:1
+        networks: [web]
+        deploy:
+          labels:
+            traefik.http.routers.%s.rule: '%s'
+            traefik.http.services.%s.loadbalancer.server.port: 8000
+            %s
+    networks: {web: {external: true}}
+    """
         .formatted(router, rule, balancer, String.join("\n        ", more));
   }
 
@@ -109,13 +109,12 @@ class SiteOwnersTest {
 
     assertThat(warnings("shop", plain("a", "a", rule)))
         .singleElement()
-        .satisfies(
-            note -> {
-              assertThat(note.format())
-                  .contains("compose.yaml:7: ", "cannot read the rule")
-                  .doesNotContain("shop.test");
-              assertThat(note.strict().isError()).isFalse();
-            });
+        .satisfies(note -> {
+          assertThat(note.format())
+              .contains("compose.yaml:7: ", "cannot read the rule")
+              .doesNotContain("shop.test");
+          assertThat(note.strict().isError()).isFalse();
+        });
     assertThat(warnings("off", plain("b", "b", rule, "traefik.enable: false"))).isEmpty();
   }
 

@@ -84,16 +84,13 @@ class StackCopyTest {
 
   /** Drops from the copy's revisions what 0.5 did not store. */
   private void forgetNames() {
-    world.change(
-        draft ->
-            draft
-                .state()
-                .revisionsOf("copy")
-                .forEach(
-                    old ->
-                        draft.put(
-                            old.withSource(
-                                old.source().map(kept -> kept.withNames(Optional.empty()))))));
+    world.change(draft ->
+        draft
+            .state()
+            .revisionsOf("copy")
+            .forEach(old ->
+                draft.put(
+                    old.withSource(old.source().map(kept -> kept.withNames(Optional.empty()))))));
   }
 
   private static RunRequest run(String service) {
@@ -224,14 +221,14 @@ class StackCopyTest {
       delimiter = '|',
       textBlock =
           """
-      ./uploads | {}                                                   | /srv/shop/uploads
-      /mnt/up   | {}                                                   | /mnt/up
-      up        | {name: pictures}                                     | pictures
-      up        | {external: true}                                     | up
-      up        | {name: pictures, driver: cloud}                      | pictures
-      up        | {driver_opts: {type: none, o: bind, device: /mnt/up}} | /mnt/up
-      up        | {driver_opts: {type: nfs, o: 'pass=x,addr=nas,rw', device: ':/up'}} | nas:/up
-      """)
+          ./uploads | {}                                                   | /srv/shop/uploads
+          /mnt/up   | {}                                                   | /mnt/up
+          up        | {name: pictures}                                     | pictures
+          up        | {external: true}                                     | up
+          up        | {name: pictures, driver: cloud}                      | pictures
+          up        | {driver_opts: {type: none, o: bind, device: /mnt/up}} | /mnt/up
+          up        | {driver_opts: {type: nfs, o: 'pass=x,addr=nas,rw', device: ':/up'}} | nas:/up
+          """)
   void no_service_job_or_run_of_a_copy_writes_the_data_of_the_original(
       String source, String volume, String data) {
     String rest = "volumes: {up: " + volume + "}";

@@ -221,10 +221,9 @@ class StackDeployTest {
   @Test
   void a_deploy_that_is_too_large_names_its_largest_parts() {
     shop.files.putAll(Map.of("a", "a".repeat(990_000), "b", "b".repeat(980_000)));
-    assertThatThrownBy(
-            () ->
-                shop.deploy(
-                    "services: {web: {image: x, configs: [a, b]}}\nconfigs: {a: {file: a}, b: {file: b}}"))
+    assertThatThrownBy(() ->
+            shop.deploy(
+                "services: {web: {image: x, configs: [a, b]}}\nconfigs: {a: {file: a}, b: {file: b}}"))
         .hasMessageMatching("the change takes .*: shop_a .*, shop_b .*");
   }
 

@@ -36,13 +36,12 @@ class StackEncryptionTest {
     NodeNetwork network =
         EngineJson.log()
             .fromJson("{\"Reported\":{\"Carries\":true" + more + "}}", NodeNetwork.class);
-    world.change(
-        draft ->
-            draft.put(
-                world
-                    .node(name)
-                    .withBookkeeping(
-                        world.node(name).bookkeeping().withNetwork(Optional.of(network)))));
+    world.change(draft ->
+        draft.put(
+            world
+                .node(name)
+                .withBookkeeping(
+                    world.node(name).bookkeeping().withNetwork(Optional.of(network)))));
   }
 
   private void encrypt(boolean on) {

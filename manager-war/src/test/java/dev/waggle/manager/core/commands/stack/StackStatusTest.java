@@ -78,25 +78,23 @@ class StackStatusTest {
   }
 
   private void report(UnaryOperator<TaskStatus> change) {
-    world.change(
-        draft ->
-            world.tasks("shop_web").stream()
-                .filter(task -> !task.state().isTerminal())
-                .forEach(task -> draft.put(task.withStatus(change.apply(task.status())))));
+    world.change(draft ->
+        world.tasks("shop_web").stream()
+            .filter(task -> !task.state().isTerminal())
+            .forEach(task -> draft.put(task.withStatus(change.apply(task.status())))));
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 5})
   void a_new_slot_fails_with_its_third_task_whatever_history_is_kept(long kept) {
     Cluster cluster = world.state().cluster().orElseThrow();
-    world.change(
-        draft ->
-            draft.put(
-                cluster.withSpec(
-                    EngineJson.api()
-                        .fromJson(
-                            "{\"Orchestration\":{\"TaskHistoryRetentionLimit\":" + kept + "}}",
-                            ClusterSpec.class))));
+    world.change(draft ->
+        draft.put(
+            cluster.withSpec(
+                EngineJson.api()
+                    .fromJson(
+                        "{\"Orchestration\":{\"TaskHistoryRetentionLimit\":" + kept + "}}",
+                        ClusterSpec.class))));
     shop.deploy(ONE.formatted(""));
     shop.crash("shop_web");
     shop.crash("shop_web");

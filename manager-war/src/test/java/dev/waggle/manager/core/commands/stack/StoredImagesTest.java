@@ -118,11 +118,10 @@ class StoredImagesTest {
 
   private List<String> readers(long number) {
     return Stream.of("n1", "n2", "n3", "stranger")
-        .filter(
-            node ->
-                ImageAccess.readable(
-                        world.state(), nodeId(node), TestImages.name(number).hash(), "manifest")
-                    .isPresent())
+        .filter(node ->
+            ImageAccess.readable(
+                    world.state(), nodeId(node), TestImages.name(number).hash(), "manifest")
+                .isPresent())
         .toList();
   }
 
@@ -220,14 +219,12 @@ class StoredImagesTest {
     for (String bad : List.of("", "Web", "a:b", "../a", "a".repeat(129))) {
       assertThat(ImageCommands.refusal(world.state(), bad, nodeId("n1"))).as(bad).isPresent();
     }
-    world.change(
-        draft ->
-            LongStream.range(0, 1_000)
-                .forEach(
-                    i ->
-                        ImageCommands.add("web", content(i), nodeId("n1"))
-                            .decide(draft, world.now())
-                            .orThrow()));
+    world.change(draft ->
+        LongStream.range(0, 1_000)
+            .forEach(i ->
+                ImageCommands.add("web", content(i), nodeId("n1"))
+                    .decide(draft, world.now())
+                    .orThrow()));
 
     add(1);
     assertThatThrownBy(() -> add(1_000)).hasMessageContaining("at most 1000");
@@ -392,14 +389,13 @@ class StoredImagesTest {
     assertThat(readers(2)).containsExactly("n1");
     assertThat(
             Stream.of("top1", "top2")
-                .filter(
-                    layer ->
-                        ImageAccess.readable(
-                                world.state(),
-                                nodeId("n2"),
-                                TestImages.name(1).hash(),
-                                TestImages.blob(layer).digest())
-                            .isPresent()))
+                .filter(layer ->
+                    ImageAccess.readable(
+                            world.state(),
+                            nodeId("n2"),
+                            TestImages.name(1).hash(),
+                            TestImages.blob(layer).digest())
+                        .isPresent()))
         .containsExactly("top1");
 
     world.pullAhead(pulls);
@@ -407,12 +403,11 @@ class StoredImagesTest {
     assertThat(readers(2)).containsExactly("n1", target);
 
     orders()
-        .forEach(
-            (node, all) ->
-                pulls.onReports(
-                    node,
-                    List.of(new PullReport(all.get(0).id(), PullReport.State.PRESENT, "")),
-                    world.now().clusterMillis()));
+        .forEach((node, all) ->
+            pulls.onReports(
+                node,
+                List.of(new PullReport(all.get(0).id(), PullReport.State.PRESENT, "")),
+                world.now().clusterMillis()));
     shop.converge();
     world.scale("shop_web", 0);
     world.pass(20);

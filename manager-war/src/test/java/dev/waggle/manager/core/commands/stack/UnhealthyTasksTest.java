@@ -50,7 +50,8 @@ class UnhealthyTasksTest {
               deploy: {replicas: 3}
             pg:
               image: pg:1
-              deploy: {replicas: 3, placement: {max_replicas_per_node: 1}}""");
+              deploy: {replicas: 3, placement: {max_replicas_per_node: 1}}\
+          """);
   private static final int ROUND_SECONDS = 30;
   private static final int NOTICE_SECONDS = 30;
 
@@ -70,9 +71,8 @@ class UnhealthyTasksTest {
   private void sicken(int tasks) {
     sick =
         world.running("shop_web").stream()
-            .filter(
-                task ->
-                    tasks == 3 || !RunningMove.nodeName(world.state(), task.nodeId()).equals("n3"))
+            .filter(task ->
+                tasks == 3 || !RunningMove.nodeName(world.state(), task.nodeId()).equals("n3"))
             .limit(tasks)
             .toList();
     world.setUnhealthy(sick, true);

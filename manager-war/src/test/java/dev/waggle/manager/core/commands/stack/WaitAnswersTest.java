@@ -41,10 +41,10 @@ class WaitAnswersTest {
             .orElseThrow();
     ServiceReport report = new Views(world.state(), RuntimeFacts.NONE).explain(WEB);
     return """
-        deploy: %s, %s
-        explain: %s, %s
-        help: %s
-        """
+    deploy: %s, %s
+    explain: %s, %s
+    help: %s
+    """
         .formatted(
             part.state(), part.text(), report.health(), report.why().orElse(""), report.help());
   }
@@ -139,12 +139,11 @@ class WaitAnswersTest {
     deploy(file.replace("web:1", "web:2"));
     pulls
         .orders(world.state(), service -> List.of())
-        .forEach(
-            (node, orders) ->
-                pulls.onReports(
-                    node,
-                    List.of(new PullReport(orders.get(0).id(), state, text)),
-                    world.now().clusterMillis()));
+        .forEach((node, orders) ->
+            pulls.onReports(
+                node,
+                List.of(new PullReport(orders.get(0).id(), state, text)),
+                world.now().clusterMillis()));
     world.pass(3);
   }
 

@@ -326,10 +326,9 @@ class ClusterVolumesTest {
         VolumeOutcomes.store(
             node,
             VolumeOrders.of(world.state(), node).stream()
-                .map(
-                    order ->
-                        VolumeOutcome.done(
-                            order, Optional.of(json(created, VolumeDetails.class)), Map.of()))
+                .map(order ->
+                    VolumeOutcome.done(
+                        order, Optional.of(json(created, VolumeDetails.class)), Map.of()))
                 .toList()));
   }
 

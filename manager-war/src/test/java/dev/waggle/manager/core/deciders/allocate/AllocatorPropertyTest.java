@@ -144,12 +144,11 @@ class AllocatorPropertyTest {
                   old.withStandaloneContainers(
                       swarm.state().allocations().overlaysOnAllNodes().stream()
                           .filter(overlay -> random.nextBoolean())
-                          .map(
-                              overlay ->
-                                  standalone(
-                                      random.nextInt(9),
-                                      overlay.id(),
-                                      Ipv4.text(overlay.gateway() + random.nextInt(30))))
+                          .map(overlay ->
+                              standalone(
+                                  random.nextInt(9),
+                                  overlay.id(),
+                                  Ipv4.text(overlay.gateway() + random.nextInt(30))))
                           .toList()));
       case 12, 13, 14 ->
           swarm.reports(node, old -> old.withLeases(claims(swarm.state(), node, random)));
@@ -196,10 +195,9 @@ class AllocatorPropertyTest {
     NetworkTable empty = swarm.agent("n1").table;
     List<Command<ServiceId>> deploy =
         IntStream.range(0, 50)
-            .mapToObj(
-                i ->
-                    ServiceCommands.create(
-                        publishing(on("s" + i, i < 3 ? 1 : 0, "app"), 0, 80), Optional.empty()))
+            .mapToObj(i ->
+                ServiceCommands.create(
+                    publishing(on("s" + i, i < 3 ? 1 : 0, "app"), 0, 80), Optional.empty()))
             .toList();
     List<Command<ServiceId>> remove =
         IntStream.range(0, 50).mapToObj(i -> ServiceCommands.remove("s" + i)).toList();

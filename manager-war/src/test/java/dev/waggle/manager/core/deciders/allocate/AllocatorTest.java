@@ -191,13 +191,12 @@ class AllocatorTest {
   void an_evicted_task_keeps_its_address_until_its_container_has_stopped() {
     fillNetwork();
     Task task = running().get(0);
-    swarm.write(
-        draft ->
-            draft.put(
-                task.withStatus(
-                    task.status()
-                        .withState(TaskState.REJECTED)
-                        .withMessage(FrozenText.EVICTED.text()))));
+    swarm.write(draft ->
+        draft.put(
+            task.withStatus(
+                task.status()
+                    .withState(TaskState.REJECTED)
+                    .withMessage(FrozenText.EVICTED.text()))));
     assertThat(addresses(swarm.tasks("web").get(0))).hasSize(1);
 
     swarm.observes(task, TaskState.SHUTDOWN);

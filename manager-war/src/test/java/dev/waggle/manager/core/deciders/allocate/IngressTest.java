@@ -112,10 +112,8 @@ class IngressTest {
     assertThatThrownBy(() -> enlarge(Optional.of("10.0.0.0/16"))).hasMessageContaining("overlaps");
 
     Node node = swarm.state().nodes().get(Clusters.nodeId("n2")).orElseThrow();
-    swarm.write(
-        draft ->
-            draft.put(
-                node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.empty()))));
+    swarm.write(draft ->
+        draft.put(node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.empty()))));
     assertThatThrownBy(() -> enlarge(Optional.empty()))
         .hasMessageEndingWith("upgrade or remove n2");
   }

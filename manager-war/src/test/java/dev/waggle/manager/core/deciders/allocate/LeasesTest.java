@@ -234,13 +234,12 @@ class LeasesTest {
   @Test
   void nothing_is_leased_while_a_manager_would_drop_it() {
     begin("10.5.0.0/24", 2);
-    swarm.write(
-        draft -> {
-          Node node = draft.state().nodes().get(Clusters.nodeId("n2")).orElseThrow();
-          draft.put(
-              node.withSpec(node.spec().withRole(Role.MANAGER))
-                  .withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.empty())));
-        });
+    swarm.write(draft -> {
+      Node node = draft.state().nodes().get(Clusters.nodeId("n2")).orElseThrow();
+      draft.put(
+          node.withSpec(node.spec().withRole(Role.MANAGER))
+              .withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.empty())));
+    });
     claims("n1", List.of(), any("r", 1));
     assertThat(row().leasing()).isEmpty();
     assertThat(row().slices()).hasSize(2);

@@ -60,10 +60,11 @@ class SubnetsTest {
     assertThat(EngineJson.api().toJson(swarm.network("ingress")))
         .contains(
             """
-        "Spec":{"Name":"ingress","Labels":{},"DriverConfiguration":{},"Ingress":true,\
-        "IPAMOptions":{"Driver":{}},"Scope":"swarm"},"DriverState":{"Name":"overlay",\
-        "Options":{"com.docker.network.driver.overlay.vxlanid_list":"4096"}},"IPAMOptions":\
-        {"Driver":{"Name":"default"},"Configs":[{"Subnet":"10.0.0.0/24","Gateway":"10.0.0.1"}]}""");
+            "Spec":{"Name":"ingress","Labels":{},"DriverConfiguration":{},"Ingress":true,\
+            "IPAMOptions":{"Driver":{}},"Scope":"swarm"},"DriverState":{"Name":"overlay",\
+            "Options":{"com.docker.network.driver.overlay.vxlanid_list":"4096"}},"IPAMOptions":\
+            {"Driver":{"Name":"default"},"Configs":[{"Subnet":"10.0.0.0/24","Gateway":"10.0.0.1"}]}\
+            """);
   }
 
   @Test

@@ -89,14 +89,13 @@ public final class Disks implements NodeDisks {
             .map(one -> new VolumeCopy(one.getKey(), one.getValue() == Content.EMPTY, false))
             .toList(),
         query.paths().stream()
-            .map(
-                path ->
-                    new HostPath(
-                        path,
-                        of(node).getOrDefault(path, Content.MISSING),
-                        "/",
-                        path.startsWith("/common") ? "one machine" : storage,
-                        path.startsWith("/nfs")))
+            .map(path ->
+                new HostPath(
+                    path,
+                    of(node).getOrDefault(path, Content.MISSING),
+                    "/",
+                    path.startsWith("/common") ? "one machine" : storage,
+                    path.startsWith("/nfs")))
             .toList(),
         containers.getOrDefault(node, List.of()),
         query.images().stream()
@@ -124,31 +123,25 @@ public final class Disks implements NodeDisks {
     Map<String, Map<String, String>> all = new TreeMap<>();
     query
         .files()
-        .forEach(
-            (directory, names) ->
-                names.forEach(
-                    name ->
-                        all.computeIfAbsent(directory, any -> new TreeMap<>())
-                            .put(
-                                name,
-                                texts.getOrDefault(
-                                    List.of(node, directory, name), FileDigests.NO_FILE))));
+        .forEach((directory, names) ->
+            names.forEach(name ->
+                all.computeIfAbsent(directory, any -> new TreeMap<>())
+                    .put(
+                        name,
+                        texts.getOrDefault(List.of(node, directory, name), FileDigests.NO_FILE))));
     return all;
   }
 
   /** Marks all nodes as running this version, so that the leader queries their data. */
   public static void upgrade(PolicyWorld world) {
-    world.change(
-        draft ->
-            draft
-                .state()
-                .nodes()
-                .forEach(
-                    node ->
-                        draft.put(
-                            node.withBookkeeping(
-                                node.bookkeeping()
-                                    .withReadsFormat(OptionalLong.of(Cluster.FORMAT))))));
+    world.change(draft ->
+        draft
+            .state()
+            .nodes()
+            .forEach(node ->
+                draft.put(
+                    node.withBookkeeping(
+                        node.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT))))));
   }
 
   /** Advances ten seconds, in which the leader runs its data searches. */
@@ -161,10 +154,9 @@ public final class Disks implements NodeDisks {
               RestoredPins.search(world.state()),
               DataSearch.ofUnusedPins(world.state()))) {
         search
-            .flatMap(
-                one ->
-                    one.resultCommand(
-                        world.state(), ask(one.nodes(), one.query()), Successors::refusalOn))
+            .flatMap(one ->
+                one.resultCommand(
+                    world.state(), ask(one.nodes(), one.query()), Successors::refusalOn))
             .ifPresent(world::submit);
       }
       world.pass(2);
@@ -173,22 +165,20 @@ public final class Disks implements NodeDisks {
 
   /** Makes the service's running tasks report an anonymous volume of their image. */
   public static void report(PolicyWorld world, String service, Function<Task, String> volume) {
-    world.change(
-        draft ->
-            world
-                .running(service)
-                .forEach(
-                    task ->
-                        draft.put(
-                            task.withStatus(
-                                task.status()
-                                    .withContainerStatus(
-                                        new ContainerStatus(
-                                            "c",
-                                            1,
-                                            0,
-                                            Optional.of(
-                                                new ContainerStatus.Bookkeeping(
-                                                    List.of(volume.apply(task))))))))));
+    world.change(draft ->
+        world
+            .running(service)
+            .forEach(task ->
+                draft.put(
+                    task.withStatus(
+                        task.status()
+                            .withContainerStatus(
+                                new ContainerStatus(
+                                    "c",
+                                    1,
+                                    0,
+                                    Optional.of(
+                                        new ContainerStatus.Bookkeeping(
+                                            List.of(volume.apply(task))))))))));
   }
 }

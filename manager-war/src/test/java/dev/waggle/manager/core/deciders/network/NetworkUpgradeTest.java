@@ -32,12 +32,11 @@ class NetworkUpgradeTest {
 
   @BeforeEach
   void oneOfTwoManagersIsUpgraded() {
-    swarm.write(
-        draft -> {
-          Cluster cluster = draft.state().cluster().orElseThrow();
-          draft.put(cluster.withBookkeeping(cluster.bookkeeping().withFormat(1)));
-          draft.remove(swarm.network("ingress"));
-        });
+    swarm.write(draft -> {
+      Cluster cluster = draft.state().cluster().orElseThrow();
+      draft.put(cluster.withBookkeeping(cluster.bookkeeping().withFormat(1)));
+      draft.remove(swarm.network("ingress"));
+    });
     swarm.join("n2", Role.MANAGER, Optional.empty());
     swarm.join("n3", Role.WORKER, Optional.empty());
     swarm.with("n1").create(publishing(on("web", 3), 0, 80));
@@ -77,24 +76,17 @@ class NetworkUpgradeTest {
     swarm.with("n2", "n3").create(on("other", 0));
     List<Node> nodes = swarm.state().nodes().stream().toList();
     ServiceSpec named = publishing(on("other", 0), 30_000, 80);
-    swarm.write(
-        draft -> {
-          draft.put(
-              nodes
-                  .get(0)
-                  .withBookkeeping(nodes.get(0).bookkeeping().withNetwork(Optional.empty())));
-          draft.put(
-              nodes
-                  .get(1)
-                  .withBookkeeping(
-                      nodes
-                          .get(1)
-                          .bookkeeping()
-                          .withNetwork(nodes.get(2).bookkeeping().network())));
-          draft.put(
-              swarm.service("other").withSpec(named).withEndpoint(Endpoint.EMPTY.forSpec(named)));
-          draft.put(swarm.service("web").withUpdatedAt(Instant.EPOCH));
-        });
+    swarm.write(draft -> {
+      draft.put(
+          nodes.get(0).withBookkeeping(nodes.get(0).bookkeeping().withNetwork(Optional.empty())));
+      draft.put(
+          nodes
+              .get(1)
+              .withBookkeeping(
+                  nodes.get(1).bookkeeping().withNetwork(nodes.get(2).bookkeeping().network())));
+      draft.put(swarm.service("other").withSpec(named).withEndpoint(Endpoint.EMPTY.forSpec(named)));
+      draft.put(swarm.service("web").withUpdatedAt(Instant.EPOCH));
+    });
 
     NetworkTable table = swarm.agent("n1").table;
     assertThat(table.nodes()).map(NodeRow::number).hasSize(3).doesNotHaveDuplicates();

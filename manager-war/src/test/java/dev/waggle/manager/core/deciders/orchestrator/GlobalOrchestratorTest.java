@@ -55,13 +55,12 @@ class GlobalOrchestratorTest {
     Draft draft = decide(clusterWith(service("mon").global(), node("n1"), node("n2"), node("n3")));
     assertThat(newOn(draft)).containsExactly(nodeId("n1"), nodeId("n2"), nodeId("n3"));
     assertThat(created(draft, "mon"))
-        .allSatisfy(
-            task -> {
-              assertThat(task.slot()).isZero();
-              assertThat(task.desiredState()).isEqualTo(TaskState.RUNNING);
-              assertThat(task.state()).isEqualTo(TaskState.PENDING);
-              assertThat(task.jobIteration()).isEmpty();
-            });
+        .allSatisfy(task -> {
+          assertThat(task.slot()).isZero();
+          assertThat(task.desiredState()).isEqualTo(TaskState.RUNNING);
+          assertThat(task.state()).isEqualTo(TaskState.PENDING);
+          assertThat(task.jobIteration()).isEmpty();
+        });
     nothingMoreIsDecided(draft);
   }
 
@@ -325,12 +324,11 @@ class GlobalOrchestratorTest {
       Draft draft = decide(clusterWith(service("mon").globalJob().run(3), node("n1"), node("n2")));
       assertThat(newOn(draft)).containsExactly(nodeId("n1"), nodeId("n2"));
       assertThat(created(draft, "mon"))
-          .allSatisfy(
-              task -> {
-                assertThat(task.desiredState()).isEqualTo(TaskState.COMPLETE);
-                assertThat(task.jobIteration()).contains(new JobIteration(3));
-                assertThat(task.slot()).isZero();
-              });
+          .allSatisfy(task -> {
+            assertThat(task.desiredState()).isEqualTo(TaskState.COMPLETE);
+            assertThat(task.jobIteration()).contains(new JobIteration(3));
+            assertThat(task.slot()).isZero();
+          });
       nothingMoreIsDecided(draft);
     }
 

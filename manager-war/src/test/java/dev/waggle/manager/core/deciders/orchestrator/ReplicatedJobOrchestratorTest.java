@@ -47,12 +47,11 @@ class ReplicatedJobOrchestratorTest {
     Draft draft = decide(clusterWith(service("job").job(2, 5).run(7), node("n1")));
     assertThat(newSlots(draft)).containsExactly(0L, 1L);
     assertThat(created(draft, "job"))
-        .allSatisfy(
-            task -> {
-              assertThat(task.desiredState()).isEqualTo(TaskState.COMPLETE);
-              assertThat(task.jobIteration()).contains(new JobIteration(7));
-              assertThat(task.nodeId()).isEmpty();
-            });
+        .allSatisfy(task -> {
+          assertThat(task.desiredState()).isEqualTo(TaskState.COMPLETE);
+          assertThat(task.jobIteration()).contains(new JobIteration(7));
+          assertThat(task.nodeId()).isEmpty();
+        });
     nothingMoreIsDecided(draft);
   }
 

@@ -49,15 +49,14 @@ class ReplicatedOrchestratorTest {
         decide(clusterWith(service("web").replicas(4), node("n1"), task("web", 2).on("n1")));
     assertThat(newSlots(draft)).containsExactly(1L, 3L, 4L);
     assertThat(created(draft, "web"))
-        .allSatisfy(
-            task -> {
-              assertThat(task.desiredState()).isEqualTo(TaskState.RUNNING);
-              assertThat(task.state()).isEqualTo(TaskState.PENDING);
-              assertThat(task.status().message()).contains("pending task scheduling");
-              assertThat(task.nodeId()).isEmpty();
-              assertThat(task.spec()).isEmpty();
-              assertThat(task.bookkeeping().createdAtMillis()).isEqualTo(NOW);
-            });
+        .allSatisfy(task -> {
+          assertThat(task.desiredState()).isEqualTo(TaskState.RUNNING);
+          assertThat(task.state()).isEqualTo(TaskState.PENDING);
+          assertThat(task.status().message()).contains("pending task scheduling");
+          assertThat(task.nodeId()).isEmpty();
+          assertThat(task.spec()).isEmpty();
+          assertThat(task.bookkeeping().createdAtMillis()).isEqualTo(NOW);
+        });
   }
 
   @Test

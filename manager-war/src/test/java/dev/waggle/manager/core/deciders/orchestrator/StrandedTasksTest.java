@@ -107,11 +107,10 @@ class StrandedTasksTest {
   @Test
   void a_task_with_pinned_data_stays() {
     swarm.create(DATABASE.withLabels(Map.of("dev.waggle.volumes", "pinned")));
-    swarm.done(
-        (draft, context) -> {
-          DataSearch.simulated(node -> true).decide(draft, context);
-          return Verdict.accepted("");
-        });
+    swarm.done((draft, context) -> {
+      DataSearch.simulated(node -> true).decide(draft, context);
+      return Verdict.accepted("");
+    });
     Task first = newest();
 
     strand(first);
@@ -145,11 +144,10 @@ class StrandedTasksTest {
   @ParameterizedTest
   @ValueSource(strings = {"{\"Replicated\":{}}", "{\"ReplicatedJob\":{}}"})
   void a_node_without_room_passes_it_on_even_against_a_spread_preference(String mode) {
-    swarm.write(
-        draft -> {
-          Node first = draft.state().nodes().get(Clusters.nodeId("n1")).orElseThrow();
-          draft.put(first.withSpec(first.spec().withLabels(Optional.of(Map.of("zone", "z")))));
-        });
+    swarm.write(draft -> {
+      Node first = draft.state().nodes().get(Clusters.nodeId("n1")).orElseThrow();
+      draft.put(first.withSpec(first.spec().withLabels(Optional.of(Map.of("zone", "z")))));
+    });
     List.of("n2", "n3").forEach(node -> set(node, Availability.PAUSE));
     swarm.create(
         spec(
@@ -209,11 +207,10 @@ class StrandedTasksTest {
   @Test
   void a_pinned_task_says_that_it_waits_for_room_and_then_goes_on() {
     swarm.create(DATABASE.withLabels(Map.of("dev.waggle.volumes", "pinned")));
-    swarm.done(
-        (draft, context) -> {
-          DataSearch.simulated(node -> true).decide(draft, context);
-          return Verdict.accepted("");
-        });
+    swarm.done((draft, context) -> {
+      DataSearch.simulated(node -> true).decide(draft, context);
+      return Verdict.accepted("");
+    });
     Task first = newest();
     lacksRoom(first);
     assertThat(newest().id()).isEqualTo(first.id());

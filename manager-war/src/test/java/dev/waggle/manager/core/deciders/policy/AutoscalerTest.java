@@ -37,10 +37,10 @@ class AutoscalerTest {
       EngineJson.api()
           .fromJson(
               """
-      {"Name":"api","Labels":{"dev.waggle.autoscale":"2-20","dev.waggle.autoscale.cpu":"50%"},
-       "TaskTemplate":{"ContainerSpec":{"Image":"api:1"},
-        "Resources":{"Reservations":{"NanoCPUs":100000000},"Limits":{"MemoryBytes":100000000}}}}
-      """,
+              {"Name":"api","Labels":{"dev.waggle.autoscale":"2-20","dev.waggle.autoscale.cpu":"50%"},
+               "TaskTemplate":{"ContainerSpec":{"Image":"api:1"},
+                "Resources":{"Reservations":{"NanoCPUs":100000000},"Limits":{"MemoryBytes":100000000}}}}
+              """,
               ServiceSpec.class);
 
   private final PolicyWorld world = new PolicyWorld();
@@ -145,13 +145,12 @@ class AutoscalerTest {
 
   @Test
   void the_cost_of_starting_does_not_count() {
-    world.use(
-        task ->
-            Use.of(
-                world.now().clusterMillis() - task.bookkeeping().statusAppliedAtMillis() < 30_000
-                    ? 20 * TARGET
-                    : TARGET,
-                1));
+    world.use(task ->
+        Use.of(
+            world.now().clusterMillis() - task.bookkeeping().statusAppliedAtMillis() < 30_000
+                ? 20 * TARGET
+                : TARGET,
+            1));
     world.end(world.running("api"), TaskState.FAILED);
     world.pass(100);
     assertThat(steps()).isEmpty();
@@ -264,12 +263,11 @@ class AutoscalerTest {
     assertThat(replicas()).isEqualTo(5);
     world.rollBack("api");
     assertThat(replicas()).isEqualTo(5);
-    assertThatThrownBy(
-            () ->
-                world.submit(
-                    new ServiceAdjustment(
-                            Optional.of(3L), Optional.empty(), false, Optional.empty(), true)
-                        .command("api")))
+    assertThatThrownBy(() ->
+            world.submit(
+                new ServiceAdjustment(
+                        Optional.of(3L), Optional.empty(), false, Optional.empty(), true)
+                    .command("api")))
         .hasMessageContaining("scale it to 0");
   }
 

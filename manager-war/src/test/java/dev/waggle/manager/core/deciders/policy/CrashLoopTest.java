@@ -46,8 +46,9 @@ class CrashLoopTest {
         EngineJson.api()
             .fromJson(
                 """
-        {"Name":"web","Mode":{%s},"TaskTemplate":{"RestartPolicy":{%s},
-         "ContainerSpec":{"Image":"web:1","Env":["WORD=hunter2!"]}}}"""
+                {"Name":"web","Mode":{%s},"TaskTemplate":{"RestartPolicy":{%s},
+                 "ContainerSpec":{"Image":"web:1","Env":["WORD=hunter2!"]}}}\
+                """
                     .formatted(mode, restart),
                 ServiceSpec.class));
     awaitRunning();
@@ -81,13 +82,10 @@ class CrashLoopTest {
 
   /** Reports a status from an agent whose clock is far off. */
   private void report(Task task, TaskState state, String error) {
-    world.change(
-        draft ->
-            draft.put(
-                TaskTransitions.observed(
-                    task,
-                    TaskStatus.of(Instant.EPOCH, state, "started").withErr(error),
-                    world.now())));
+    world.change(draft ->
+        draft.put(
+            TaskTransitions.observed(
+                task, TaskStatus.of(Instant.EPOCH, state, "started").withErr(error), world.now())));
   }
 
   private static ServiceView view(ClusterState state) {
@@ -110,9 +108,8 @@ class CrashLoopTest {
 
   @AfterEach
   void the_past_is_judged_as_it_was_then() {
-    seen.forEach(
-        (index, then) ->
-            assertThat(verdict(view(world.past(index)))).as("at %d", index).isEqualTo(then));
+    seen.forEach((index, then) ->
+        assertThat(verdict(view(world.past(index)))).as("at %d", index).isEqualTo(then));
   }
 
   @ParameterizedTest
@@ -285,14 +282,13 @@ class CrashLoopTest {
     deploy();
     end(2, TaskState.FAILED);
     Node older = world.node("n2");
-    world.change(
-        draft ->
-            draft.put(
-                older.withBookkeeping(
-                    older
-                        .bookkeeping()
-                        .withObservedRole(Role.MANAGER)
-                        .withReadsFormat(OptionalLong.of(4)))));
+    world.change(draft ->
+        draft.put(
+            older.withBookkeeping(
+                older
+                    .bookkeeping()
+                    .withObservedRole(Role.MANAGER)
+                    .withReadsFormat(OptionalLong.of(4)))));
     assertThat(line()).isEqualTo("ok");
     world.end(world.running("web"), TaskState.FAILED);
     assertThat(line()).contains("failed and starts again");

@@ -260,11 +260,10 @@ class CronClockTest {
     var force =
         new ServiceAdjustment(Optional.empty(), Optional.empty(), true, Optional.empty(), true);
     var update = world.write(spec(service("job").job(1, 1).image("new"), "cron=manual"));
-    world.change(
-        draft -> {
-          update.decide(draft, world.now()).orThrow();
-          force.command("job").decide(draft, world.now()).orThrow();
-        });
+    world.change(draft -> {
+      update.decide(draft, world.now()).orThrow();
+      force.command("job").decide(draft, world.now()).orThrow();
+    });
     world.pass(1);
     assertThat(world.starts()).containsExactly("new");
   }

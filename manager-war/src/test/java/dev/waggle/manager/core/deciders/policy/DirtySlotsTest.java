@@ -31,12 +31,11 @@ class DirtySlotsTest {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     List<Task> running = world.running(service);
     long[] bytes = {0};
-    world.aroundDeciders(
-        deciding -> {
-          bytes[0] -= threads.getCurrentThreadAllocatedBytes();
-          deciding.run();
-          bytes[0] += threads.getCurrentThreadAllocatedBytes();
-        });
+    world.aroundDeciders(deciding -> {
+      bytes[0] -= threads.getCurrentThreadAllocatedBytes();
+      deciding.run();
+      bytes[0] += threads.getCurrentThreadAllocatedBytes();
+    });
     world.end(running.subList(0, 1), TaskState.FAILED);
     world.pass(7);
     assertThat(world.running(service)).hasSameSizeAs(running).doesNotContain(running.get(0));

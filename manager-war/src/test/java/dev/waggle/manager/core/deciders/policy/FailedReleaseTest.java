@@ -232,10 +232,9 @@ class FailedReleaseTest {
     deploy(service);
     world.end(
         world.tasks("web").stream()
-            .filter(
-                task ->
-                    task.state() == TaskState.ASSIGNED
-                        && task.bookkeeping().monitorPeriod().isPresent())
+            .filter(task ->
+                task.state() == TaskState.ASSIGNED
+                    && task.bookkeeping().monitorPeriod().isPresent())
             .toList(),
         TaskState.FAILED);
     hangBadImages();

@@ -32,11 +32,11 @@ class HandoverTest {
       delimiter = '|',
       textBlock =
           """
-    "Type":"volume","Source":"db","VolumeOptions":{"DriverConfig":{"Name":"persist"}} | false
-    "Type":"volume","Source":"db-{{.Node.Hostname}}" | false
-    "Type":"bind","Source":"/usr/lib/app/data" | false
-    "Type":"bind","Source":"/var/run/docker.sock" | true
-    """)
+          "Type":"volume","Source":"db","VolumeOptions":{"DriverConfig":{"Name":"persist"}} | false
+          "Type":"volume","Source":"db-{{.Node.Hostname}}" | false
+          "Type":"bind","Source":"/usr/lib/app/data" | false
+          "Type":"bind","Source":"/var/run/docker.sock" | true
+          """)
   void data_that_cannot_be_pinned_holds_a_task_too(String fields, boolean leaves) {
     Mount mount = EngineJson.api().fromJson("{\"Target\":\"/d\"," + fields + "}", Mount.class);
     Node node = shuttingDown(Clusters.node("n1").build());
@@ -44,9 +44,8 @@ class HandoverTest {
         Clusters.clusterWith(
             () -> Stream.of(node),
             service("db")
-                .task(
-                    task ->
-                        task.withContainerSpec(task.containerOrEmpty().withMounts(List.of(mount)))),
+                .task(task ->
+                    task.withContainerSpec(task.containerOrEmpty().withMounts(List.of(mount)))),
             Clusters.task("db", 1).on("n1"));
 
     assertThat(state.tasks().values())
@@ -68,13 +67,12 @@ class HandoverTest {
   void a_container_without_volumes_leaves_while_it_awaits_its_health_check() {
     world.deploy(spec(service("web"), "volumes.anonymous=keep"));
     Task task = world.tasks("web").get(0).withNodeId(Optional.of(world.node("n1").id()));
-    world.change(
-        draft ->
-            draft.put(
-                task.withStatus(
-                    task.status()
-                        .withState(TaskState.STARTING)
-                        .withContainerStatus(new ContainerStatus("c", 0, 0)))));
+    world.change(draft ->
+        draft.put(
+            task.withStatus(
+                task.status()
+                    .withState(TaskState.STARTING)
+                    .withContainerStatus(new ContainerStatus("c", 0, 0)))));
 
     shutDown(task);
 
@@ -101,10 +99,9 @@ class HandoverTest {
   }
 
   private void shutDown(Task itsTask) {
-    world.change(
-        draft ->
-            draft.put(
-                shuttingDown(itsTask.nodeId().flatMap(draft.state().nodes()::get).orElseThrow())));
+    world.change(draft ->
+        draft.put(
+            shuttingDown(itsTask.nodeId().flatMap(draft.state().nodes()::get).orElseThrow())));
     world.pass(5);
   }
 

@@ -99,11 +99,11 @@ class OneOffTest {
   void it_takes_the_login_and_nothing_that_draws_requests() {
     String web =
         """
-    {"Name":"web","Labels":{"com.docker.stack.namespace":"shop","traefik.enable":"true","dev.waggle.run":"--shm-size 1g"},
-     "EndpointSpec":{"Ports":[{"TargetPort":80,"PublishMode":"host"}]},
-     "TaskTemplate":{"ContainerSpec":{"Image":"web","Args":["serve"],"Hostname":"www","Env":["A=1","B=2"]},
-      "Resources":{"Reservations":{"MemoryBytes":10000000}}}}
-    """;
+        {"Name":"web","Labels":{"com.docker.stack.namespace":"shop","traefik.enable":"true","dev.waggle.run":"--shm-size 1g"},
+         "EndpointSpec":{"Ports":[{"TargetPort":80,"PublishMode":"host"}]},
+         "TaskTemplate":{"ContainerSpec":{"Image":"web","Args":["serve"],"Hostname":"www","Env":["A=1","B=2"]},
+          "Resources":{"Reservations":{"MemoryBytes":10000000}}}}
+        """;
     world.submit(
         ServiceCommands.create(
             EngineJson.api().fromJson(web, ServiceSpec.class), Optional.of("login")));

@@ -197,10 +197,9 @@ class PinGuardTest {
                 .forecast()
                 .plan(NodeCommands.setAvailability("n1", Availability.DRAIN, Optional.empty()))
                 .warnings())
-        .anyMatch(
-            text ->
-                text.contains(
-                    "waits for volume data on n1 until that node is active again. To run it elsewhere: \"waggle volume move data NODE\""));
+        .anyMatch(text ->
+            text.contains(
+                "waits for volume data on n1 until that node is active again. To run it elsewhere: \"waggle volume move data NODE\""));
     assertThat(
             world
                 .forecast()

@@ -50,10 +50,9 @@ class PlannedStartTest {
 
     assertThat(
             seconds(
-                web.task(
-                    task ->
-                        task.withContainerSpec(
-                            task.containerOrEmpty().withHealthcheck(Optional.of(check))))))
+                web.task(task ->
+                    task.withContainerSpec(
+                        task.containerOrEmpty().withHealthcheck(Optional.of(check))))))
         .isEqualTo(45);
   }
 

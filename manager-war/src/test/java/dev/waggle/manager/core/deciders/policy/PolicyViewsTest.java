@@ -63,11 +63,10 @@ class PolicyViewsTest {
   private List<String> stories() {
     return new Stories(world.state(), Optional.empty(), Optional.empty(), Optional.empty(), 100)
         .folded(world.newestFirst()).rows().stream()
-            .map(
-                story ->
-                    (story.trouble() ? "! " : "")
-                        + story.text().replaceAll("task new\\d+: |2026-11-24 ", "")
-                        + story.tasks().map(tasks -> " " + tasks.lines()).orElse(""))
+            .map(story ->
+                (story.trouble() ? "! " : "")
+                    + story.text().replaceAll("task new\\d+: |2026-11-24 ", "")
+                    + story.tasks().map(tasks -> " " + tasks.lines()).orElse(""))
             .toList();
   }
 

@@ -102,10 +102,8 @@ public final class PolicyWorld {
   public PolicyWorld(Clusters.Part... more) {
     Cluster cluster = Clusters.cluster().build();
     List<Clusters.Part> parts = new ArrayList<>(List.of(more));
-    parts.add(
-        () ->
-            Stream.of(
-                cluster.withBookkeeping(cluster.bookkeeping().withFormat(Features.BASE_FORMAT))));
+    parts.add(() ->
+        Stream.of(cluster.withBookkeeping(cluster.bookkeeping().withFormat(Features.BASE_FORMAT))));
     Stream.of("n1", "n2", "n3").map(Clusters::node).forEach(parts::add);
     state = Clusters.clusterWith(parts);
   }
@@ -202,12 +200,11 @@ public final class PolicyWorld {
     newDeciders(new UsageCollector()).forEach(decider -> decider.decide(again, now()));
     assertThat(again.toTransaction(1, 1).changes())
         .as("second thoughts")
-        .allMatch(
-            change ->
-                change instanceof Change.Put put
-                    && put.object() instanceof Task task
-                    && task.state() == TaskState.ASSIGNED
-                    && dueMillis() < Long.MAX_VALUE);
+        .allMatch(change ->
+            change instanceof Change.Put put
+                && put.object() instanceof Task task
+                && task.state() == TaskState.ASSIGNED
+                && dueMillis() < Long.MAX_VALUE);
   }
 
   private void round(Consumer<Draft> incoming) {
@@ -329,18 +326,16 @@ public final class PolicyWorld {
 
   public void reportContainers(List<Task> tasks, UnaryOperator<ContainerStatus.Bookkeeping> news) {
     assertThat(tasks).isNotEmpty();
-    change(
-        draft ->
-            tasks.forEach(
-                task -> {
-                  Task stored = state.tasks().get(task.id()).orElseThrow();
-                  TaskStatus status =
-                      stored
-                          .status()
-                          .withContainerStatus(new ContainerStatus("c", 1, 0))
-                          .withContainerBookkeeping(news);
-                  draft.put(TaskTransitions.observed(stored, status, context));
-                }));
+    change(draft ->
+        tasks.forEach(task -> {
+          Task stored = state.tasks().get(task.id()).orElseThrow();
+          TaskStatus status =
+              stored
+                  .status()
+                  .withContainerStatus(new ContainerStatus("c", 1, 0))
+                  .withContainerBookkeeping(news);
+          draft.put(TaskTransitions.observed(stored, status, context));
+        }));
   }
 
   public void submit(Command<?> command) {
@@ -455,11 +450,10 @@ public final class PolicyWorld {
   /** The summaries and facts of the service's policies. */
   public List<String> explain(String name) {
     return PolicyReport.of(state, stored(name), this::answers).stream()
-        .flatMap(
-            report ->
-                Stream.concat(
-                    Stream.of(report.summary()),
-                    report.facts().stream().map(PolicyReport.PolicyFact::text)))
+        .flatMap(report ->
+            Stream.concat(
+                Stream.of(report.summary()),
+                report.facts().stream().map(PolicyReport.PolicyFact::text)))
         .toList();
   }
 
@@ -478,11 +472,10 @@ public final class PolicyWorld {
   /** The history, with a second for each entry. */
   public Iterator<HistoryRow> newestFirst() {
     ArrayDeque<HistoryRow> rows = new ArrayDeque<>();
-    entries.forEach(
-        entry ->
-            rows.addAll(
-                HistoryRows.of(
-                    Recording.LINE, entry, Instant.ofEpochSecond(entry.state().appliedIndex()))));
+    entries.forEach(entry ->
+        rows.addAll(
+            HistoryRows.of(
+                Recording.LINE, entry, Instant.ofEpochSecond(entry.state().appliedIndex()))));
     return rows.descendingIterator();
   }
 

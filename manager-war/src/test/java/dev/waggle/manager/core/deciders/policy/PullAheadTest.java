@@ -79,9 +79,8 @@ class PullAheadTest {
     Map<String, PullOrder> byName = new TreeMap<>();
     pulls
         .orders(world.state(), service -> service.bookkeeping().registryAuth().stream().toList())
-        .forEach(
-            (node, orders) ->
-                byName.put(RunningMove.nodeName(world.state(), Optional.of(node)), orders.get(0)));
+        .forEach((node, orders) ->
+            byName.put(RunningMove.nodeName(world.state(), Optional.of(node)), orders.get(0)));
     return byName;
   }
 
@@ -104,11 +103,10 @@ class PullAheadTest {
   /** Returns the node and image of each running task. */
   private String running() {
     return world.running("web").stream()
-        .map(
-            task ->
-                RunningMove.nodeName(world.state(), task.nodeId())
-                    + "="
-                    + world.state().templateOf(task).containerOrEmpty().imageOrEmpty())
+        .map(task ->
+            RunningMove.nodeName(world.state(), task.nodeId())
+                + "="
+                + world.state().templateOf(task).containerOrEmpty().imageOrEmpty())
         .sorted()
         .collect(Collectors.joining(" "));
   }

@@ -119,9 +119,8 @@ class RebalancerTest {
     return spec(
         service(name)
             .replicas(3)
-            .task(
-                task ->
-                    task.withContainerSpec(task.containerOrEmpty().withMounts(List.of(mount)))));
+            .task(task ->
+                task.withContainerSpec(task.containerOrEmpty().withMounts(List.of(mount)))));
   }
 
   @Test
@@ -246,10 +245,9 @@ class RebalancerTest {
     PolicyWorld larger =
         new PolicyWorld(Clusters.node("n4"), Clusters.node("n5"), Clusters.node("n6"));
     List<String> later = List.of("n2", "n3", "n4", "n5", "n6");
-    later.forEach(
-        node ->
-            larger.label(
-                node, Map.of("zone", "z" + random.nextInt(2), "rack", "r" + random.nextInt(2))));
+    later.forEach(node ->
+        larger.label(
+            node, Map.of("zone", "z" + random.nextInt(2), "rack", "r" + random.nextInt(2))));
     later.forEach(node -> larger.set(node, Availability.PAUSE));
     for (int n = 0; n < 5; n++) {
       String[] levels =

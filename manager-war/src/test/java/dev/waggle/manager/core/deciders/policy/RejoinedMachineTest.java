@@ -73,11 +73,10 @@ class RejoinedMachineTest {
     disks.formerNodes.put(
         "n4", List.of(new FormerNode(nodeId("n1"), List.of(), servedUntil, had, marked)));
     Node node = Clusters.node("n4").build().withCreatedAt(now());
-    world.change(
-        draft ->
-            draft.put(
-                node.withBookkeeping(
-                    node.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT)))));
+    world.change(draft ->
+        draft.put(
+            node.withBookkeeping(
+                node.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT)))));
     disks.settle(world);
   }
 
@@ -161,14 +160,13 @@ class RejoinedMachineTest {
   @Test
   void a_node_that_is_awaited_after_a_restore_hands_its_pin_over_without_a_false_warning() {
     Node old = world.node("n1");
-    world.change(
-        draft ->
-            draft.put(
-                old.withUpdatedAt(now())
-                    .withStatus(
-                        old.status()
-                            .withState(NodeState.DISCONNECTED)
-                            .withMessage(FrozenText.NODE_AWAITED.text()))));
+    world.change(draft ->
+        draft.put(
+            old.withUpdatedAt(now())
+                .withStatus(
+                    old.status()
+                        .withState(NodeState.DISCONNECTED)
+                        .withMessage(FrozenText.NODE_AWAITED.text()))));
     join();
     assertThat(pins("n4")).isEqualTo(DATA);
     assertThat(world.warnings()).isEmpty();
@@ -207,11 +205,10 @@ class RejoinedMachineTest {
     Cluster.Restoration restored =
         new Cluster.Restoration(
             backup, Optional.of(now()), false, Optional.empty(), false, Optional.empty());
-    world.change(
-        draft ->
-            draft.put(
-                cluster.withBookkeeping(
-                    cluster.bookkeeping().withEpoch(9).withRestoration(Optional.of(restored)))));
+    world.change(draft ->
+        draft.put(
+            cluster.withBookkeeping(
+                cluster.bookkeeping().withEpoch(9).withRestoration(Optional.of(restored)))));
     down("heartbeat failure");
     join(backup.plusSeconds(60), DATA, List.of());
     assertThat(world.nodesOf("db")).containsExactly("n4");

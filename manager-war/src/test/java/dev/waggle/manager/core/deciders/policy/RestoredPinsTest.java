@@ -68,13 +68,9 @@ class RestoredPinsTest {
     world.pass(10);
     world.change(
         draft -> NodePins.change(draft, now(), nodeId("n1"), n -> NodePins.without(n, "data")));
-    world.change(
-        draft ->
-            NodePins.change(
-                draft,
-                now(),
-                nodeId("n2"),
-                n -> NodePins.withWritten(n, LocalData.volume("data"))));
+    world.change(draft ->
+        NodePins.change(
+            draft, now(), nodeId("n2"), n -> NodePins.withWritten(n, LocalData.volume("data"))));
     restart();
 
     assertThat(world.nodesOf("db")).containsExactly("n2");
@@ -157,11 +153,9 @@ class RestoredPinsTest {
     Cluster.Restoration restored =
         new Cluster.Restoration(
             backup, Optional.of(now()), false, Optional.empty(), false, searched);
-    world.change(
-        draft ->
-            draft.put(
-                cluster.withBookkeeping(
-                    cluster.bookkeeping().withRestoration(Optional.of(restored)))));
+    world.change(draft ->
+        draft.put(
+            cluster.withBookkeeping(cluster.bookkeeping().withRestoration(Optional.of(restored)))));
     disks.settle(world);
   }
 

@@ -43,10 +43,9 @@ class RunOptionsTest {
   }
 
   private void reports(Node node, long format) {
-    world.change(
-        draft ->
-            draft.put(
-                node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.of(format)))));
+    world.change(draft ->
+        draft.put(
+            node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.of(format)))));
   }
 
   private void deploy(ServiceSpec... specs) {

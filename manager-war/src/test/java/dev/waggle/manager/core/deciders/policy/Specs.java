@@ -39,13 +39,12 @@ public final class Specs {
   static ServiceFixture mounting(ServiceFixture service, String... volumes) {
     List<Mount> mounts =
         IntStream.range(0, volumes.length)
-            .mapToObj(
-                n ->
-                    EngineJson.api()
-                        .fromJson(
-                            "{\"Type\":\"volume\",\"Source\":\"%s\",\"Target\":\"/%d\"}"
-                                .formatted(volumes[n], n),
-                            Mount.class))
+            .mapToObj(n ->
+                EngineJson.api()
+                    .fromJson(
+                        "{\"Type\":\"volume\",\"Source\":\"%s\",\"Target\":\"/%d\"}"
+                            .formatted(volumes[n], n),
+                        Mount.class))
             .toList();
     return service.task(task -> task.withContainerSpec(task.containerOrEmpty().withMounts(mounts)));
   }

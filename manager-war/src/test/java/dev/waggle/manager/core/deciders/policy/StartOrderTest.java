@@ -324,10 +324,9 @@ class StartOrderTest {
         inShop(
             spec(
                 service("app")
-                    .task(
-                        task ->
-                            task.withContainerSpec(
-                                task.containerOrEmpty().withSecrets(Optional.of(List.of(key))))))),
+                    .task(task ->
+                        task.withContainerSpec(
+                            task.containerOrEmpty().withSecrets(Optional.of(List.of(key))))))),
         app(2));
     assertThatThrownBy(() -> world.submit(SecretCommands.remove("key")))
         .hasMessageContaining("in use");

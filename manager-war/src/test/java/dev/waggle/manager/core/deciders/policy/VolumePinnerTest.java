@@ -260,14 +260,11 @@ class VolumePinnerTest {
     run(DB);
     world.label("n2", Map.of(Label.PIN.key() + "logs", PIN.values().iterator().next()));
     ServiceSpec both = spec(mounting(service("db").replicas(1), "data", "logs"));
-    assertThatThrownBy(
-            () ->
-                world.change(
-                    draft ->
-                        SpecWrite.of(
-                                Cause.STACK_ROLLBACK, draft, world.now(), world.stored("db"), both)
-                            .store()
-                            .orThrow()))
+    assertThatThrownBy(() ->
+            world.change(draft ->
+                SpecWrite.of(Cause.STACK_ROLLBACK, draft, world.now(), world.stored("db"), both)
+                    .store()
+                    .orThrow()))
         .hasMessageContaining("n2 has volume logs");
   }
 }

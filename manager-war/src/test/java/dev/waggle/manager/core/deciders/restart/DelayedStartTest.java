@@ -206,10 +206,8 @@ class DelayedStartTest {
             task("web", 1).named("next").on("n2").createdAt(2).startingAt(START, LIMIT));
     ClusterState after = decide(state, LIMIT).state();
     assertThat(List.of(find(after, "older"), find(after, "old")))
-        .allSatisfy(
-            old ->
-                assertThat(old.status().err().orElse(""))
-                    .contains("report in time that it stopped"));
+        .allSatisfy(old ->
+            assertThat(old.status().err().orElse("")).contains("report in time that it stopped"));
   }
 
   @Test

@@ -249,13 +249,12 @@ class PipelineTest {
   void a_missing_cluster_volume_is_nowhere() {
     ServiceFixture service =
         service("web")
-            .task(
-                t ->
-                    t.withContainerSpec(
-                        EngineJson.api()
-                            .fromJson(
-                                "{\"Mounts\":[{\"Type\":\"cluster\",\"Source\":\"data\"}]}",
-                                ContainerSpec.class)));
+            .task(t ->
+                t.withContainerSpec(
+                    EngineJson.api()
+                        .fromJson(
+                            "{\"Mounts\":[{\"Type\":\"cluster\",\"Source\":\"data\"}]}",
+                            ContainerSpec.class)));
     assertThat(refusal(node("n1"), service))
         .isEqualTo("cannot fulfill requested CSI volume mounts on 1 node");
   }

@@ -118,11 +118,10 @@ class SpreadPropertyTest {
     later.remove("elsewhere");
     if (!later.isEmpty()) {
       int min = Collections.min(later.values());
-      later.forEach(
-          (key, count) ->
-              assertThat(count)
-                  .as("seed %d: %s had %s, all %s", seed, key, earlier.get(key), later)
-                  .isLessThanOrEqualTo(Math.max(earlier.get(key), min + 1)));
+      later.forEach((key, count) ->
+          assertThat(count)
+              .as("seed %d: %s had %s, all %s", seed, key, earlier.get(key), later)
+              .isLessThanOrEqualTo(Math.max(earlier.get(key), min + 1)));
     }
   }
 

@@ -32,13 +32,11 @@ class KilledTasksTest {
     rollOut(after);
     ContainerStatus container =
         new ContainerStatus("c", 0, 137).withBookkeeping(own -> own.withKill(kill));
-    shop.world.change(
-        draft ->
-            old.stream()
-                .map(id -> draft.state().tasks().get(id).orElseThrow())
-                .forEach(
-                    task ->
-                        draft.put(task.withStatus(task.status().withContainerStatus(container)))));
+    shop.world.change(draft ->
+        old.stream()
+            .map(id -> draft.state().tasks().get(id).orElseThrow())
+            .forEach(
+                task -> draft.put(task.withStatus(task.status().withContainerStatus(container)))));
     return shop.status().warnings().stream().map(Note::text).toList();
   }
 

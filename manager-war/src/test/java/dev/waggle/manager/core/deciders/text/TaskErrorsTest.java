@@ -52,10 +52,8 @@ class TaskErrorsTest {
 
   private static RetainedSpec spec(ContainerSpec container) {
     return service("web")
-        .task(
-            task ->
-                task.withContainerSpec(container)
-                    .withLogDriver(Optional.of(driver("t", "hush-logs"))))
+        .task(task ->
+            task.withContainerSpec(container).withLogDriver(Optional.of(driver("t", "hush-logs"))))
         .objects()
         .filter(RetainedSpec.class::isInstance)
         .map(RetainedSpec.class::cast)

@@ -465,11 +465,10 @@ class RollingUpdaterTest {
     ServiceFixture before =
         old()
             .replicas(2)
-            .task(
-                t ->
-                    t.withContainerSpec(
-                        t.containerOrEmpty()
-                            .withSecrets(List.of(Payloads.secretRef("password", id("removed"))))));
+            .task(t ->
+                t.withContainerSpec(
+                    t.containerOrEmpty()
+                        .withSecrets(List.of(Payloads.secretRef("password", id("removed"))))));
     Draft draft =
         decide(
             state(
@@ -802,11 +801,9 @@ class RollingUpdaterTest {
         changed(1)
             .global()
             .reserve(CPU, 2 * GB)
-            .placement(
-                p ->
-                    p.withPlatforms(
-                        List.of(
-                            new Platform(Optional.of("amd64"), Optional.of("linux"), Extra.NONE))));
+            .placement(p ->
+                p.withPlatforms(
+                    List.of(new Platform(Optional.of("amd64"), Optional.of("linux"), Extra.NONE))));
     Draft draft =
         decide(
             clusterWith(

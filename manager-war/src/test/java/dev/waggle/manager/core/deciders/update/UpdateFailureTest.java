@@ -114,11 +114,10 @@ class UpdateFailureTest {
     assertThat(created(draft, "web"))
         .singleElement()
         .extracting(task -> draft.state().specOf(task).orElseThrow())
-        .satisfies(
-            spec -> {
-              assertThat(spec.taskTemplate().containerOrEmpty().image()).contains("app:1");
-              assertThat(spec.registryAuth()).contains("fresh");
-            });
+        .satisfies(spec -> {
+          assertThat(spec.taskTemplate().containerOrEmpty().image()).contains("app:1");
+          assertThat(spec.registryAuth()).contains("fresh");
+        });
     assertThat(find(draft.state(), "old2").desiredState()).isEqualTo(TaskState.RUNNING);
   }
 

@@ -76,20 +76,19 @@ class RestoredSwarmTest {
 
   @Test
   void stored_images_lose_their_holders_and_none_goes_while_the_restore_waits() {
-    swarm.done(
-        (draft, context) -> {
-          draft.put(
-              new StoredImage(
-                  TestImages.name(1),
-                  Version.NONE,
-                  Instant.EPOCH,
-                  TestImages.content(1),
-                  List.of(Clusters.nodeId("n1")),
-                  List.of(),
-                  OptionalLong.of(context.clusterMillis() + 20_000),
-                  OptionalLong.empty()));
-          return Verdict.accepted("");
-        });
+    swarm.done((draft, context) -> {
+      draft.put(
+          new StoredImage(
+              TestImages.name(1),
+              Version.NONE,
+              Instant.EPOCH,
+              TestImages.content(1),
+              List.of(Clusters.nodeId("n1")),
+              List.of(),
+              OptionalLong.of(context.clusterMillis() + 20_000),
+              OptionalLong.empty()));
+      return Verdict.accepted("");
+    });
     n3.runs = false;
     swarm.restore(swarm.state());
     swarm.pass(60);
@@ -175,20 +174,19 @@ class RestoredSwarmTest {
 
   @Test
   void with_pins_the_swarm_waits_a_minute_for_the_search_for_newer_data() {
-    swarm.done(
-        (draft, context) -> {
-          for (Node node : draft.state().nodes()) {
-            draft.put(
-                node.withBookkeeping(
-                    node.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT))));
-          }
-          NodePins.change(
-              draft,
-              context.wallClock(),
-              Clusters.nodeId("n2"),
-              node -> NodePins.withWritten(node, LocalData.volume("data")));
-          return Verdict.accepted(true);
-        });
+    swarm.done((draft, context) -> {
+      for (Node node : draft.state().nodes()) {
+        draft.put(
+            node.withBookkeeping(
+                node.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT))));
+      }
+      NodePins.change(
+          draft,
+          context.wallClock(),
+          Clusters.nodeId("n2"),
+          node -> NodePins.withWritten(node, LocalData.volume("data")));
+      return Verdict.accepted(true);
+    });
     swarm.restore(swarm.state());
     swarm.pass(55);
     assertThat(RestoreHold.isActive(swarm.state())).isTrue();
@@ -252,11 +250,10 @@ class RestoredSwarmTest {
     swarm.restore(backup);
     swarm.pass(320);
     Instant earlier = Clusters.WALL_CLOCK.minus(Duration.ofDays(3));
-    swarm.done(
-        (draft, context) -> {
-          Restorations.update(draft, was -> was.withRestoredAt(Optional.of(earlier)));
-          return BackupCommands.recordOriginalRunning("old:2377").decide(draft, context);
-        });
+    swarm.done((draft, context) -> {
+      Restorations.update(draft, was -> was.withRestoredAt(Optional.of(earlier)));
+      return BackupCommands.recordOriginalRunning("old:2377").decide(draft, context);
+    });
     Node self = swarm.state().nodes().get(Clusters.nodeId("n1")).orElseThrow();
     long epoch = swarm.state().cluster().orElseThrow().bookkeeping().epoch() + 1;
     RaftMembership.Voter voter =
@@ -390,10 +387,8 @@ class RestoredSwarmTest {
   @Test
   void no_backup_is_encrypted_with_a_weak_passphrase_or_a_key_that_nobody_has() {
     BackupRequest byKey = new BackupRequest(Optional.empty(), false);
-    assertThatThrownBy(
-            () ->
-                swarm.done(
-                    BackupCommands.recordBackup(new BackupRequest(Optional.of("short"), false))))
+    assertThatThrownBy(() ->
+            swarm.done(BackupCommands.recordBackup(new BackupRequest(Optional.of("short"), false))))
         .hasMessageContaining("8 to 1024");
     assertThatThrownBy(() -> swarm.done(BackupCommands.recordBackup(byKey)))
         .hasMessageContaining("autolock is off");

@@ -39,11 +39,10 @@ class ClientCommandsTest {
   }
 
   private void change(UnaryOperator<Cluster.Bookkeeping> how) {
-    runner.done(
-        (draft, context) -> {
-          draft.put(cluster().withBookkeeping(how.apply(cluster().bookkeeping())));
-          return Verdict.accepted("");
-        });
+    runner.done((draft, context) -> {
+      draft.put(cluster().withBookkeeping(how.apply(cluster().bookkeeping())));
+      return Verdict.accepted("");
+    });
   }
 
   @BeforeEach
@@ -54,11 +53,10 @@ class ClientCommandsTest {
   private Node managerReports(Optional<String> trust) {
     Node was = runner.state().nodes().stream().findFirst().orElseThrow();
     Node now = was.withBookkeeping(was.bookkeeping().withTrust(trust));
-    return runner.done(
-        (draft, context) -> {
-          draft.put(now);
-          return Verdict.accepted(now);
-        });
+    return runner.done((draft, context) -> {
+      draft.put(now);
+      return Verdict.accepted(now);
+    });
   }
 
   @Test
@@ -124,21 +122,19 @@ class ClientCommandsTest {
   @Test
   void a_rotation_ends_the_clients_from_before_it_only() {
     runner.done(add("before", "k"));
-    change(
-        kept ->
-            kept.withRootRotation(
-                Optional.of(
-                    new Cluster.RootRotation(
-                        "key B", "B", "crossed", "", cluster().joinTokens().orElseThrow()))));
+    change(kept ->
+        kept.withRootRotation(
+            Optional.of(
+                new Cluster.RootRotation(
+                    "key B", "B", "crossed", "", cluster().joinTokens().orElseThrow()))));
     runner.done(add("during", "k"));
     assertThat(refusal("before", "k", 0)).isEmpty();
     String first = cluster().bookkeeping().caCertPem();
     managerReports(Optional.of(cluster().bookkeeping().trustMark()));
-    runner.done(
-        (draft, context) -> {
-          new RootRotator().decide(draft, context);
-          return Verdict.accepted("");
-        });
+    runner.done((draft, context) -> {
+      new RootRotator().decide(draft, context);
+      return Verdict.accepted("");
+    });
     assertThat(refusal("before", "k", 0)).contains("rotation");
     assertThat(refusal("during", "k", 0)).isEmpty();
     change(kept -> kept.withCaCertPem(first));

@@ -115,12 +115,11 @@ class ClusterCommandsTest {
         .containsExactlyInAnyOrder("bridge", "host", "ingress");
     assertThat(runner.state().networks())
         .filteredOn(network -> !network.spec().isIngress())
-        .allSatisfy(
-            network -> {
-              assertThat(network.spec().labelsOrEmpty())
-                  .containsEntry("com.docker.swarm.predefined", "true");
-              assertThat(network.driverState().orElseThrow().name()).contains(network.name());
-            });
+        .allSatisfy(network -> {
+          assertThat(network.spec().labelsOrEmpty())
+              .containsEntry("com.docker.swarm.predefined", "true");
+          assertThat(network.driverState().orElseThrow().name()).contains(network.name());
+        });
   }
 
   @Test

@@ -126,11 +126,10 @@ class FeaturesTest {
             ofFormat(2), member("m2", Role.MANAGER, OLDER), member("w", Role.WORKER, OLDER));
     Node worker = node(runner, "w");
     assertThat(OlderNodes.refusal(runner.state(), worker, Role.MANAGER)).isEmpty();
-    runner.done(
-        (draft, context) -> {
-          draft.put(worker.withSpec(worker.spec().withRole(Role.MANAGER)));
-          return Verdict.accepted(true);
-        });
+    runner.done((draft, context) -> {
+      draft.put(worker.withSpec(worker.spec().withRole(Role.MANAGER)));
+      return Verdict.accepted(true);
+    });
     assertThat(runner.refused(() -> STORE))
         .contains("such a version: m2, w; upgrade and start them");
   }
@@ -158,11 +157,10 @@ class FeaturesTest {
     CommandRunner runner = new CommandRunner(ofFormat(1), member("m2", Role.MANAGER, UPGRADED));
     for (int round = 0; round < 2; round++) {
       assertThat(runner.refused(() -> STORE)).contains("upgrade to be complete");
-      runner.done(
-          (draft, context) -> {
-            NetworkUpgrade.step(draft, node -> true, context);
-            return Verdict.accepted(true);
-          });
+      runner.done((draft, context) -> {
+        NetworkUpgrade.step(draft, node -> true, context);
+        return Verdict.accepted(true);
+      });
     }
     runner.done(STORE);
     assertThat(format(runner)).isEqualTo(3);

@@ -96,11 +96,10 @@ class BusyMembersTest {
         THREE,
         () -> {
           Member follower = followers().get(0);
-          group.onTheWire(
-              (from, to, message) -> {
-                assertThat(message).isNotInstanceOf(RaftMessage.VoteRequest.class);
-                return Optional.of(message);
-              });
+          group.onTheWire((from, to, message) -> {
+            assertThat(message).isNotInstanceOf(RaftMessage.VoteRequest.class);
+            return Optional.of(message);
+          });
           group.pause(follower, 3_000);
           run(5_000);
         });
@@ -184,13 +183,12 @@ class BusyMembersTest {
 
   /** Drops the sender's log entries. Its heartbeats and votes still arrive. */
   private void loseEntriesOf(Member sender) {
-    group.onTheWire(
-        (from, to, message) ->
-            from.equals(sender.id)
-                    && message instanceof RaftMessage.Append append
-                    && !append.entries().isEmpty()
-                ? Optional.empty()
-                : Optional.of(message));
+    group.onTheWire((from, to, message) ->
+        from.equals(sender.id)
+                && message instanceof RaftMessage.Append append
+                && !append.entries().isEmpty()
+            ? Optional.empty()
+            : Optional.of(message));
   }
 
   @Test

@@ -20,13 +20,12 @@ class FewMessagesTest {
   void elect() {
     group.slowest = 1;
     pass(3_000);
-    group.onTheWire(
-        (from, to, message) -> {
-          if (message instanceof RaftMessage.Append) {
-            asked.add(to);
-          }
-          return Optional.of(message);
-        });
+    group.onTheWire((from, to, message) -> {
+      if (message instanceof RaftMessage.Append) {
+        asked.add(to);
+      }
+      return Optional.of(message);
+    });
   }
 
   private SimulatedGroup.Member leader() {

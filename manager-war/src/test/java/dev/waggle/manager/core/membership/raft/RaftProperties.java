@@ -132,15 +132,13 @@ final class RaftProperties {
   private void leaderCompleteness(String id, long term, RaftLog log) {
     committed
         .tailMap(log.base(), false)
-        .forEach(
-            (index, of) -> {
-              // Votes that waited through a pause elect a leader of a term that is long over.
-              if (committedIn.get(index) <= term && log.termAt(index) != of) {
-                throw broken(
-                    "%s leads in term %d without committed entry %d of term %d",
-                    id, term, index, of);
-              }
-            });
+        .forEach((index, of) -> {
+          // Votes that waited through a pause elect a leader of a term that is long over.
+          if (committedIn.get(index) <= term && log.termAt(index) != of) {
+            throw broken(
+                "%s leads in term %d without committed entry %d of term %d", id, term, index, of);
+          }
+        });
   }
 
   private static AssertionError broken(String how, Object... what) {

@@ -88,11 +88,10 @@ class RaftScenarioTest {
           SimulatedGroup group = prepared(rules, seed, THREE);
           group.preload("a.1", 1, 1, 1, 1, 1, 1, 1, 1, 1, 2);
           group.preload("b.1", 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1);
-          group.onTheWire(
-              (from, to, message) ->
-                  message instanceof Append append && !append.entries().isEmpty()
-                      ? Optional.empty()
-                      : Optional.of(message));
+          group.onTheWire((from, to, message) ->
+              message instanceof Append append && !append.entries().isEmpty()
+                  ? Optional.empty()
+                  : Optional.of(message));
           start(group, "a.1", "b.1");
           run(group, 3_000);
           group.onTheWire((from, to, message) -> Optional.of(message));
@@ -111,11 +110,10 @@ class RaftScenarioTest {
           group.preload("b.1", 2);
           group.preload("e.1", 3);
           List.of("c.1", "d.1").forEach(id -> group.votes(id, 3, "e.1"));
-          group.onTheWire(
-              (from, to, message) ->
-                  from.equals("a.1") && message instanceof Append append
-                      ? Optional.of(withoutItsOwn(append))
-                      : Optional.of(message));
+          group.onTheWire((from, to, message) ->
+              from.equals("a.1") && message instanceof Append append
+                  ? Optional.of(withoutItsOwn(append))
+                  : Optional.of(message));
           start(group, "a.1", "c.1", "d.1");
           run(group, 1_200);
           start(group, "b.1");
@@ -244,18 +242,17 @@ class RaftScenarioTest {
     start(group, "a.1", "b.1");
     write(group, 50);
     if (anotherIndex) {
-      group.onTheWire(
-          (from, to, message) ->
-              Optional.of(
-                  message instanceof InstallSnapshot m
-                      ? new InstallSnapshot(
-                          m.term(),
-                          new StoredSnapshot(
-                              group.members.get(from).log.commitIndex(),
-                              m.snapshot().term(),
-                              m.snapshot().voters(),
-                              m.snapshot().state()))
-                      : message));
+      group.onTheWire((from, to, message) ->
+          Optional.of(
+              message instanceof InstallSnapshot m
+                  ? new InstallSnapshot(
+                      m.term(),
+                      new StoredSnapshot(
+                          group.members.get(from).log.commitIndex(),
+                          m.snapshot().term(),
+                          m.snapshot().voters(),
+                          m.snapshot().state()))
+                  : message));
     }
     start(group, "c.1");
     for (int i = 0; i < 100; i++) {

@@ -142,11 +142,10 @@ final class SimulatedGroup {
   final Set<String> unknown = new TreeSet<>();
   final Map<String, Integer> counts = new TreeMap<>();
   private final PriorityQueue<Happening> queue =
-      new PriorityQueue<>(
-          (a, b) ->
-              a.time() != b.time()
-                  ? Long.compare(a.time(), b.time())
-                  : Long.compare(a.order(), b.order()));
+      new PriorityQueue<>((a, b) ->
+          a.time() != b.time()
+              ? Long.compare(a.time(), b.time())
+              : Long.compare(a.order(), b.order()));
   private final Map<String, Integer> side = new HashMap<>();
   private final RaftTuning tuning;
   private RaftRules rules;
@@ -345,10 +344,9 @@ final class SimulatedGroup {
         pause(member, member.waitedInStep());
       }
       properties.stepped(member.id, member.node, member.log);
-      violation.ifPresent(
-          broken -> {
-            throw broken;
-          });
+      violation.ifPresent(broken -> {
+        throw broken;
+      });
     } catch (LogFailedException e) {
       count("crash while writing");
       crash(member);
@@ -567,21 +565,19 @@ final class SimulatedGroup {
     }
     String text = "w" + written++;
     FutureCallback<CommittedEntry> done = new FutureCallback<>();
-    done.whenComplete(
-        (p, e) -> {
-          if (p != null) {
-            acknowledged.put(p.index(), text);
-            check(
-                () ->
-                    assertThat(committed.get(p.index()))
-                        .as("acknowledged to the client of %s", member.id)
-                        .isEqualTo(new Entry(p.term(), text)));
-          } else if (e instanceof NotLeaderException) {
-            refused.add(text);
-          } else {
-            unknown.add(text);
-          }
-        });
+    done.whenComplete((p, e) -> {
+      if (p != null) {
+        acknowledged.put(p.index(), text);
+        check(() ->
+            assertThat(committed.get(p.index()))
+                .as("acknowledged to the client of %s", member.id)
+                .isEqualTo(new Entry(p.term(), text)));
+      } else if (e instanceof NotLeaderException) {
+        refused.add(text);
+      } else {
+        unknown.add(text);
+      }
+    });
     long term = ((Leadership.Leading) member.leadership).term();
     byte[] payload = text.getBytes(StandardCharsets.UTF_8);
     event(member, member.starts, () -> member.node.propose(now, term, payload, done));
@@ -593,17 +589,15 @@ final class SimulatedGroup {
     }
     long mustSee = acknowledged.isEmpty() ? 0 : acknowledged.lastKey();
     FutureCallback<Long> done = new FutureCallback<>();
-    done.thenAccept(
-        index -> {
-          count("read");
-          check(
-              () -> {
-                assertThat(index)
-                    .as("%s reads what was acknowledged", member.id)
-                    .isGreaterThanOrEqualTo(mustSee);
-                assertThat(member.index).isGreaterThanOrEqualTo(index);
-              });
-        });
+    done.thenAccept(index -> {
+      count("read");
+      check(() -> {
+        assertThat(index)
+            .as("%s reads what was acknowledged", member.id)
+            .isGreaterThanOrEqualTo(mustSee);
+        assertThat(member.index).isGreaterThanOrEqualTo(index);
+      });
+    });
     event(member, member.starts, () -> member.node.read(done));
   }
 

@@ -127,14 +127,13 @@ class StackViewsTest {
   @Test
   void a_replaced_secret_is_one_row_with_its_users() {
     deploy();
-    swarm.write(
-        draft ->
-            draft.put(
-                swarm
-                    .state()
-                    .cluster()
-                    .map(one -> one.withBookkeeping(one.bookkeeping().withFormat(Cluster.FORMAT)))
-                    .orElseThrow()));
+    swarm.write(draft ->
+        draft.put(
+            swarm
+                .state()
+                .cluster()
+                .map(one -> one.withBookkeeping(one.bookkeeping().withFormat(Cluster.FORMAT)))
+                .orElseThrow()));
     swarm.done(
         SecretCommands.replace("shop_password", Payload.of(new byte[] {1}), Optional.empty()));
 
@@ -160,34 +159,33 @@ class StackViewsTest {
   void no_view_holds_a_value_that_a_viewer_must_not_read() {
     swarm.done(swarm.updateTo(web(deploy(), "hush-second")));
     swarm.work();
-    swarm.write(
-        draft -> {
-          Cluster cluster = draft.state().cluster().orElseThrow();
-          draft.put(
-              cluster.withBookkeeping(
-                  cluster
-                      .bookkeeping()
-                      .withWorkerToken("hush-worker")
-                      .withManagerToken("hush-manager")
-                      .withUnlockKey(Optional.of("hush-key"))));
-          for (Task task : draft.state().tasks()) {
-            String own =
-                draft
-                    .state()
-                    .specOf(task)
-                    .orElseThrow()
-                    .taskTemplate()
-                    .containerOrEmpty()
-                    .env()
-                    .orElseThrow()
-                    .get(0);
-            String error =
-                task.slot() == 1
-                    ? "exec: \"hush-command\": not found: hush-argument " + own
-                    : "expanding env failed: expanding env \"A=hush{{\"";
-            draft.put(task.withStatus(task.status().withState(TaskState.FAILED).withErr(error)));
-          }
-        });
+    swarm.write(draft -> {
+      Cluster cluster = draft.state().cluster().orElseThrow();
+      draft.put(
+          cluster.withBookkeeping(
+              cluster
+                  .bookkeeping()
+                  .withWorkerToken("hush-worker")
+                  .withManagerToken("hush-manager")
+                  .withUnlockKey(Optional.of("hush-key"))));
+      for (Task task : draft.state().tasks()) {
+        String own =
+            draft
+                .state()
+                .specOf(task)
+                .orElseThrow()
+                .taskTemplate()
+                .containerOrEmpty()
+                .env()
+                .orElseThrow()
+                .get(0);
+        String error =
+            task.slot() == 1
+                ? "exec: \"hush-command\": not found: hush-argument " + own
+                : "expanding env failed: expanding env \"A=hush{{\"";
+        draft.put(task.withStatus(task.status().withState(TaskState.FAILED).withErr(error)));
+      }
+    });
 
     Views views = new Views(swarm.state(), RuntimeFacts.NONE);
     StringBuilder all = new StringBuilder(EngineJson.api().toJson(views.explain("shop_web")));

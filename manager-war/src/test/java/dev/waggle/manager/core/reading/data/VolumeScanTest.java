@@ -210,16 +210,15 @@ class VolumeScanTest {
 
   private static Stream<String> rows(VolumeListing listing) {
     return listing.rows().stream()
-        .map(
-            row ->
-                "%s %s%s %s %s %s %s"
-                    .formatted(
-                        row.name(),
-                        row.nodes().names(),
-                        row.pinned() ? " pinned" : "",
-                        row.state(),
-                        row.copies(),
-                        row.services().names(),
-                        row.containers().names()));
+        .map(row ->
+            "%s %s%s %s %s %s %s"
+                .formatted(
+                    row.name(),
+                    row.nodes().names(),
+                    row.pinned() ? " pinned" : "",
+                    row.state(),
+                    row.copies(),
+                    row.services().names(),
+                    row.containers().names()));
   }
 }

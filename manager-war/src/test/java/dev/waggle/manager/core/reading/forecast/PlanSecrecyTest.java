@@ -124,12 +124,11 @@ class PlanSecrecyTest {
             });
     Plan removal =
         Futures.of(replaced)
-            .plan(
-                (draft, context) -> {
-                  ServiceCommands.remove("web").decide(draft, context).orThrow();
-                  return Verdict.accepted(
-                      SecretCommands.remove("password").decide(draft, context).orThrow());
-                });
+            .plan((draft, context) -> {
+              ServiceCommands.remove("web").decide(draft, context).orThrow();
+              return Verdict.accepted(
+                  SecretCommands.remove("password").decide(draft, context).orThrow());
+            });
     assertThat(changes(removal))
         .containsExactlyInAnyOrder("service web is removed", "secret password is removed");
   }

@@ -102,12 +102,11 @@ class PlanTest {
   void parallelism_delay_and_order_set_the_pace() {
     ServiceFixture paced =
         service("web")
-            .updating(
-                config ->
-                    config
-                        .withParallelism(2L)
-                        .withDelay(Duration.ofMinutes(1))
-                        .withOrder("start-first"));
+            .updating(config ->
+                config
+                    .withParallelism(2L)
+                    .withDelay(Duration.ofMinutes(1))
+                    .withOrder("start-first"));
     Plan plan = plan(swarm(running(paced, 5)), image("web", "alpine:2"));
 
     assertThat(plan.summary())

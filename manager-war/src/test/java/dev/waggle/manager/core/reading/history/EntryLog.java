@@ -24,14 +24,13 @@ public final class EntryLog {
   }
 
   public Applied putBy(String who, StoredObject... objects) {
-    return entry(
-        draft ->
-            draft.onBehalfOf(
-                who,
-                () -> {
-                  List.of(objects).forEach(draft::put);
-                  return who;
-                }));
+    return entry(draft ->
+        draft.onBehalfOf(
+            who,
+            () -> {
+              List.of(objects).forEach(draft::put);
+              return who;
+            }));
   }
 
   public Applied remove(StoredObject... objects) {

@@ -168,11 +168,10 @@ class HistoryRowsTest {
     Task last = task("web", 1).on("n1").build();
     log.put(last);
     Applied gone =
-        log.entry(
-            draft -> {
-              List.of(web).forEach(draft::remove);
-              draft.remove(last);
-            });
+        log.entry(draft -> {
+          List.of(web).forEach(draft::remove);
+          draft.remove(last);
+        });
     assertThat(rows(gone))
         .filteredOn(row -> row.type().equals("task"))
         .extracting(row -> row.action() + " " + row.facts().name().orElse(""))

@@ -47,11 +47,10 @@ public final class Recording implements HistoryReader {
 
   /** As in a round: the request changes the first part, and the deciders the others. */
   public void asked(String by, Clusters.Part first, Clusters.Part... decided) {
-    entry(
-        draft -> {
-          draft.onBehalfOf(by, () -> put(draft, first));
-          put(draft, decided);
-        });
+    entry(draft -> {
+      draft.onBehalfOf(by, () -> put(draft, first));
+      put(draft, decided);
+    });
   }
 
   private static Draft put(Draft draft, Clusters.Part... parts) {
@@ -67,13 +66,10 @@ public final class Recording implements HistoryReader {
   public void secret(String id) {
     SecretSpec spec = SecretSpecBuilder.builder().name(Optional.of("db")).extra(Extra.NONE).build();
     Secret secret = new Secret(new SecretId(Clusters.id(id)), Version.NONE, now(), now(), spec);
-    entry(
-        draft -> {
-          state()
-              .secretNamed("db")
-              .ifPresent(old -> draft.put(old.supersededBy(secret.key(), now())));
-          draft.put(secret);
-        });
+    entry(draft -> {
+      state().secretNamed("db").ifPresent(old -> draft.put(old.supersededBy(secret.key(), now())));
+      draft.put(secret);
+    });
   }
 
   public void pass(int seconds) {

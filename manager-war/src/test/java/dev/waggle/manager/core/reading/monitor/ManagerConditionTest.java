@@ -127,12 +127,11 @@ class ManagerConditionTest {
                 LocalSwarm.locked("127.0.0.1"),
                 local(State.PENDING, "", "n1"),
                 local(State.ERROR, "damaged", "n1")))
-        .allSatisfy(
-            local -> {
-              assertThat(withoutLog(local).check().failure()).isPresent();
-              assertThat(lines(withoutLog(local)))
-                  .contains("waggle_manager 1", "waggle_manager_has_leader 0");
-            });
+        .allSatisfy(local -> {
+          assertThat(withoutLog(local).check().failure()).isPresent();
+          assertThat(lines(withoutLog(local)))
+              .contains("waggle_manager 1", "waggle_manager_has_leader 0");
+        });
   }
 
   @Test

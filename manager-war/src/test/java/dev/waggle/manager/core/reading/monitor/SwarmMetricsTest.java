@@ -181,9 +181,8 @@ class SwarmMetricsTest {
     TaskStatus failed =
         TaskStatus.of(Instant.ofEpochSecond(77), TaskState.FAILED, "started")
             .withErr(FrozenText.EXIT.text(255) + ": " + reason);
-    world.change(
-        draft ->
-            draft.put(TaskTransitions.observed(world.running("web").get(0), failed, world.now())));
+    world.change(draft ->
+        draft.put(TaskTransitions.observed(world.running("web").get(0), failed, world.now())));
 
     assertThat(lines(world.state()))
         .contains("waggle_service_last_failure_timestamp_seconds{service=\"web\"} " + seconds);

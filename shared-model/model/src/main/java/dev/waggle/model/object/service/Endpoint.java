@@ -46,23 +46,20 @@ public record Endpoint(
         wanted.stream().map(Endpoint::publishedKey).collect(Collectors.toSet());
     Map<List<Object>, Queue<Long>> allocated = new HashMap<>();
     portsOrEmpty().stream()
-        .filter(
-            port ->
-                port.publishModeOrDefault() == PublishMode.INGRESS
-                    && !port.isDynamic()
-                    && !explicit.contains(publishedKey(port)))
-        .forEach(
-            port ->
-                allocated
-                    .computeIfAbsent(targetKey(port), key -> new ArrayDeque<>())
-                    .add(port.publishedPortOrZero()));
+        .filter(port ->
+            port.publishModeOrDefault() == PublishMode.INGRESS
+                && !port.isDynamic()
+                && !explicit.contains(publishedKey(port)))
+        .forEach(port ->
+            allocated
+                .computeIfAbsent(targetKey(port), key -> new ArrayDeque<>())
+                .add(port.publishedPortOrZero()));
     return wanted.stream()
-        .map(
-            port ->
-                port.isDynamic()
-                    ? port.withPublishedPort(
-                        Optional.ofNullable(allocated.get(targetKey(port))).map(Queue::poll))
-                    : port)
+        .map(port ->
+            port.isDynamic()
+                ? port.withPublishedPort(
+                    Optional.ofNullable(allocated.get(targetKey(port))).map(Queue::poll))
+                : port)
         .toList();
   }
 

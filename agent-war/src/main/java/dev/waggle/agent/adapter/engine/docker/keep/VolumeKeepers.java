@@ -95,29 +95,27 @@ public final class VolumeKeepers {
     Map<String, Boolean> isRunning = new TreeMap<>();
     containers.stream()
         .filter(VolumeKeepers::isKeeper)
-        .forEach(
-            one ->
-                isRunning.put(
-                    one.path("Labels").path(LABEL).asText(""),
-                    one.path("State").asText("").equals("running")));
+        .forEach(one ->
+            isRunning.put(
+                one.path("Labels").path(LABEL).asText(""),
+                one.path("State").asText("").equals("running")));
     volumes.forEach(volume -> isRunning.putIfAbsent(volume, false));
-    isRunning.forEach(
-        (volume, runs) -> {
-          try {
-            if (!volumes.contains(volume)) {
-              release(volume);
-            } else if (!runs && AnonymousVolumes.isEngineName(volume)) {
-              start(volume);
-            }
-          } catch (EngineFailure e) {
-            LOG.log(
-                hasWarned ? Level.DEBUG : Level.WARNING,
-                "a prune may delete the volume {0}: {1}",
-                volume,
-                e.text());
-            hasWarned = true;
-          }
-        });
+    isRunning.forEach((volume, runs) -> {
+      try {
+        if (!volumes.contains(volume)) {
+          release(volume);
+        } else if (!runs && AnonymousVolumes.isEngineName(volume)) {
+          start(volume);
+        }
+      } catch (EngineFailure e) {
+        LOG.log(
+            hasWarned ? Level.DEBUG : Level.WARNING,
+            "a prune may delete the volume {0}: {1}",
+            volume,
+            e.text());
+        hasWarned = true;
+      }
+    });
   }
 
   private void release(String volume) {

@@ -138,9 +138,8 @@ final class DataPlace {
     boolean countsAbove =
         mount.writable() && user.task().isEmpty() && !LocalData.isSystemPath(source);
     return Stream.of(name, bound.orElse(name), path.toString())
-        .anyMatch(
-            data ->
-                LocalData.isWithin(source, data) || (countsAbove && data.startsWith(source + "/")));
+        .anyMatch(data ->
+            LocalData.isWithin(source, data) || (countsAbove && data.startsWith(source + "/")));
   }
 
   /** A directory from which a rename reaches the place. If possible, only root can change it. */

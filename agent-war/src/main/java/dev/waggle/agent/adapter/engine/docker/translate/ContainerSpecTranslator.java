@@ -176,10 +176,8 @@ public final class ContainerSpecTranslator {
     SecurityTranslator.fill(host, container);
     assigned
         .run()
-        .ifPresent(
-            run ->
-                RunTranslator.fill(
-                    host, run, assigned.task().genericResources().orElse(List.of())));
+        .ifPresent(run ->
+            RunTranslator.fill(host, run, assigned.task().genericResources().orElse(List.of())));
     spec.logDriver().ifPresent(driver -> fillLogDriver(host, driver));
     return host;
   }
@@ -201,12 +199,11 @@ public final class ContainerSpecTranslator {
     }
     container
         .dnsConfig()
-        .ifPresent(
-            dns -> {
-              dns.nameservers().ifPresent(host::withDns);
-              dns.search().ifPresent(host::withDnsSearch);
-              dns.options().ifPresent(host::withDnsOptions);
-            });
+        .ifPresent(dns -> {
+          dns.nameservers().ifPresent(host::withDns);
+          dns.search().ifPresent(host::withDnsSearch);
+          dns.options().ifPresent(host::withDnsOptions);
+        });
   }
 
   /** Reservations are the scheduler's and do not reach the container. */
@@ -220,15 +217,13 @@ public final class ContainerSpecTranslator {
     limits
         .flatMap(Limit::memoryBytes)
         .filter(bytes -> bytes > 0)
-        .ifPresent(
-            bytes -> {
-              host.withMemory(bytes);
-              spec.resources()
-                  .flatMap(ResourceRequirements::swapBytes)
-                  .ifPresent(
-                      swap ->
-                          host.withMemorySwap(swap < 0 || bytes + swap < 0 ? -1 : bytes + swap));
-            });
+        .ifPresent(bytes -> {
+          host.withMemory(bytes);
+          spec.resources()
+              .flatMap(ResourceRequirements::swapBytes)
+              .ifPresent(
+                  swap -> host.withMemorySwap(swap < 0 || bytes + swap < 0 ? -1 : bytes + swap));
+        });
   }
 
   public List<PortConfig> hostPorts() {

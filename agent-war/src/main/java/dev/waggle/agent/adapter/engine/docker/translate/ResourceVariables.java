@@ -24,11 +24,8 @@ final class ResourceVariables {
           .add(value(resource));
     }
     return values.entrySet().stream()
-        .map(
-            e ->
-                (PREFIX + e.getKey()).toUpperCase(Locale.ROOT)
-                    + "="
-                    + String.join(",", e.getValue()))
+        .map(e ->
+            (PREFIX + e.getKey()).toUpperCase(Locale.ROOT) + "=" + String.join(",", e.getValue()))
         .toList();
   }
 

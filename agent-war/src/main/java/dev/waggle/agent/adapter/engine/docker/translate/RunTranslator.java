@@ -23,12 +23,11 @@ final class RunTranslator {
   static void fill(HostConfig host, RunOptions run, List<GenericResource> resources) {
     host.withPrivileged(run.privileged()).withShmSize(run.shmBytes());
     run.runtime().ifPresent(host::withRuntime);
-    MODES.forEach(
-        (namespace, field) ->
-            MountTranslator.setRaw(
-                host,
-                field,
-                run.hostNamespaces().contains(namespace) ? Optional.of("host") : Optional.empty()));
+    MODES.forEach((namespace, field) ->
+        MountTranslator.setRaw(
+            host,
+            field,
+            run.hostNamespaces().contains(namespace) ? Optional.of("host") : Optional.empty()));
     nonEmpty(run.deviceCgroupRules()).ifPresent(host::withDeviceCgroupRules);
     List<String> specOpts = Objects.requireNonNullElse(host.getSecurityOpts(), List.of());
     nonEmpty(Stream.concat(specOpts.stream(), run.securityOpts().stream()).distinct().toList())

@@ -31,14 +31,12 @@ final class SecurityTranslator {
     List<String> options = new ArrayList<>();
     privileges
         .credentialSpec()
-        .ifPresent(
-            credential -> {
-              nonEmpty(credential.file()).ifPresent(f -> options.add("credentialspec=file://" + f));
-              nonEmpty(credential.registry())
-                  .ifPresent(r -> options.add("credentialspec=registry://" + r));
-              nonEmpty(credential.config())
-                  .ifPresent(c -> options.add("credentialspec=config://" + c));
-            });
+        .ifPresent(credential -> {
+          nonEmpty(credential.file()).ifPresent(f -> options.add("credentialspec=file://" + f));
+          nonEmpty(credential.registry())
+              .ifPresent(r -> options.add("credentialspec=registry://" + r));
+          nonEmpty(credential.config()).ifPresent(c -> options.add("credentialspec=config://" + c));
+        });
     privileges.selinuxContext().ifPresent(context -> options.addAll(labels(context)));
     privileges.seccomp().flatMap(SecurityTranslator::seccomp).ifPresent(options::add);
     privileges
@@ -72,13 +70,12 @@ final class SecurityTranslator {
   private static Optional<String> seccomp(SeccompOptions seccomp) {
     return seccomp
         .mode()
-        .flatMap(
-            mode ->
-                switch (mode) {
-                  case "unconfined" -> Optional.of("seccomp=unconfined");
-                  case "custom" -> seccomp.profile().map(p -> "seccomp=" + decoded(p));
-                  default -> Optional.empty();
-                });
+        .flatMap(mode ->
+            switch (mode) {
+              case "unconfined" -> Optional.of("seccomp=unconfined");
+              case "custom" -> seccomp.profile().map(p -> "seccomp=" + decoded(p));
+              default -> Optional.empty();
+            });
   }
 
   private static String decoded(String base64) {

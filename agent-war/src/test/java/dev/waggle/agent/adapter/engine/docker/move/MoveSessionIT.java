@@ -406,10 +406,9 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
   @Override
   public Optional<LocalVolume> volume(String name) {
     return Optional.ofNullable(createdWith.get(name))
-        .map(
-            labels ->
-                new LocalVolume(
-                    Optional.of(dataRoot() + "/volumes/" + name + "/_data"), false, labels, false));
+        .map(labels ->
+            new LocalVolume(
+                Optional.of(dataRoot() + "/volumes/" + name + "/_data"), false, labels, false));
   }
 
   @Override

@@ -37,30 +37,26 @@ public final class BindSources {
     this.directory = directory;
     this.binds = binds;
     Map<String, String> storedDirs = stack.memory().directories();
-    binds.forEach(
-        bind ->
-            bind.relative()
-                .ifPresent(
-                    path ->
-                        baseDir(storedDirs, path)
-                            .or(() -> inferBaseDir(bind, path))
-                            .ifPresent(baseDir -> baseDirs.put(path, baseDir))));
+    binds.forEach(bind ->
+        bind.relative()
+            .ifPresent(path ->
+                baseDir(storedDirs, path)
+                    .or(() -> inferBaseDir(bind, path))
+                    .ifPresent(baseDir -> baseDirs.put(path, baseDir))));
     binds.forEach(bind -> bind.relative().ifPresent(path -> baseDirs.putIfAbsent(path, directory)));
   }
 
   /** Returns the path's base directory, or that of a known path above or below it. */
   private Optional<String> baseDir(Map<String, String> storedDirs, String path) {
     return Optional.ofNullable(storedDirs.get(path))
-        .or(
-            () ->
-                storedDirs.entrySet().stream()
-                    .filter(
-                        other ->
-                            LocalData.overlap(
-                                ProjectPaths.resolve(directory, other.getKey()),
-                                ProjectPaths.resolve(directory, path)))
-                    .map(Map.Entry::getValue)
-                    .findFirst());
+        .or(() ->
+            storedDirs.entrySet().stream()
+                .filter(other ->
+                    LocalData.overlap(
+                        ProjectPaths.resolve(directory, other.getKey()),
+                        ProjectPaths.resolve(directory, path)))
+                .map(Map.Entry::getValue)
+                .findFirst());
   }
 
   /** Infers the base directory from the source, as {@code docker stack deploy} stores none. */
@@ -95,17 +91,16 @@ public final class BindSources {
             .flatMap(service -> Specs.mounts(service.spec()).stream())
             .flatMap(mount -> mount.source().stream())
             .collect(Collectors.toSet());
-    baseDirs.replaceAll(
-        (path, baseDir) -> {
-          String old = ProjectPaths.resolve(baseDir, path);
-          String next = ProjectPaths.resolve(directory, path);
-          boolean replaced =
-              !Specs.overlaps(writableSources, next) && isOnAllowedNode(dataScan, specs, next);
-          boolean gone =
-              !Specs.overlaps(mountedSources, old)
-                  && dataScan.of(stack.state(), LocalData.path(old)).isNowhere();
-          return replaced || gone ? directory : baseDir;
-        });
+    baseDirs.replaceAll((path, baseDir) -> {
+      String old = ProjectPaths.resolve(baseDir, path);
+      String next = ProjectPaths.resolve(directory, path);
+      boolean replaced =
+          !Specs.overlaps(writableSources, next) && isOnAllowedNode(dataScan, specs, next);
+      boolean gone =
+          !Specs.overlaps(mountedSources, old)
+              && dataScan.of(stack.state(), LocalData.path(old)).isNowhere();
+      return replaced || gone ? directory : baseDir;
+    });
   }
 
   private boolean isOnAllowedNode(DataScan dataScan, List<ServiceSpec> specs, String source) {
@@ -115,10 +110,9 @@ public final class BindSources {
             .toList();
     return !holders.isEmpty()
         && specs.stream()
-            .filter(
-                spec ->
-                    Specs.mounts(spec).stream()
-                        .anyMatch(mount -> mount.source().equals(Optional.of(source))))
+            .filter(spec ->
+                Specs.mounts(spec).stream()
+                    .anyMatch(mount -> mount.source().equals(Optional.of(source))))
             .allMatch(spec -> holders.stream().anyMatch(DataGroup.allowedFor(List.of(spec))));
   }
 

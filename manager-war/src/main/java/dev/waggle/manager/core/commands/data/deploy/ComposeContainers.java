@@ -65,13 +65,12 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
       if (volume.getKey().startsWith(prefix) && isUnnamed(spec, target)) {
         Mount mount =
             Specs.mountAt(spec, target)
-                .orElseGet(
-                    () ->
-                        MountBuilder.builder()
-                            .type(Optional.of("volume"))
-                            .target(Optional.of(target))
-                            .extra(Extra.NONE)
-                            .build());
+                .orElseGet(() ->
+                    MountBuilder.builder()
+                        .type(Optional.of("volume"))
+                        .target(Optional.of(target))
+                        .extra(Extra.NONE)
+                        .build());
         result = Specs.withMount(result, mount.withSource(Optional.of(volume.getValue())));
         notes.add(
             Note.info(
@@ -85,17 +84,16 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
 
   private void forgetMissing(String prefix, Map<String, String> adopted, List<Note> notes) {
     new TreeMap<>(adopted)
-        .forEach(
-            (place, name) -> {
-              if (place.startsWith(prefix)
-                  && dataScan.of(stack.state(), LocalData.volume(name)).isNowhere()) {
-                adopted.remove(place);
-                notes.add(
-                    Note.warning(
-                        Printable.line(
-                            place + " starts empty: no node has its former volume " + name)));
-              }
-            });
+        .forEach((place, name) -> {
+          if (place.startsWith(prefix)
+              && dataScan.of(stack.state(), LocalData.volume(name)).isNowhere()) {
+            adopted.remove(place);
+            notes.add(
+                Note.warning(
+                    Printable.line(
+                        place + " starts empty: no node has its former volume " + name)));
+          }
+        });
   }
 
   /** Warns of the anonymous volumes that a new service does not get under the rules 1. */
@@ -104,19 +102,17 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
         && !spec.isJob()
         && !spec.labelsOrEmpty().containsKey(Label.VOLUMES_ANONYMOUS.key())) {
       containersByMounts(spec)
-          .forEach(
-              (mounts, container) ->
-                  mounts.forEach(
-                      mount ->
-                          notes.add(
-                              Note.warning(
-                                  Printable.line(
-                                      "%s:%s starts empty: the rules 1 do not take over the anonymous volume of %s. To keep its data, %s"
-                                          .formatted(
-                                              spec.nameOrEmpty(),
-                                              mount.target(),
-                                              container,
-                                              howToName(mount.source())))))));
+          .forEach((mounts, container) ->
+              mounts.forEach(mount ->
+                  notes.add(
+                      Note.warning(
+                          Printable.line(
+                              "%s:%s starts empty: the rules 1 do not take over the anonymous volume of %s. To keep its data, %s"
+                                  .formatted(
+                                      spec.nameOrEmpty(),
+                                      mount.target(),
+                                      container,
+                                      howToName(mount.source())))))));
     }
   }
 
@@ -179,10 +175,9 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
     List<UsedMount> mounts = anonymousMounts(spec);
     List<NodeId> nodes =
         dataScan.inventory().reports().entrySet().stream()
-            .filter(
-                node ->
-                    node.getValue().containers().stream()
-                        .anyMatch(one -> one.mounts().containsAll(mounts)))
+            .filter(node ->
+                node.getValue().containers().stream()
+                    .anyMatch(one -> one.mounts().containsAll(mounts)))
             .map(Map.Entry::getKey)
             .toList();
     if (!mounts.isEmpty()
@@ -213,29 +208,23 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
     dataScan
         .inventory()
         .reports()
-        .forEach(
-            (node, report) ->
-                report.containers().stream()
-                    .filter(
-                        one ->
-                            one.isOfCompose()
-                                && one.project().equals(stack.name())
-                                && one.service().equals(service)
-                                && !isOneOff(one))
-                    .forEach(
-                        one ->
-                            found.putIfAbsent(
-                                one.mounts().stream()
-                                    .filter(
-                                        mount ->
-                                            mount.anonymous()
-                                                && AnonymousVolumes.isEngineName(mount.source())
-                                                && mayHoldData(spec, mount.target()))
-                                    .sorted(Comparator.comparing(UsedMount::target))
-                                    .toList(),
-                                one.name()
-                                    + " on "
-                                    + Locator.names(stack.state(), List.of(node)))));
+        .forEach((node, report) ->
+            report.containers().stream()
+                .filter(one ->
+                    one.isOfCompose()
+                        && one.project().equals(stack.name())
+                        && one.service().equals(service)
+                        && !isOneOff(one))
+                .forEach(one ->
+                    found.putIfAbsent(
+                        one.mounts().stream()
+                            .filter(mount ->
+                                mount.anonymous()
+                                    && AnonymousVolumes.isEngineName(mount.source())
+                                    && mayHoldData(spec, mount.target()))
+                            .sorted(Comparator.comparing(UsedMount::target))
+                            .toList(),
+                        one.name() + " on " + Locator.names(stack.state(), List.of(node)))));
     found.remove(List.of());
     return found;
   }
@@ -254,37 +243,34 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
     dataScan
         .inventory()
         .reports()
-        .forEach(
-            (node, report) -> {
-              for (DataUser container : report.containers()) {
-                for (UsedMount mount : container.mounts()) {
-                  if (!container.running()
-                      || !mount.writable()
-                      || !newSources.contains(LocalData.normalized(mount.source()))) {
-                    continue;
-                  }
-                  if (isFormerDuplicate(container, mount, spec) && isAllowed(node, spec)) {
-                    throw refusal(
-                        "the container %s of a former swarm or node still writes to %s, and a second writer can corrupt it. On %s run \"docker stop %1$s\", then deploy again"
-                            .formatted(
-                                container.name(),
-                                mount.source(),
-                                Locator.names(stack.state(), List.of(node))));
-                  }
-                  if (isPredecessor(container, node, spec)) {
-                    throw refusal(
-                        "Compose's container %s still writes to %s, and a second writer can corrupt it. On %s run %s, then deploy again"
-                            .formatted(
-                                container.name(),
-                                mount.anonymous()
-                                    ? "its volume at " + mount.target()
-                                    : mount.source(),
-                                Locator.names(stack.state(), List.of(node)),
-                                stopCommand(report, container.project())));
-                  }
-                }
+        .forEach((node, report) -> {
+          for (DataUser container : report.containers()) {
+            for (UsedMount mount : container.mounts()) {
+              if (!container.running()
+                  || !mount.writable()
+                  || !newSources.contains(LocalData.normalized(mount.source()))) {
+                continue;
               }
-            });
+              if (isFormerDuplicate(container, mount, spec) && isAllowed(node, spec)) {
+                throw refusal(
+                    "the container %s of a former swarm or node still writes to %s, and a second writer can corrupt it. On %s run \"docker stop %1$s\", then deploy again"
+                        .formatted(
+                            container.name(),
+                            mount.source(),
+                            Locator.names(stack.state(), List.of(node))));
+              }
+              if (isPredecessor(container, node, spec)) {
+                throw refusal(
+                    "Compose's container %s still writes to %s, and a second writer can corrupt it. On %s run %s, then deploy again"
+                        .formatted(
+                            container.name(),
+                            mount.anonymous() ? "its volume at " + mount.target() : mount.source(),
+                            Locator.names(stack.state(), List.of(node)),
+                            stopCommand(report, container.project())));
+              }
+            }
+          }
+        });
   }
 
   /** Whether Compose still runs this project, or a same-named service on an allowed node. */
@@ -309,10 +295,9 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
         && !Labels.policies(spec).volumeRules().overlap()
         && DataClaims.mounted(spec).stream()
             .filter(data -> data.source().equals(mount.source()))
-            .map(
-                data ->
-                    WriterIdentity.of(
-                        spec.nameOrEmpty(), spec.labelsOrEmpty(), spec.taskTemplateOrEmpty(), data))
+            .map(data ->
+                WriterIdentity.of(
+                    spec.nameOrEmpty(), spec.labelsOrEmpty(), spec.taskTemplateOrEmpty(), data))
             .anyMatch(other::isDuplicateOf);
   }
 

@@ -46,13 +46,12 @@ public final class DataConsent {
     List<String> nowDropped =
         after.services().stream()
             .map(Service::name)
-            .filter(
-                name ->
-                    droppedByTarget.contains(name)
-                        || (wanted.inactive().contains(name)
-                            ? wereDropped.contains(name)
-                            : wanted.services().stream()
-                                .noneMatch(spec -> spec.nameOrEmpty().equals(name))))
+            .filter(name ->
+                droppedByTarget.contains(name)
+                    || (wanted.inactive().contains(name)
+                        ? wereDropped.contains(name)
+                        : wanted.services().stream()
+                            .noneMatch(spec -> spec.nameOrEmpty().equals(name))))
             .toList();
     // Somebody has consented to these already, in a revision that is not good yet.
     List<String> inUse = history.oldDataOf(users(before, wereDropped));

@@ -177,10 +177,9 @@ final class DataLabels {
     }
     boolean shared =
         sources.entrySet().stream()
-            .anyMatch(
-                other ->
-                    !other.getKey().equals(spec.nameOrEmpty())
-                        && Specs.overlaps(other.getValue(), data.source()));
+            .anyMatch(other ->
+                !other.getKey().equals(spec.nameOrEmpty())
+                    && Specs.overlaps(other.getValue(), data.source()));
     return Specs.overlaps(writableSources, data.source())
         ? shared
             || (DataPolicy.of(spec).mayBePinned() && !DataClaims.mounted(spec, 1).contains(data))
@@ -201,9 +200,7 @@ final class DataLabels {
         && placement.preferencesOrEmpty().isEmpty()
         && (limit == 0 || limit >= spec.replicas())
         && spec.portsOrEmpty().stream()
-            .noneMatch(
-                port ->
-                    port.publishModeOrDefault() == PublishMode.HOST
-                        && port.publishedPortOrZero() != 0);
+            .noneMatch(port ->
+                port.publishModeOrDefault() == PublishMode.HOST && port.publishedPortOrZero() != 0);
   }
 }

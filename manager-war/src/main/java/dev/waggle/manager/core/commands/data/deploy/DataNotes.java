@@ -41,12 +41,11 @@ record DataNotes(Stack after, DesiredStack wanted, List<Note> all) {
 
   void noteUnkeptVolumes(Service service) {
     if (after.state().tasksOf(service.id()).stream()
-        .anyMatch(
-            task ->
-                !service.spec().isJob()
-                    && task.state() == TaskState.RUNNING
-                    && task.anonymousVolumes().size()
-                        > new TaskData(after.state(), task).keptVolumes().size())) {
+        .anyMatch(task ->
+            !service.spec().isJob()
+                && task.state() == TaskState.RUNNING
+                && task.anonymousVolumes().size()
+                    > new TaskData(after.state(), task).keptVolumes().size())) {
       note(
           service,
           "its running tasks have anonymous volumes that end with them. If that data counts, copy it to a named volume before an update");

@@ -50,10 +50,9 @@ public record DeployPinner(
   public void prepare() {
     if (wanted.memory().keepsData()) {
       Features.require(draft, context, Feature.LOCAL_DATA)
-          .ifPresent(
-              refusal -> {
-                throw new RejectedException(refusal);
-              });
+          .ifPresent(refusal -> {
+            throw new RejectedException(refusal);
+          });
     }
     new UnusedPins(draft.state())
         .release(
@@ -127,10 +126,9 @@ public record DeployPinner(
     }
     return others.entrySet().stream()
         .limit(MAX_NOTES)
-        .map(
-            shared ->
-                "%s is also mounted outside this stack, by %s"
-                    .formatted(shared.getKey(), Words.names(List.copyOf(shared.getValue()))))
+        .map(shared ->
+            "%s is also mounted outside this stack, by %s"
+                .formatted(shared.getKey(), Words.names(List.copyOf(shared.getValue()))))
         .map(text -> Note.info(Printable.line(text)))
         .toList();
   }

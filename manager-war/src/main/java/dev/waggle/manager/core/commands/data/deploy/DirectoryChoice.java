@@ -218,11 +218,10 @@ record DirectoryChoice(
   private boolean wasBound() {
     return (!stack.memory().replaced().containsKey(path)
             && stack.memory().directories().entrySet().stream()
-                .anyMatch(
-                    bound ->
-                        ProjectPaths.contains(
-                            ProjectPaths.resolve(bound.getValue(), bound.getKey()),
-                            ProjectPaths.resolve(bound.getValue(), path))))
+                .anyMatch(bound ->
+                    ProjectPaths.contains(
+                        ProjectPaths.resolve(bound.getValue(), bound.getKey()),
+                        ProjectPaths.resolve(bound.getValue(), path))))
         || stack.services().stream()
             .flatMap(service -> Specs.mounts(service.spec()).stream())
             .anyMatch(mount -> mount.source().equals(Optional.of(source)));

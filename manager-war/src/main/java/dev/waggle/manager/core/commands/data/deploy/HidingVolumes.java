@@ -38,10 +38,8 @@ public record HidingVolumes(Stack stack, ImageFiles images, NodeDisks disks) {
     for (ServiceSpec spec : wanted.services()) {
       Note place = wanted.places().getOrDefault(spec.nameOrEmpty(), Note.warning(""));
       warnings(spec)
-          .forEach(
-              text ->
-                  notes.add(
-                      place.withMessage(Note.Level.WARNING, Printable.line(text)).asAdvice()));
+          .forEach(text ->
+              notes.add(place.withMessage(Note.Level.WARNING, Printable.line(text)).asAdvice()));
     }
     return wanted.withNotes(notes);
   }
@@ -66,25 +64,24 @@ public record HidingVolumes(Stack stack, ImageFiles images, NodeDisks disks) {
         disks.ask(
             stack.state().nodes().values(), DataSearch.queryFor(List.copyOf(volumes.values())));
     List<String> warnings = new ArrayList<>();
-    volumes.forEach(
-        (target, volume) -> {
-          List<String> hidden =
-              brought.stream()
-                  .filter(file -> ProjectPaths.contains(target, file))
-                  .map(file -> ProjectPaths.relative(target, file))
-                  .toList();
-          DataCopies copies = DataCopies.of(stack.state(), inventory, volume);
-          if (!hidden.isEmpty()
-              && (copies.copies() > 0 || (earlier.isPresent() && !copies.silent().isEmpty()))) {
-            warnings.add(
-                "%s hides what the new image has in %s: %s. Tasks keep the volume's files. If it holds no data, remove the %s"
-                    .formatted(
-                        volume.kindAndName(),
-                        target,
-                        Words.names(hidden),
-                        Specs.mountAt(spec, target).isPresent() ? "mount" : "image's VOLUME"));
-          }
-        });
+    volumes.forEach((target, volume) -> {
+      List<String> hidden =
+          brought.stream()
+              .filter(file -> ProjectPaths.contains(target, file))
+              .map(file -> ProjectPaths.relative(target, file))
+              .toList();
+      DataCopies copies = DataCopies.of(stack.state(), inventory, volume);
+      if (!hidden.isEmpty()
+          && (copies.copies() > 0 || (earlier.isPresent() && !copies.silent().isEmpty()))) {
+        warnings.add(
+            "%s hides what the new image has in %s: %s. Tasks keep the volume's files. If it holds no data, remove the %s"
+                .formatted(
+                    volume.kindAndName(),
+                    target,
+                    Words.names(hidden),
+                    Specs.mountAt(spec, target).isPresent() ? "mount" : "image's VOLUME"));
+      }
+    });
     return warnings;
   }
 
@@ -111,11 +108,10 @@ public record HidingVolumes(Stack stack, ImageFiles images, NodeDisks disks) {
       }
     }
     if (DataPolicy.of(spec).keepsAnonymous(false)) {
-      anonymous.forEach(
-          target ->
-              volumes.put(
-                  ProjectPaths.resolve("/", target),
-                  LocalData.volume(AnonymousVolumes.name(service, 1, target))));
+      anonymous.forEach(target ->
+          volumes.put(
+              ProjectPaths.resolve("/", target),
+              LocalData.volume(AnonymousVolumes.name(service, 1, target))));
     }
     return volumes;
   }

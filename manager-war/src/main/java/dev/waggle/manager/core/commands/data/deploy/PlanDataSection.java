@@ -119,12 +119,10 @@ public final class PlanDataSection {
     Optional<Node> holder = pins.holder(data);
     List<String> pinnedUsers =
         users.stream()
-            .filter(
-                user ->
-                    (user.dataPolicy().followsPins()
-                            && (user.policies().pinned()
-                                || !pins.isUnrelatedPath(user.spec(), data)))
-                        || data.target().isEmpty())
+            .filter(user ->
+                (user.dataPolicy().followsPins()
+                        && (user.policies().pinned() || !pins.isUnrelatedPath(user.spec(), data)))
+                    || data.target().isEmpty())
             .map(user -> after.shortName(user.name()))
             .toList();
 
@@ -132,10 +130,9 @@ public final class PlanDataSection {
     if (holder.isPresent()
         && data.target().isEmpty()
         && users.stream()
-            .allMatch(
-                user ->
-                    DataAdvice.coveredVolumes(user.spec())
-                        .anyMatch(kept -> kept.key().equals(data.key())))) {
+            .allMatch(user ->
+                DataAdvice.coveredVolumes(user.spec())
+                    .anyMatch(kept -> kept.key().equals(data.key())))) {
       text = "on " + holder.get().displayName() + "; no longer mounted";
     } else if (holder.isPresent() && !pinnedUsers.isEmpty()) {
       text =
@@ -168,10 +165,9 @@ public final class PlanDataSection {
                   .map(all -> "; found on " + Locator.names(after.state(), all.filled().keySet()))
                   .orElse("");
       if (users.stream()
-          .anyMatch(
-              user ->
-                  DataPolicy.of(user.spec()).mayBePinned()
-                      && (users.size() > 1 || user.spec().isSingle()))) {
+          .anyMatch(user ->
+              DataPolicy.of(user.spec()).mayBePinned()
+                  && (users.size() > 1 || user.spec().isSingle()))) {
         unpinned.add(data.source());
       }
     }
@@ -222,11 +218,9 @@ public final class PlanDataSection {
   private String otherCopies(DataCopies copies, Node holder) {
     List<NodeId> nodes =
         copies.filled().keySet().stream()
-            .filter(
-                node ->
-                    !copies.shared()
-                        && !Objects.equals(
-                            copies.filled().get(node), copies.filled().get(holder.id())))
+            .filter(node ->
+                !copies.shared()
+                    && !Objects.equals(copies.filled().get(node), copies.filled().get(holder.id())))
             .toList();
     return nodes.isEmpty() ? "" : "; another copy is on " + Locator.names(after.state(), nodes);
   }
@@ -261,14 +255,13 @@ public final class PlanDataSection {
             : keeps
                 ? "anonymous; each replica keeps its own while it stays on its engine"
                 : renewed;
-    targets.forEach(
-        target ->
-            lines.add(
-                new DataLine(
-                    Printable.line(service.name() + ":" + target),
-                    Optional.empty(),
-                    List.of(service.name()),
-                    withData.contains(target) ? text : renewed)));
+    targets.forEach(target ->
+        lines.add(
+            new DataLine(
+                Printable.line(service.name() + ":" + target),
+                Optional.empty(),
+                List.of(service.name()),
+                withData.contains(target) ? text : renewed)));
     addsPins |=
         pinned
             && !DataClaims.replicatesItself(service.spec())

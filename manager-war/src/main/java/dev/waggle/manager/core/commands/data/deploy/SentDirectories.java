@@ -64,11 +64,10 @@ final class SentDirectories {
     sources
         .directories()
         .keySet()
-        .forEach(
-            path ->
-                Optional.ofNullable(found.get(path))
-                    .flatMap(ClientDirectory::codeFile)
-                    .ifPresent(file -> paths.add(sources.sourceOf(path) + "/" + file)));
+        .forEach(path ->
+            Optional.ofNullable(found.get(path))
+                .flatMap(ClientDirectory::codeFile)
+                .ifPresent(file -> paths.add(sources.sourceOf(path) + "/" + file)));
     return paths;
   }
 
@@ -94,20 +93,17 @@ final class SentDirectories {
     }
     outcome
         .replacement()
-        .ifPresent(
-            replacement -> {
-              replaced.put(path, replacement);
-              Optional<ConfigSpec> config =
-                  replacement == Replacement.CONFIG
-                      ? Optional.of(
-                          configs.computeIfAbsent(use.config(), name -> config(bind, name)))
-                      : Optional.empty();
-              specs.replaceAll(
-                  spec ->
-                      spec.nameOrEmpty().equals(bind.service())
-                          ? withoutBind(spec, bind.target(), config)
-                          : spec);
-            });
+        .ifPresent(replacement -> {
+          replaced.put(path, replacement);
+          Optional<ConfigSpec> config =
+              replacement == Replacement.CONFIG
+                  ? Optional.of(configs.computeIfAbsent(use.config(), name -> config(bind, name)))
+                  : Optional.empty();
+          specs.replaceAll(spec ->
+              spec.nameOrEmpty().equals(bind.service())
+                  ? withoutBind(spec, bind.target(), config)
+                  : spec);
+        });
     return outcome.replacement().isPresent();
   }
 
@@ -132,18 +128,15 @@ final class SentDirectories {
         bind.relative().map(found::get).flatMap(ClientDirectory::archive).or(() -> stored);
     DirectoryArchive archive =
         sent.flatMap(DirectoryArchive::unpack)
-            .orElseThrow(
-                () ->
-                    refusal(
-                        bind, "is missing or damaged: run \"waggle stack deploy\" where it is"));
+            .orElseThrow(() ->
+                refusal(bind, "is missing or damaged: run \"waggle stack deploy\" where it is"));
     List<String> links =
         archive.entries().entrySet().stream()
-            .filter(
-                entry ->
-                    entry.getValue().kind() == DirectoryArchive.Kind.LINK
-                        && !ProjectPaths.isInside(
-                            ProjectPaths.resolve(
-                                ProjectPaths.parent(entry.getKey()), entry.getValue().text())))
+            .filter(entry ->
+                entry.getValue().kind() == DirectoryArchive.Kind.LINK
+                    && !ProjectPaths.isInside(
+                        ProjectPaths.resolve(
+                            ProjectPaths.parent(entry.getKey()), entry.getValue().text())))
             .map(Map.Entry::getKey)
             .toList();
     if (!links.isEmpty()) {
@@ -158,31 +151,26 @@ final class SentDirectories {
         .map(found::get)
         .map(ClientDirectory::privateFiles)
         .filter(files -> !files.isEmpty())
-        .ifPresent(
-            files ->
-                notes.add(
-                    note(
-                        bind,
-                        Note.Level.WARNING,
-                        "has private files: %s. Once they are sent, all users in the container can read them. Move them out, or confirm that with \"chmod o+r\""
-                            .formatted(Words.names(files)))));
+        .ifPresent(files ->
+            notes.add(
+                note(
+                    bind,
+                    Note.Level.WARNING,
+                    "has private files: %s. Once they are sent, all users in the container can read them. Move them out, or confirm that with \"chmod o+r\""
+                        .formatted(Words.names(files)))));
     supplies.stream()
         .filter(supply -> supply.secret() && supply.input().kind() == Input.Kind.FILE)
         .map(supply -> supply.input().name())
-        .filter(
-            file ->
-                archive
-                    .entries()
-                    .containsKey(ProjectPaths.relative("/" + archive.path(), "/" + file)))
-        .forEach(
-            file ->
-                notes.add(
-                    note(
-                        bind,
-                        Note.Level.WARNING,
-                        "holds the secret "
-                            + file
-                            + ", and a config can be read back: move that file out")));
+        .filter(file ->
+            archive.entries().containsKey(ProjectPaths.relative("/" + archive.path(), "/" + file)))
+        .forEach(file ->
+            notes.add(
+                note(
+                    bind,
+                    Note.Level.WARNING,
+                    "holds the secret "
+                        + file
+                        + ", and a config can be read back: move that file out")));
     // Another client may compress the same files to other bytes.
     boolean isUnchanged = stored.flatMap(DirectoryArchive::unpack).equals(Optional.of(archive));
     return new ConfigSpec(
@@ -206,15 +194,10 @@ final class SentDirectories {
             Optional.of("0"),
             Optional.of(FileTarget.DIRECTORY_MODE),
             Extra.NONE);
-    config.ifPresent(
-        one ->
-            references.add(
-                new ConfigReference(
-                    Optional.of(file),
-                    Optional.empty(),
-                    Optional.empty(),
-                    one.name(),
-                    Extra.NONE)));
+    config.ifPresent(one ->
+        references.add(
+            new ConfigReference(
+                Optional.of(file), Optional.empty(), Optional.empty(), one.name(), Extra.NONE)));
     references.sort(Comparator.comparing(one -> one.configName().orElse("")));
     return spec.withTaskTemplate(
         task.withContainerSpec(

@@ -97,10 +97,9 @@ public record StackCopies(Stack before, DesiredStack wanted) {
                 .isPresent();
     return wroteUntilRemoved
         || writers(before, data)
-            .anyMatch(
-                own ->
-                    own.equals(spec.nameOrEmpty())
-                        || before.service(own).filter(one -> hasSharedLabel(one.spec())).isEmpty());
+            .anyMatch(own ->
+                own.equals(spec.nameOrEmpty())
+                    || before.service(own).filter(one -> hasSharedLabel(one.spec())).isEmpty());
   }
 
   /** In another project a service of that name is the same only if it mounts the data, too. */

@@ -85,11 +85,9 @@ public record StackData(
       specs.replaceAll(new DataLabels(stack, dataScan, specs)::addPinLabels);
     }
     BindChecks checks = new BindChecks(stack, dataScan, found, pinsData, notes);
-    binds.forEach(
-        bind ->
-            specs.replaceAll(
-                spec ->
-                    spec.nameOrEmpty().equals(bind.service()) ? checks.check(spec, bind) : spec));
+    binds.forEach(bind ->
+        specs.replaceAll(
+            spec -> spec.nameOrEmpty().equals(bind.service()) ? checks.check(spec, bind) : spec));
     if (pinsData) {
       notes.addAll(
           new StaleFiles(stack.state(), dataScan, sent, hasLooked).check(specs, binds, disks));

@@ -174,10 +174,9 @@ public record LeftBehind(MovePlan plan) {
     List<String> moved = plan.outermost().stream().map(LocalData::location).toList();
     return plan.group().followers().stream()
         .filter(slot -> slot.service().id().equals(service.id()))
-        .flatMap(
-            slot ->
-                DataClaims.mounted(service.spec(), slot.number()).stream()
-                    .filter(data -> !slot.pinned().contains(data)))
+        .flatMap(slot ->
+            DataClaims.mounted(service.spec(), slot.number()).stream()
+                .filter(data -> !slot.pinned().contains(data)))
         .filter(
             data -> moved.stream().noneMatch(outer -> LocalData.isWithin(data.location(), outer)))
         .distinct();
@@ -208,10 +207,9 @@ public record LeftBehind(MovePlan plan) {
     TaskData data = new TaskData(plan.state(), task);
     Optional<String> name = data.service().map(Service::name);
     if (!plan.group().isFollowedBy(task)) {
-      return name.map(
-          own ->
-              "%s follows no pin: on %s it keeps the old copy, and on %s it gets the moved data"
-                  .formatted(own, plan.from().displayName(), plan.to().displayName()));
+      return name.map(own ->
+          "%s follows no pin: on %s it keeps the old copy, and on %s it gets the moved data"
+              .formatted(own, plan.from().displayName(), plan.to().displayName()));
     }
     Service service = data.service().orElseThrow();
     if (service.spec().isReplicated()

@@ -68,16 +68,14 @@ public sealed interface MoveChange {
         return decide(draft, context);
       }
       return MovePlan.of(draft.state(), wanted.item(), wanted.to().value())
-          .then(
-              plan -> {
-                plan.needingImages().stream()
-                    .filter(service -> service.spec().imageOrEmpty().equals(wanted.image()))
-                    .findFirst()
-                    .ifPresent(
-                        service ->
-                            draft.requestPull(new ImagePullRequest(service, wanted.to(), answer)));
-                return Verdict.accepted("");
-              });
+          .then(plan -> {
+            plan.needingImages().stream()
+                .filter(service -> service.spec().imageOrEmpty().equals(wanted.image()))
+                .findFirst()
+                .ifPresent(service ->
+                    draft.requestPull(new ImagePullRequest(service, wanted.to(), answer)));
+            return Verdict.accepted("");
+          });
     }
 
     @Override
@@ -99,21 +97,19 @@ public sealed interface MoveChange {
     @Override
     public Verdict<String> decide(Draft draft, DecisionContext context) {
       return MovePlan.of(draft.state(), items.get(0), to.value())
-          .then(
-              plan -> {
-                if (plan.isDone()
-                    || !plan.from().id().equals(from)
-                    || !Set.copyOf(plan.items()).equals(Set.copyOf(items))) {
-                  return Verdict.refused(CHANGED);
-                }
-                if (!plan.runningJobs().isEmpty() || plan.limitWait().isPresent()) {
-                  return Verdict.accepted("");
-                }
-                DataMove move = plan.moving(context.freshId()).move();
-                draft.put(plan.from().withMove(Optional.of(move)));
-                return Verdict.of(
-                    move.id(), Features.require(draft, context, Feature.VOLUME_MOVES));
-              });
+          .then(plan -> {
+            if (plan.isDone()
+                || !plan.from().id().equals(from)
+                || !Set.copyOf(plan.items()).equals(Set.copyOf(items))) {
+              return Verdict.refused(CHANGED);
+            }
+            if (!plan.runningJobs().isEmpty() || plan.limitWait().isPresent()) {
+              return Verdict.accepted("");
+            }
+            DataMove move = plan.moving(context.freshId()).move();
+            draft.put(plan.from().withMove(Optional.of(move)));
+            return Verdict.of(move.id(), Features.require(draft, context, Feature.VOLUME_MOVES));
+          });
     }
   }
 
@@ -140,27 +136,26 @@ public sealed interface MoveChange {
         return Verdict.accepted(id);
       }
       return plan(state, id)
-          .then(
-              plan -> {
-                if (!plan.moving(id).users(state).isEmpty()) {
-                  return Verdict.refused(Rejection.conflict("a task may still use the data"));
-                }
-                Node source = plan.from().withMove(Optional.empty());
-                Node target = plan.to();
-                for (LocalData data : plan.group().data()) {
-                  PinNote note = NodePins.note(source, data.key());
-                  target =
-                      NodePins.with(
-                          target,
-                          data.key(),
-                          new PinNote(data.path(), note.unwritten(), note.manual(), false));
-                  source = NodePins.withOldCopy(source, data);
-                }
-                draft.put(source.withUpdatedAt(context.wallClock()));
-                draft.put(target.withUpdatedAt(context.wallClock()));
-                plan.awaitingMove().forEach(paused -> UpdateRetry.begin(draft, paused, context));
-                return Verdict.accepted(id);
-              });
+          .then(plan -> {
+            if (!plan.moving(id).users(state).isEmpty()) {
+              return Verdict.refused(Rejection.conflict("a task may still use the data"));
+            }
+            Node source = plan.from().withMove(Optional.empty());
+            Node target = plan.to();
+            for (LocalData data : plan.group().data()) {
+              PinNote note = NodePins.note(source, data.key());
+              target =
+                  NodePins.with(
+                      target,
+                      data.key(),
+                      new PinNote(data.path(), note.unwritten(), note.manual(), false));
+              source = NodePins.withOldCopy(source, data);
+            }
+            draft.put(source.withUpdatedAt(context.wallClock()));
+            draft.put(target.withUpdatedAt(context.wallClock()));
+            plan.awaitingMove().forEach(paused -> UpdateRetry.begin(draft, paused, context));
+            return Verdict.accepted(id);
+          });
     }
   }
 

@@ -89,13 +89,11 @@ public record MoveGroup(List<LocalData> data, List<Slot> followers) {
     }
     Stream.concat(state.tasksOn(node.id()).stream(), state.unassignedTasks().stream())
         .filter(task -> DesiredState.isWanted(task) && !task.state().isTerminal())
-        .forEach(
-            task ->
-                new TaskData(state, task)
-                    .service()
-                    .ifPresent(
-                        service ->
-                            slots.add(new Slot(service, task.slot(), pins.pinnedData(task)))));
+        .forEach(task ->
+            new TaskData(state, task)
+                .service()
+                .ifPresent(
+                    service -> slots.add(new Slot(service, task.slot(), pins.pinnedData(task)))));
     slots.removeIf(slot -> slot.pinned.isEmpty());
     return slots;
   }
@@ -117,9 +115,7 @@ public record MoveGroup(List<LocalData> data, List<Slot> followers) {
   /** Whether the task is of a slot that follows the data. */
   boolean isFollowedBy(Task task) {
     return followers.stream()
-        .anyMatch(
-            slot ->
-                slot.number == task.slot()
-                    && task.serviceId().equals(Optional.of(slot.service.id())));
+        .anyMatch(slot ->
+            slot.number == task.slot() && task.serviceId().equals(Optional.of(slot.service.id())));
   }
 }

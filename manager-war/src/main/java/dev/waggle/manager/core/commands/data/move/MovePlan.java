@@ -54,9 +54,8 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
                   .formatted(data.kindAndName(), NodePins.command(List.of(data)))));
     }
     return References.node(state, node)
-        .then(
-            to ->
-                new MovePlan(state, from, to, MoveGroup.of(state, from, List.of(data))).checked());
+        .then(to ->
+            new MovePlan(state, from, to, MoveGroup.of(state, from, List.of(data))).checked());
   }
 
   /** Plans a move under way again: a deploy or a change of a node may have made it wrong. */
@@ -117,15 +116,14 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
           .ifPresent(id -> byService.computeIfAbsent(id, any -> new ArrayList<>()).add(task));
     }
     return byService.entrySet().stream()
-        .flatMap(
-            tasks ->
-                state
-                    .services()
-                    .get(tasks.getKey())
-                    .flatMap(service -> Unavailability.of(state, service))
-                    .filter(now -> !now.allows(tasks.getValue()))
-                    .map(now -> limitText(now, now.slotsLostWith(tasks.getValue()).size()))
-                    .stream())
+        .flatMap(tasks ->
+            state
+                .services()
+                .get(tasks.getKey())
+                .flatMap(service -> Unavailability.of(state, service))
+                .filter(now -> !now.allows(tasks.getValue()))
+                .map(now -> limitText(now, now.slotsLostWith(tasks.getValue()).size()))
+                .stream())
         .findFirst();
   }
 
@@ -181,17 +179,14 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
   /** A node takes part in one move at a time. The same move may be taken over. */
   private Optional<String> otherMove() {
     return MovingData.all(state).stream()
-        .filter(
-            other ->
-                other.move().items().contains(items().get(0))
-                    ? !other.move().to().equals(to.id())
-                    : !isDone()
-                        && !Collections.disjoint(other.nodes(), List.of(from.id(), to.id())))
+        .filter(other ->
+            other.move().items().contains(items().get(0))
+                ? !other.move().to().equals(to.id())
+                : !isDone() && !Collections.disjoint(other.nodes(), List.of(from.id(), to.id())))
         .findFirst()
-        .map(
-            other ->
-                "%s is moving %s: try again when that has ended"
-                    .formatted(other.from().displayName(), other.move().dataAndTarget()));
+        .map(other ->
+            "%s is moving %s: try again when that has ended"
+                .formatted(other.from().displayName(), other.move().dataAndTarget()));
   }
 
   private Optional<String> unable(Node node) {
@@ -224,10 +219,9 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
         .map(key -> NodePins.data(to, key))
         .filter(moving("").move()::touches)
         .findFirst()
-        .map(
-            data ->
-                VolumePins.describe(to, data)
-                    + ", which is pinned and overlaps the data: choose another node");
+        .map(data ->
+            VolumePins.describe(to, data)
+                + ", which is pinned and overlaps the data: choose another node");
   }
 
   private Optional<String> cannotRun() {
@@ -237,10 +231,8 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
       // Jobs can take turns, and a slot in an update needs room only once.
       Map<Long, Task> bySlot = new TreeMap<>();
       tasks.stream()
-          .filter(
-              task ->
-                  task.serviceId().equals(Optional.of(service.id()))
-                      && task.jobIteration().isEmpty())
+          .filter(task ->
+              task.serviceId().equals(Optional.of(service.id())) && task.jobIteration().isEmpty())
           .forEach(task -> bySlot.put(task.slot(), task));
       Optional<String> refusal =
           bySlot.isEmpty()

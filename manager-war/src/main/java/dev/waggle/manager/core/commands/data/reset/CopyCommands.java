@@ -49,12 +49,11 @@ public record CopyCommands(Proposals proposals, NodeDisks disks, DataCleaner cle
   private void releasePins() {
     try {
       DataSearch.ofUnusedPins(proposals.read())
-          .flatMap(
-              search ->
-                  search.resultCommand(
-                      proposals.stale(),
-                      disks.ask(search.nodes(), search.query()),
-                      Successors::refusalOn))
+          .flatMap(search ->
+              search.resultCommand(
+                  proposals.stale(),
+                  disks.ask(search.nodes(), search.query()),
+                  Successors::refusalOn))
           .ifPresent(proposals::submit);
     } catch (RejectedException noLeader) {
       return;
@@ -77,11 +76,10 @@ public record CopyCommands(Proposals proposals, NodeDisks disks, DataCleaner cle
       cleaner.unmark(holder, data);
     }
     if (hasNewerCopy) {
-      proposals.submit(
-          (draft, context) -> {
-            NewerCopy.note(draft, context.wallClock(), holder.id(), data.key(), Optional.empty());
-            return Verdict.accepted(true);
-          });
+      proposals.submit((draft, context) -> {
+        NewerCopy.note(draft, context.wallClock(), holder.id(), data.key(), Optional.empty());
+        return Verdict.accepted(true);
+      });
     }
   }
 

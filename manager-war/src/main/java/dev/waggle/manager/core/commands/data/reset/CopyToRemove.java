@@ -190,9 +190,8 @@ final class CopyToRemove {
   private boolean awaitsAnonymous(Service service) {
     return AnonymousVolumes.serviceOf(data.key()).equals(Optional.of(service.name()))
         && state.tasksOf(service.id()).stream()
-            .noneMatch(
-                task ->
-                    task.state() == TaskState.RUNNING
-                        && AnonymousVolumes.isOfSlot(data.key(), service.name(), task.slot()));
+            .noneMatch(task ->
+                task.state() == TaskState.RUNNING
+                    && AnonymousVolumes.isOfSlot(data.key(), service.name(), task.slot()));
   }
 }

@@ -106,10 +106,9 @@ final class DataDependents {
             .noneMatch(
                 own -> own.key().equals(data.key()) && pins.pinnedData(service, 2).contains(own))
         && Unavailability.of(state, service)
-            .filter(
-                now ->
-                    now.missing().size() <= now.limit()
-                        && now.missing().size() < service.spec().replicas())
+            .filter(now ->
+                now.missing().size() <= now.limit()
+                    && now.missing().size() < service.spec().replicas())
             .isPresent();
   }
 

@@ -61,26 +61,23 @@ public final class DataReset {
     isOfMember = DataClaims.isOfMember(state.servicesWithPolicies().values(), data);
     oldCopies =
         state.nodes().stream()
-            .filter(
-                one ->
-                    NodePins.note(one, data.key()).movedAway()
-                        && !NodeConditions.isLost(state, one.id()))
+            .filter(one ->
+                NodePins.note(one, data.key()).movedAway()
+                    && !NodeConditions.isLost(state, one.id()))
             .map(Node::displayName)
             .toList();
     VolumePins pins = VolumePins.of(state);
     // After a restore, a task of the machine's former node would pin the data again.
     tasks =
         state.nodes().stream()
-            .filter(
-                one ->
-                    one.id().equals(node.id())
-                        || NodeConditions.mustRejoin(one)
-                        || NodeConditions.isLost(state, one.id()))
+            .filter(one ->
+                one.id().equals(node.id())
+                    || NodeConditions.mustRejoin(one)
+                    || NodeConditions.isLost(state, one.id()))
             .flatMap(one -> state.tasksOn(one.id()).stream())
             .filter(task -> VolumePins.boundTo(state, task).isPresent())
-            .filter(
-                task ->
-                    pins.pinnedData(task).stream().anyMatch(own -> own.key().equals(data.key())))
+            .filter(task ->
+                pins.pinnedData(task).stream().anyMatch(own -> own.key().equals(data.key())))
             .toList();
     if (!tasks.stream().allMatch(this::missesTheData)) {
       throw KnownData.refusal(

@@ -80,10 +80,9 @@ public record DesiredStack(
     return inactive.stream()
         .filter(name -> why.contains("service '" + name + "'"))
         .findFirst()
-        .map(
-            name ->
-                "That service has no active profile, so it stays even with --prune: run \"docker service rm "
-                    + name
-                    + "\" first");
+        .map(name ->
+            "That service has no active profile, so it stays even with --prune: run \"docker service rm "
+                + name
+                + "\" first");
   }
 }

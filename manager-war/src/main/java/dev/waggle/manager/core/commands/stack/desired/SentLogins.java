@@ -27,15 +27,14 @@ public final class SentLogins {
   public static SentLogins of(Optional<Map<String, String>> sent) {
     SentLogins logins = new SentLogins(Set.of());
     sent.orElse(Map.of())
-        .forEach(
-            (server, login) -> {
-              if (!RegistryAuth.isWellFormed(login)) {
-                throw new RejectedException(
-                    Rejection.badParameter(
-                        "invalid RegistryAuth: write each login as in X-Registry-Auth, in 64 KB at most"));
-              }
-              logins.byHost.put(RegistryPrefix.hostOfServer(server), login);
-            });
+        .forEach((server, login) -> {
+          if (!RegistryAuth.isWellFormed(login)) {
+            throw new RejectedException(
+                Rejection.badParameter(
+                    "invalid RegistryAuth: write each login as in X-Registry-Auth, in 64 KB at most"));
+          }
+          logins.byHost.put(RegistryPrefix.hostOfServer(server), login);
+        });
     return logins;
   }
 

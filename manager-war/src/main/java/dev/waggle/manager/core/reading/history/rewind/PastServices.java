@@ -58,12 +58,11 @@ final class PastServices {
           .ifPresent(id -> tasks.computeIfAbsent(id, any -> new ArrayList<>()).add(pastRow));
     }
     draft.base().retainedSpecs().stream()
-        .forEach(
-            spec ->
-                versions.merge(
-                    key(spec.serviceId(), spec.taskTemplate().imageOrEmpty()),
-                    spec.specVersion(),
-                    Math::max));
+        .forEach(spec ->
+            versions.merge(
+                key(spec.serviceId(), spec.taskTemplate().imageOrEmpty()),
+                spec.specVersion(),
+                Math::max));
     for (Trace trace : traces.of(ObjectKind.SERVICE)) {
       draft.put(service(trace, tasks.getOrDefault(trace.nextRow().id(), List.of()), traces.at()));
     }
@@ -133,13 +132,9 @@ final class PastServices {
     return row.facts()
         .state()
         .flatMap(UpdateState::fromApi)
-        .map(
-            state ->
-                new UpdateStatus(
-                    state,
-                    Optional.of(row.at()),
-                    Optional.empty(),
-                    row.facts().message().orElse("")));
+        .map(state ->
+            new UpdateStatus(
+                state, Optional.of(row.at()), Optional.empty(), row.facts().message().orElse("")));
   }
 
   /** Rebuilds a removed service, inferring its mode and replicas from its tasks. */

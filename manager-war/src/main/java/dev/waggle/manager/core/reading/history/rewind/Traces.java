@@ -83,15 +83,14 @@ public final class Traces {
     rowsSince++;
     gapSince |= row.type().equals(HistoryRow.GAP_TYPE);
     ref(row)
-        .ifPresent(
-            ref -> {
-              if (row.isCreation()) {
-                changed.remove(ref);
-                current.find(ref).ifPresent(any -> created.add(ref));
-              } else {
-                changed.computeIfAbsent(ref, any -> new Trace(row)).addLater(row);
-              }
-            });
+        .ifPresent(ref -> {
+          if (row.isCreation()) {
+            changed.remove(ref);
+            current.find(ref).ifPresent(any -> created.add(ref));
+          } else {
+            changed.computeIfAbsent(ref, any -> new Trace(row)).addLater(row);
+          }
+        });
   }
 
   private static Optional<ObjectRef> ref(HistoryRow row) {

@@ -41,15 +41,14 @@ final class Unknowns {
 
   List<String> sentences() {
     List<String> sentences = new ArrayList<>();
-    objects.forEach(
-        (kind, names) ->
-            sentences.add(
-                kind.words
-                    + ": "
-                    + names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
-                    + (names.size() > MAX_NAMES
-                        ? " and " + (names.size() - MAX_NAMES) + " more."
-                        : ".")));
+    objects.forEach((kind, names) ->
+        sentences.add(
+            kind.words
+                + ": "
+                + names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+                + (names.size() > MAX_NAMES
+                    ? " and " + (names.size() - MAX_NAMES) + " more."
+                    : ".")));
     return sentences;
   }
 }

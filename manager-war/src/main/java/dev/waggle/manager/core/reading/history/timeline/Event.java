@@ -71,11 +71,10 @@ record Event(HistoryRow head, List<SlotChange> changes) {
     Map<SlotChange.Outcome, Integer> counts = new TreeMap<>();
     changes.forEach(change -> counts.merge(change.outcome(), 1, Integer::sum));
     List<String> words = new ArrayList<>();
-    counts.forEach(
-        (outcome, count) -> {
-          String noun = " " + Words.plural(count, "task") + " ";
-          words.add(count + (words.isEmpty() ? noun : " ") + outcome.words);
-        });
+    counts.forEach((outcome, count) -> {
+      String noun = " " + Words.plural(count, "task") + " ";
+      words.add(count + (words.isEmpty() ? noun : " ") + outcome.words);
+    });
     return new Story.FoldedTasks(
         changes.size(),
         String.join(", ", words),

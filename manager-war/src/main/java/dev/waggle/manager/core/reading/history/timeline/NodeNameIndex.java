@@ -48,12 +48,11 @@ final class NodeNameIndex {
   Optional<String> author(HistoryRow row) {
     return row.by()
         .map(Words::actor)
-        .map(
-            by -> {
-              int last = by.lastIndexOf(' ') + 1;
-              boolean endsInNode = by.contains(" @ ") || by.startsWith(NODE);
-              return endsInNode ? by.substring(0, last) + of(by.substring(last)) : by;
-            });
+        .map(by -> {
+          int last = by.lastIndexOf(' ') + 1;
+          boolean endsInNode = by.contains(" @ ") || by.startsWith(NODE);
+          return endsInNode ? by.substring(0, last) + of(by.substring(last)) : by;
+        });
   }
 
   /** Returns the client who made the change, such as "anna"; empty for a policy. */

@@ -33,10 +33,9 @@ final class PolicySentences {
         .row()
         .facts()
         .nodeId()
-        .map(
-            node ->
-                "Rebalancing began to move %s to %s, to spread the tasks evenly"
-                    .formatted(NodeNameIndex.task(policy.row()), names.of(node)));
+        .map(node ->
+            "Rebalancing began to move %s to %s, to spread the tasks evenly"
+                .formatted(NodeNameIndex.task(policy.row()), names.of(node)));
   }
 
   static Optional<String> node(PolicyRow policy, String name) {

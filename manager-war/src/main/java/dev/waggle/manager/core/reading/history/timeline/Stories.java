@@ -62,12 +62,11 @@ public record Stories(
     NodeNameIndex names = new NodeNameIndex(state);
     List<Story> found = new ArrayList<>();
     TaskGrouping folding =
-        new TaskGrouping(
-            event -> {
-              if (matches(event, names)) {
-                found.add(event.toStory(names));
-              }
-            });
+        new TaskGrouping(event -> {
+          if (matches(event, names)) {
+            found.add(event.toStory(names));
+          }
+        });
     List<HistoryRow> entry = new ArrayList<>();
     Optional<String> next = Optional.empty();
     for (int read = 0; next.isEmpty() && newestFirst.hasNext(); read++) {
@@ -98,9 +97,8 @@ public record Stories(
   private boolean matches(Event event, NodeNameIndex names) {
     HistoryRow row = event.head();
     return type.map(row.type()::equals).orElse(true)
-        && by.map(
-                part ->
-                    anyContains(part, Stream.concat(names.author(row).stream(), row.by().stream())))
+        && by.map(part ->
+                anyContains(part, Stream.concat(names.author(row).stream(), row.by().stream())))
             .orElse(true)
         && text.map(part -> anyContains(part, texts(event, names))).orElse(true);
   }

@@ -139,12 +139,11 @@ final class TaskGrouping {
     if (row.type().equals("node") && !policy.isPinOrCleanup()) {
       Instant latest = row.at().plus(MAX_NODE_GAP);
       open.values()
-          .forEach(
-              service ->
-                  drainMatching(
-                      service,
-                      change -> change.touches(row.id()) && !change.began().isAfter(latest),
-                      caused));
+          .forEach(service ->
+              drainMatching(
+                  service,
+                  change -> change.touches(row.id()) && !change.began().isAfter(latest),
+                  caused));
     } else if (own != null
         && (row.isCreation()
             || row.isRemoval()

@@ -117,13 +117,10 @@ class ChangedDataTest extends MovedProject {
     disks.containers.clear();
     remove();
     Node node = world.node("n3");
-    world.change(
-        draft ->
-            draft.put(
-                node.withStatus(
-                    node.status()
-                        .withState(NodeState.DOWN)
-                        .withMessage(FrozenText.NODE_LEFT.text()))));
+    world.change(draft ->
+        draft.put(
+            node.withStatus(
+                node.status().withState(NodeState.DOWN).withMessage(FrozenText.NODE_LEFT.text()))));
     deploy(BARE);
     assertThat(nodesOf("db")).isEmpty();
   }
@@ -142,9 +139,8 @@ class ChangedDataTest extends MovedProject {
   @Test
   void a_first_deploy_during_an_upgrade_says_what_it_leaves_out() {
     Node old = world.node("n1");
-    world.change(
-        draft ->
-            draft.put(old.withBookkeeping(old.bookkeeping().withReadsFormat(OptionalLong.of(5)))));
+    world.change(draft ->
+        draft.put(old.withBookkeeping(old.bookkeeping().withReadsFormat(OptionalLong.of(5)))));
     compose("n3", false, OF_COMPOSE);
     StackPlan plan = deploy(BARE);
     assertThat(warnings(plan)).contains(OF_COMPOSE, "starts empty");

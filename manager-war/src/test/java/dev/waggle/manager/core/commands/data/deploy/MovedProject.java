@@ -57,9 +57,8 @@ public abstract class MovedProject {
   /** Stores an image, which the next deploys bring for the service {@code web}. */
   protected void build(int number) {
     Node holder = world.node("n1");
-    world.change(
-        draft ->
-            draft.put(holder.withBookkeeping(holder.bookkeeping().withRaftId(Optional.of("n1")))));
+    world.change(draft ->
+        draft.put(holder.withBookkeeping(holder.bookkeeping().withRaftId(Optional.of("n1")))));
     StoredImage image =
         new StoredImage(
             TestImages.name(number),

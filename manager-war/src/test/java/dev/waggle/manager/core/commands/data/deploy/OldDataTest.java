@@ -84,20 +84,17 @@ class OldDataTest extends MovedProject {
 
   /** Drops from the revisions what 0.5 did not store. */
   private void forget() {
-    world.change(
-        draft ->
-            shop.stack()
-                .revisions()
-                .forEach(
-                    one ->
-                        draft.put(
-                            one.withMemory(
-                                one.memory()
-                                    .map(
-                                        memory ->
-                                            memory
-                                                .withDataHistory(Optional.empty())
-                                                .withDropped(Optional.empty()))))));
+    world.change(draft ->
+        shop.stack()
+            .revisions()
+            .forEach(one ->
+                draft.put(
+                    one.withMemory(
+                        one.memory()
+                            .map(memory ->
+                                memory
+                                    .withDataHistory(Optional.empty())
+                                    .withDropped(Optional.empty()))))));
   }
 
   @Test

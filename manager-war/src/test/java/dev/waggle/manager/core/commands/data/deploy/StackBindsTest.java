@@ -110,13 +110,10 @@ class StackBindsTest extends MovedProject {
     deploy(db("./pg:/db"));
     remove();
     Node node = world.node("n3");
-    world.change(
-        draft ->
-            draft.put(
-                node.withStatus(
-                    node.status()
-                        .withState(NodeState.DOWN)
-                        .withMessage(FrozenText.NODE_LEFT.text()))));
+    world.change(draft ->
+        draft.put(
+            node.withStatus(
+                node.status().withState(NodeState.DOWN).withMessage(FrozenText.NODE_LEFT.text()))));
     directory = "/builds/7/shop";
     deploy(db("./pg:/db"));
     assertThat(mounts("db").get(0).source()).contains("/srv/shop/pg");

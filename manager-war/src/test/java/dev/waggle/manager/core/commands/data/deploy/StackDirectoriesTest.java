@@ -33,13 +33,12 @@ class StackDirectoriesTest extends MovedProject {
   private void conf(String machine, String... files) {
     var archive = new DirectoryArchive("conf", new TreeMap<>());
     Stream.of(files)
-        .forEach(
-            file ->
-                archive
-                    .entries()
-                    .put(
-                        file.split("=", 2)[0],
-                        new DirectoryArchive.Entry(DirectoryArchive.Kind.FILE, Shop.bytes(file))));
+        .forEach(file ->
+            archive
+                .entries()
+                .put(
+                    file.split("=", 2)[0],
+                    new DirectoryArchive.Entry(DirectoryArchive.Kind.FILE, Shop.bytes(file))));
     directories.put(
         "conf",
         ClientDirectory.UNREAD

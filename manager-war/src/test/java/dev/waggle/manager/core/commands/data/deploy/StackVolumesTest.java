@@ -206,9 +206,8 @@ class StackVolumesTest extends MovedProject {
   void an_excluded_node_adds_no_mount() {
     compose("n3", false, "a".repeat(64));
     disks.of("n3").clear();
-    assertThatThrownBy(
-            () ->
-                deploy("db: {image: db, deploy: {placement: {constraints: [node.hostname==n1]}}}"))
+    assertThatThrownBy(() ->
+            deploy("db: {image: db, deploy: {placement: {constraints: [node.hostname==n1]}}}"))
         .hasMessageContainingAll("of db on n3", "constraints");
   }
 
@@ -333,9 +332,8 @@ class StackVolumesTest extends MovedProject {
   @Test
   void an_older_worker_keeps_the_old_rules_the_default_and_gets_no_task_of_the_new() {
     Node old = world.node("n1");
-    world.change(
-        draft ->
-            draft.put(old.withBookkeeping(old.bookkeeping().withReadsFormat(OptionalLong.of(5)))));
+    world.change(draft ->
+        draft.put(old.withBookkeeping(old.bookkeeping().withReadsFormat(OptionalLong.of(5)))));
     assertThat(shop.stack().rules(Dialect.COMPOSE)).isEqualTo(1);
     shop.rules = Optional.of(2);
     deploy("web: {image: w, scale: 3}");

@@ -70,12 +70,11 @@ class PastTest {
 
   @Test
   void a_removed_service_is_there_with_its_tasks_and_a_removed_node_with_its_name() {
-    log.entry(
-        draft ->
-            log.state()
-                .objects()
-                .filter(object -> !object.key().equals(nodeId("n1").value()))
-                .forEach(draft::remove));
+    log.entry(draft ->
+        log.state()
+            .objects()
+            .filter(object -> !object.key().equals(nodeId("n1").value()))
+            .forEach(draft::remove));
 
     Past past = at(then);
 

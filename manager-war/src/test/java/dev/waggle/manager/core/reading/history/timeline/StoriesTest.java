@@ -125,11 +125,10 @@ class StoriesTest {
 
   @Test
   void a_removal_has_the_tasks_of_its_own_entry() {
-    log.entry(
-        draft -> {
-          draft.remove(service("web").build());
-          draft.put(task("web", 2).named("b").on("n2").desired(REMOVE).build());
-        });
+    log.entry(draft -> {
+      draft.remove(service("web").build());
+      draft.put(task("web", 2).named("b").on("n2").desired(REMOVE).build());
+    });
 
     assertThat(newest().text()).isEqualTo("Service web was removed");
     assertThat(newest().tasks().orElseThrow().lines()).containsExactly("web.2 had to stop on n2");
