@@ -40,8 +40,8 @@
     <fault-tolerance.version>4.1.2</fault-tolerance.version>
     <jgroups.version>5.4.13.Final</jgroups.version>
     <jgroups-raft.version>1.1.6.Final</jgroups-raft.version>
-    <netty.version>4.1.142.Final</netty.version>
-    <grpc.version>1.82.4</grpc.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <grpc.version>1.86.0</grpc.version>
     <protobuf.version>4.37.1</protobuf.version>
     <jackson.version>2.23.1</jackson.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
@@ -107,7 +107,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- A line that is built for Netty 4.1. It takes docker-java's Guava, and needs no annotations. -->
+      <!-- It takes docker-java's Guava, and needs no annotations. -->
       <dependency>
         <groupId>io.grpc</groupId>
         <artifactId>grpc-netty</artifactId>
@@ -151,7 +151,7 @@
         <artifactId>protobuf-java</artifactId>
         <version>${protobuf.version}</version>
       </dependency>
-      <!-- 4.1.x only: later lines lose output after a half-close of a unix socket. -->
+      <!-- Not 4.2.18: it loses output after a half-close (TunnelTest). -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>

@@ -118,7 +118,7 @@
             </goals>
             <configuration>
               <outputDirectory>${node.dir}</outputDirectory>
-              <overwrite>true</overwrite>
+              <changeDetection>always</changeDetection>
               <resources>
                 <resource>
                   <directory>src/node</directory>
@@ -315,14 +315,13 @@
             </configuration>
           </execution>
           <execution>
-            <id>server-unpacked</id>
+            <id>server</id>
             <phase>package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
-              <target>
+              <target xmlns:unless="ant:unless">
                 <condition property="server.unpacked">
                   <and>
                     <uptodate srcfile="${project.basedir}/src/node/pre.asadmin"
@@ -333,69 +332,60 @@
                                       substring="${payara.version}"/>
                   </and>
                 </condition>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <id>server</id>
-            <phase>package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target unless="server.unpacked">
-                <delete dir="${node.dir}/server"/>
-                <!-- Payara gives up if the machine's name does not resolve. -->
-                <exec executable="uname" outputproperty="machine" failonerror="true">
-                  <arg value="-n"/>
-                </exec>
-                <echo file="${project.build.directory}/hosts" message="127.0.0.1 localhost ${machine}"/>
-                <java jar="${node.dir}/payara-micro.jar" fork="true" failonerror="true"
-                      output="${project.build.directory}/server.log">
-                  <jvmarg value="-Djdk.net.hosts.file=${project.build.directory}/hosts"/>
-                  <arg value="--rootdir"/>
-                  <arg value="${node.dir}/server"/>
-                  <arg value="--outputlauncher"/>
-                </java>
-                <!-- Only asadmin's prompt and the PAM realm use the first two, and nothing uses Reactor. The server
-                     opens every jar that the manifest lists, so they leave that, too. Its lines may break within a name. -->
-                <delete>
-                  <fileset dir="${node.dir}/server/runtime" includes="jline*.jar,libpam4j*.jar,reactor-core.jar"/>
-                </delete>
-                <property name="launch" value="${project.build.directory}/launch"/>
-                <unzip src="${node.dir}/server/launch-micro.jar" dest="${launch}"/>
-                <replaceregexp file="${launch}/META-INF/MANIFEST.MF" flags="g" match="\r\n " replace=""/>
-                <replaceregexp file="${launch}/META-INF/MANIFEST.MF" flags="g" match=" runtime/(jline|libpam4j|reactor-core)\S*" replace=""/>
-                <delete file="${node.dir}/server/launch-micro.jar"/>
-                <jar destfile="${node.dir}/server/launch-micro.jar" basedir="${launch}" manifest="${launch}/META-INF/MANIFEST.MF"/>
-                <delete dir="${launch}"/>
-                <java jar="${node.dir}/server/launch-micro.jar" fork="true" failonerror="true"
-                      output="${project.build.directory}/server.log" append="true">
-                  <jvmarg value="-Djdk.net.hosts.file=${project.build.directory}/hosts"/>
-                  <jvmarg value="-Dorg.glassfish.startupThreadPolicy=USE_NO_THREADS"/>
-                  <arg value="--nohazelcast"/>
-                  <arg value="--disablephonehome"/>
-                  <arg value="--port"/>
-                  <arg value="10240"/>
-                  <arg value="--autobindhttp"/>
-                  <arg value="--autobindrange"/>
-                  <arg value="20000"/>
-                  <arg value="--prebootcommandfile"/>
-                  <arg value="${project.basedir}/src/node/pre.asadmin"/>
-                  <arg value="--warmup"/>
-                </java>
-                <delete>
-                  <fileset dir="${node.dir}/server/config" defaultexcludes="false">
-                    <include name="local-password"/>
-                    <include name="lockfile"/>
-                    <include name="pid*"/>
-                    <include name=".instancestate"/>
-                    <include name="domain.xml.bak"/>
-                  </fileset>
-                </delete>
-                <copy file="${project.basedir}/src/server/context.xml" todir="${node.dir}/server/config"/>
-                <!-- bin/waggle reads the version. -->
-                <echo file="${node.dir}/server/domain.ready" message="${payara.version}${line.separator}"/>
+                <sequential unless:set="server.unpacked">
+                  <delete dir="${node.dir}/server"/>
+                  <!-- Payara gives up if the machine's name does not resolve. -->
+                  <exec executable="uname" outputproperty="machine" failonerror="true">
+                    <arg value="-n"/>
+                  </exec>
+                  <echo file="${project.build.directory}/hosts" message="127.0.0.1 localhost ${machine}"/>
+                  <java jar="${node.dir}/payara-micro.jar" fork="true" failonerror="true"
+                        output="${project.build.directory}/server.log">
+                    <jvmarg value="-Djdk.net.hosts.file=${project.build.directory}/hosts"/>
+                    <arg value="--rootdir"/>
+                    <arg value="${node.dir}/server"/>
+                    <arg value="--outputlauncher"/>
+                  </java>
+                  <!-- Only asadmin's prompt and the PAM realm use the first two, and nothing uses Reactor. The server
+                       opens every jar that the manifest lists, so they leave that, too. Its lines may break within a name. -->
+                  <delete>
+                    <fileset dir="${node.dir}/server/runtime" includes="jline*.jar,libpam4j*.jar,reactor-core.jar"/>
+                  </delete>
+                  <property name="launch" value="${project.build.directory}/launch"/>
+                  <unzip src="${node.dir}/server/launch-micro.jar" dest="${launch}"/>
+                  <replaceregexp file="${launch}/META-INF/MANIFEST.MF" flags="g" match="\r\n " replace=""/>
+                  <replaceregexp file="${launch}/META-INF/MANIFEST.MF" flags="g" match=" runtime/(jline|libpam4j|reactor-core)\S*" replace=""/>
+                  <delete file="${node.dir}/server/launch-micro.jar"/>
+                  <jar destfile="${node.dir}/server/launch-micro.jar" basedir="${launch}" manifest="${launch}/META-INF/MANIFEST.MF"/>
+                  <delete dir="${launch}"/>
+                  <java jar="${node.dir}/server/launch-micro.jar" fork="true" failonerror="true"
+                        output="${project.build.directory}/server.log" append="true">
+                    <jvmarg value="-Djdk.net.hosts.file=${project.build.directory}/hosts"/>
+                    <jvmarg value="-Dorg.glassfish.startupThreadPolicy=USE_NO_THREADS"/>
+                    <arg value="--nohazelcast"/>
+                    <arg value="--disablephonehome"/>
+                    <arg value="--port"/>
+                    <arg value="10240"/>
+                    <arg value="--autobindhttp"/>
+                    <arg value="--autobindrange"/>
+                    <arg value="20000"/>
+                    <arg value="--prebootcommandfile"/>
+                    <arg value="${project.basedir}/src/node/pre.asadmin"/>
+                    <arg value="--warmup"/>
+                  </java>
+                  <delete>
+                    <fileset dir="${node.dir}/server/config" defaultexcludes="false">
+                      <include name="local-password"/>
+                      <include name="lockfile"/>
+                      <include name="pid*"/>
+                      <include name=".instancestate"/>
+                      <include name="domain.xml.bak"/>
+                    </fileset>
+                  </delete>
+                  <copy file="${project.basedir}/src/server/context.xml" todir="${node.dir}/server/config"/>
+                  <!-- bin/waggle reads the version. -->
+                  <echo file="${node.dir}/server/domain.ready" message="${payara.version}${line.separator}"/>
+                </sequential>
               </target>
             </configuration>
           </execution>

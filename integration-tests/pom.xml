@@ -126,6 +126,29 @@
 
   <build>
     <plugins>
+      <!-- This module has only tests. The compiler warns if the directory of the other classes is missing. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>unscanned</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>no-classes</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <mkdir dir="${project.build.outputDirectory}"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The Arquillian cluster needs only a JDK. It mostly waits, so the simulation runs beside it. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -194,10 +217,6 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
-              <execution>
-                <id>unscanned</id>
-                <phase>none</phase>
-              </execution>
               <execution>
                 <id>prepare</id>
                 <phase>pre-integration-test</phase>

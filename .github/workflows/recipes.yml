@@ -29,16 +29,20 @@ jobs:
       - run: |
           chmod 1777 /tmp
           apt-get update -qq
-          apt-get install -qq -y --no-install-recommends ca-certificates git make openjdk-17-jdk-headless python3
+          apt-get install -qq -y --no-install-recommends ca-certificates git make python3
           git config --global --add safe.directory '*'
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # some scenes begin with a released recipe
           persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: make release-check PARTS="$PART"
+      - run: JAVA25_HOME=$JAVA_HOME make release-check PARTS="$PART"
         env:
           PART: ${{ matrix.part }}
           IMAGES_FROM: ${{ inputs.images_from }}

@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        java: [17, 21] # 17 builds on Payara 6, and 21 on Payara 7
+        java: [17, 25] # 17 builds on Payara 6, and 25 on Payara 7
     steps:
       - uses: actions/checkout@v5
         with:

@@ -1,4 +1,4 @@
-FROM maven:3.9-eclipse-temurin-21 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /build
 # The first run has no sources. Its downloads stay in the cache until pom.xml changes.
 COPY pom.xml .
@@ -6,7 +6,7 @@ RUN mvn -B -q package
 COPY src src
 RUN mvn -B -q package
 
-FROM eclipse-temurin:21-jre
+FROM eclipse-temurin:25-jre
 WORKDIR /app
 COPY --from=build /build/target/payara-micro.jar .
 COPY hazelcast.yaml .

@@ -6,7 +6,7 @@
   <packaging>war</packaging>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The same sources give the same WAR, so they restart no replica. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -37,7 +37,7 @@
     <plugins>
       <plugin> <!-- fetches the server, for the Dockerfile -->
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <phase>package</phase>
@@ -45,7 +45,7 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <artifact>fish.payara.extras:payara-micro:7.2026.11</artifact>
+              <artifact>fish.payara.extras:payara-micro:7.2026.12</artifact>
               <outputDirectory>${project.build.directory}</outputDirectory>
               <stripVersion>true</stripVersion>
             </configuration>

@@ -4,7 +4,8 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.up.NativeCrypto;
 import io.netty.channel.EventLoop;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -35,7 +36,8 @@ import java.util.concurrent.TimeUnit;
 public final class Fleet {
   private static final int JOINING = 8;
 
-  private final EventLoop loop = new NioEventLoopGroup(1).next();
+  private final EventLoop loop =
+      new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()).next();
   private final ExecutorService joins = Executors.newFixedThreadPool(JOINING);
   private final EventLines.Shared texts = new EventLines.Shared();
   private final Tally tally = new Tally();

@@ -41,7 +41,7 @@ class JavaExampleIT {
     example = ExampleSwarm.of("java", "10.55.108", 3, 0);
     example.loadHttps();
     example.load(example.swarm().machines(), "postgres:18.7-alpine");
-    example.load(List.of(client), "maven:3.9-eclipse-temurin-21", "eclipse-temurin:21-jre");
+    example.load(List.of(client), "maven:3.10-eclipse-temurin-25", "eclipse-temurin:25-jre");
     ca = Pebble.start(example.hosts(), directory, Duration.ofDays(1));
     ca.pointOnlyForTheCa(Carts.SITE, client);
     example.node(client).run(ca.setup("me@cart.test"));
@@ -89,7 +89,7 @@ class JavaExampleIT {
     int here = client;
     if (replicasAt(here).contains("cart_app.2")) {
       client = example.swarm().allBut(here).get(0);
-      example.load(List.of(client), "maven:3.9-eclipse-temurin-21");
+      example.load(List.of(client), "maven:3.10-eclipse-temurin-25");
     }
     try {
       assertThat(type(String.join("\n", GUIDE.commands("## Thread and heap dumps"))))

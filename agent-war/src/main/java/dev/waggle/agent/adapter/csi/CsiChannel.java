@@ -12,7 +12,8 @@ import io.grpc.stub.ClientCalls;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +47,8 @@ final class CsiChannel implements CsiCalls.Transport, AutoCloseable {
         }
       };
   private final EventLoopGroup loop =
-      new NioEventLoopGroup(1, (ThreadFactory) work -> Threads.daemon("waggle-csi", work));
+      new MultiThreadIoEventLoopGroup(
+          1, (ThreadFactory) work -> Threads.daemon("waggle-csi", work), NioIoHandler.newFactory());
   private final ManagedChannel channel;
   private final CallOptions options;
 

@@ -23,7 +23,8 @@ import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -68,7 +69,7 @@ class EngineStorageTest {
               "/containers/json",
               "[]"));
   private final Map<String, Proto> requests = Collections.synchronizedMap(new LinkedHashMap<>());
-  private final EventLoopGroup loop = new NioEventLoopGroup(1);
+  private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private volatile Proto capabilities =
       EMPTY.with(1, Stream.of(1, 2).map(type -> EMPTY.with(1, EMPTY.with(1, type))));
   private volatile Proto created = EMPTY.with(2, "id-data");

@@ -223,9 +223,9 @@ class DoctorTest {
   @ParameterizedTest
   @CsvSource({
     "6, 25, false, WARN, +jre",
-    "6, 17, true, WARN, openjdk-21",
+    "6, 17, true, WARN, openjdk-25",
     "6, 25, true, WARN, bin/waggle prepare",
-    "7, 17, false, FAIL, openjdk-21",
+    "7, 17, false, FAIL, openjdk-25",
     "7, 21, false, OK, Payara Micro 7"
   })
   void the_server_of_the_build_is_judged_and_not_the_java(

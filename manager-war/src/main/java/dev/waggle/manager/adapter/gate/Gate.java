@@ -29,9 +29,10 @@ import dev.waggle.manager.core.reading.monitor.Metric;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.node.Hosting;
 import dev.waggle.node.SharedSocket;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.MultithreadEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
@@ -100,8 +101,12 @@ public final class Gate implements AutoCloseable {
               + Epoll.unavailabilityCause().getMessage(),
           Epoll.unavailabilityCause());
     }
-    acceptor = new EpollEventLoopGroup(1, new DefaultThreadFactory("gate-accept", true));
-    io = new EpollEventLoopGroup(IO_THREADS, new DefaultThreadFactory("gate-io", true));
+    acceptor =
+        new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("gate-accept", true), EpollIoHandler.newFactory());
+    io =
+        new MultiThreadIoEventLoopGroup(
+            IO_THREADS, new DefaultThreadFactory("gate-io", true), EpollIoHandler.newFactory());
     enginePing = new EnginePing(config.engine(), io.next(), ENGINE_POLL);
     calls = new NodeCalls(limits.connections() / CONNECTIONS_PER_CALL);
     Dialer dialer = new Dialer(config.server(), config.clientTls());

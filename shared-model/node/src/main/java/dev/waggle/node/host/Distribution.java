@@ -32,7 +32,7 @@ public enum Distribution {
     return has.test("ID(_LIKE)?=.*\\b(rhel|fedora)\\b.*") ? RED_HAT : OTHER;
   }
 
-  /** The command that installs these programs. {@code javac} stands for a JDK 21. */
+  /** The command that installs these programs. {@code javac} stands for a JDK 25. */
   public String install(List<String> programs) {
     String packages =
         programs.stream().map(this::packageOf).distinct().collect(Collectors.joining(" "));
@@ -61,7 +61,7 @@ public enum Distribution {
       case "dockerd" -> choose("docker.io", "docker-ce", "docker");
       case "docker" ->
           this == DEBIAN_13 ? "docker-cli" : choose("docker.io", "docker-ce-cli", "docker");
-      case "javac" -> choose("openjdk-21-jdk-headless", "java-21-openjdk-devel", "OpenJDK 21");
+      case "javac" -> choose("openjdk-25-jdk-headless", "java-25-openjdk-devel", "OpenJDK 25");
       default -> program;
     };
   }

@@ -80,7 +80,7 @@ public final class SocketListener {
             .channel(EpollServerDomainSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, 1024)
             .childOption(ChannelOption.AUTO_READ, false)
-            .childOption(ChannelOption.RCVBUF_ALLOCATOR, GateLimits.readSizes())
+            .childOption(ChannelOption.RECVBUF_ALLOCATOR, GateLimits.readSizes())
             .childHandler(
                 new ChannelInitializer<EpollDomainSocketChannel>() {
                   @Override

@@ -12,7 +12,7 @@ import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.socket.InternetProtocolFamily;
+import io.netty.channel.socket.SocketProtocolFamily;
 import io.netty.channel.unix.Errors.NativeIoException;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -61,7 +61,7 @@ final class TcpPort {
     // Request IPv6 explicitly: the server's JVM may be set to prefer IPv4.
     ChannelFactory<EpollServerSocketChannel> sockets =
         listen.getAddress() instanceof Inet6Address ipv6 && ipv6.isLoopbackAddress()
-            ? () -> new EpollServerSocketChannel(InternetProtocolFamily.IPv6)
+            ? () -> new EpollServerSocketChannel(SocketProtocolFamily.INET6)
             : EpollServerSocketChannel::new;
     ChannelFuture binding =
         new ServerBootstrap()
@@ -71,7 +71,7 @@ final class TcpPort {
             .option(ChannelOption.SO_BACKLOG, 1024)
             .option(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.AUTO_READ, false)
-            .childOption(ChannelOption.RCVBUF_ALLOCATOR, GateLimits.clusterReadSizes())
+            .childOption(ChannelOption.RECVBUF_ALLOCATOR, GateLimits.clusterReadSizes())
             .childOption(ChannelOption.TCP_NODELAY, true)
             // A peer that loses power closes nothing, and the kernel's default is two hours.
             .childOption(ChannelOption.SO_KEEPALIVE, true)

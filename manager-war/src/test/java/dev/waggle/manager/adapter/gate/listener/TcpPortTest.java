@@ -6,8 +6,9 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollChannelOption;
-import io.netty.channel.epoll.EpollEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandler;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +22,7 @@ class TcpPortTest {
     TcpPort port =
         new TcpPort(
             new UnauthenticatedLimit(10, 10), (channel, peer) -> accepted.complete(channel));
-    EventLoopGroup loops = new EpollEventLoopGroup(1);
+    EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
     try (Socket client = new Socket()) {
       port.bind(new InetSocketAddress("127.0.0.1", 0), "--listen", loops, loops);
       port.startAccepting();

@@ -7,7 +7,9 @@ import dev.waggle.manager.adapter.gate.FakeEngine;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.http.EngineDialect;
 import dev.waggle.model.api.ApiVersion;
-import io.netty.channel.epoll.EpollEventLoopGroup;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +49,7 @@ class EngineVersionsTest {
       @TempDir Path dir) throws IOException {
     Path socket = dir.resolve("engine.sock");
     AtomicBoolean engineThere = new AtomicBoolean(true);
-    EpollEventLoopGroup loops = new EpollEventLoopGroup(1);
+    EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
     EnginePing ping =
         new EnginePing(
             () -> Optional.of(socket).filter(there -> engineThere.get()),
