@@ -577,7 +577,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>-Xms256m -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=${waggle.unit.jit} -Dwaggle.seeds=${waggle.seeds} -Dwaggle.test.jvm=${surefire.forkNumber} ${surefire.jvm.options}</argLine>
+            <argLine>--enable-native-access=ALL-UNNAMED -Xms256m -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=${waggle.unit.jit} -Dwaggle.seeds=${waggle.seeds} -Dwaggle.test.jvm=${surefire.forkNumber} ${surefire.jvm.options}</argLine>
             <forkCount>${waggle.unit.jvms}</forkCount>
             <excludedGroups>${waggle.skip.tag}</excludedGroups>
             <!-- In every clone the same, with long classes among the first: none runs alone at the end. -->
@@ -601,7 +601,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <!-- What waits is not worth the better compiler. -->
-            <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dwaggle.test.jvm=${surefire.forkNumber} ${surefire.jvm.options}</argLine>
+            <argLine>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dwaggle.test.jvm=${surefire.forkNumber} ${surefire.jvm.options}</argLine>
             <forkCount>${waggle.test.jvms}</forkCount>
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>

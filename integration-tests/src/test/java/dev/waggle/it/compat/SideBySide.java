@@ -2,6 +2,7 @@ package dev.waggle.it.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.testing.Background;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -50,8 +51,7 @@ final class SideBySide {
   }
 
   void playBesideDocker() throws Exception {
-    CompletableFuture<Answers> live =
-        CompletableFuture.supplyAsync(this::onDocker, play -> new Thread(play).start());
+    CompletableFuture<Answers> live = Background.supply(this::onDocker);
     onWaggle();
     docker = live.join();
   }

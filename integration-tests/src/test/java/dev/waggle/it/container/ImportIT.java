@@ -11,6 +11,7 @@ import dev.waggle.cli.command.Caller;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.it.container.UnixHttp.Answer;
+import dev.waggle.testing.Background;
 import dev.waggle.testing.FakeNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -153,8 +154,7 @@ class ImportIT {
   void two_imports_at_once_create_everything_once() throws Exception {
     try (FakeNode docker = docker(28)) {
       String from = "--from=unix://" + docker.socket();
-      CompletableFuture<Ended> other =
-          CompletableFuture.supplyAsync(() -> run(node.socket(), from));
+      CompletableFuture<Ended> other = Background.supply(() -> run(node.socket(), from));
       assertThat(List.of(run(node.socket(), from), other.get()))
           .allSatisfy(ended -> assertThat(ended.status()).as(ended.said()).isZero());
       assertComplete(from);

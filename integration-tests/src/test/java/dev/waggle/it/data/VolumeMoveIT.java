@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.it.chaos.FaultSwarm;
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
+import dev.waggle.testing.Background;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,7 +153,7 @@ class VolumeMoveIT {
   private String interrupt(String item, int exit, Runnable fault) {
     home.run("tc qdisc replace dev eth0 root tbf rate 4mbit burst 64k latency 50ms");
     CompletableFuture<String> command =
-        CompletableFuture.supplyAsync(
+        Background.supply(
             () -> manager.run(exit, move(item, AWAY) + " & echo $! >/srv/client; wait $!"));
     try {
       away.await(findStaging() + " -exec ls {} +", "data");

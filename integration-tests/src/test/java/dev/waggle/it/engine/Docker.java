@@ -1,5 +1,6 @@
 package dev.waggle.it.engine;
 
+import dev.waggle.testing.Background;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,10 +28,8 @@ record Docker(Path socket) {
   /** Runs a command with that input, and kills it if it has not ended after two minutes. */
   Result runWith(InputStream input, String... arguments) throws IOException {
     Process process = start(arguments);
-    CompletableFuture<byte[]> errors =
-        CompletableFuture.supplyAsync(() -> readAll(process.getErrorStream()));
-    CompletableFuture<byte[]> output =
-        CompletableFuture.supplyAsync(() -> readAll(process.getInputStream()));
+    CompletableFuture<byte[]> errors = Background.supply(() -> readAll(process.getErrorStream()));
+    CompletableFuture<byte[]> output = Background.supply(() -> readAll(process.getInputStream()));
     try (OutputStream to = process.getOutputStream()) {
       input.transferTo(to);
     } catch (IOException notAllTaken) {

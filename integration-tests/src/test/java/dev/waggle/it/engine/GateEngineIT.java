@@ -14,6 +14,7 @@ import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.upstream.LeaderView;
 import dev.waggle.manager.core.leader.Leader;
+import dev.waggle.testing.Background;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -209,7 +210,7 @@ class GateEngineIT {
         new BufferedReader(
             new InputStreamReader(events.getInputStream(), StandardCharsets.UTF_8))) {
       CompletableFuture<String> first =
-          CompletableFuture.supplyAsync(() -> {
+          Background.supply(() -> {
             try {
               return lines.readLine();
             } catch (IOException e) {

@@ -9,6 +9,7 @@ import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
 import dev.waggle.it.compat.WaggleSwarm;
 import dev.waggle.it.data.Terminal;
+import dev.waggle.testing.Background;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -130,7 +131,7 @@ class HttpsExampleIT {
   @Order(5)
   void a_release_and_a_second_setup_lose_no_request() {
     CompletableFuture<String> changes =
-        CompletableFuture.supplyAsync(
+        Background.supply(
             () -> first.run("RELEASE=2 " + DEPLOY + "site.yaml shop; " + ca.setup("")));
     while (!changes.isDone()) {
       ALL.forEach(host -> ca.visit("shop.test", host).required());
@@ -234,7 +235,7 @@ class HttpsExampleIT {
           openssl s_client -quiet -servername talk.test -connect %s || true\
         """
             .formatted(commands, example.hosts().address(1, 443));
-    return CompletableFuture.supplyAsync(() -> outside(line));
+    return Background.supply(() -> outside(line));
   }
 
   private static String outside(String line) {

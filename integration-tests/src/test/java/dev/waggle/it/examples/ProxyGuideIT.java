@@ -7,6 +7,7 @@ import dev.waggle.it.chaos.FaultSwarm;
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
 import dev.waggle.it.compat.WaggleSwarm;
+import dev.waggle.testing.Background;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,7 +125,7 @@ class ProxyGuideIT {
   @Order(6)
   void a_long_request_outlasts_a_release() throws IOException {
     String curl = deploy("## Allow long requests").get(0);
-    CompletableFuture<String> page = CompletableFuture.supplyAsync(() -> run(curl));
+    CompletableFuture<String> page = Background.supply(() -> run(curl));
     await("waggle stack exec -T web ps", "sleep 70");
 
     run("RELEASE=2 " + DEPLOY);

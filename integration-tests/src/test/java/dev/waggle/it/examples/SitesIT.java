@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.data.Terminal;
+import dev.waggle.testing.Background;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,7 +74,7 @@ class SitesIT {
   @Order(2)
   void each_mistake_is_refused_or_fails_and_the_shop_loses_no_request()
       throws InterruptedException {
-    CompletableFuture<Void> mistakes = CompletableFuture.runAsync(SitesIT::makeMistakes);
+    CompletableFuture<Void> mistakes = Background.run(SitesIT::makeMistakes);
     for (int visit = 0; !mistakes.isDone(); visit++) {
       assertThat(ca.visit("shop.test", 1 + visit % 3).required()).startsWith("release 1\n");
       Thread.sleep(200);
@@ -121,7 +122,7 @@ class SitesIT {
       int leader = example.swarm().leader();
       Terminal client = example.node(example.swarm().allBut(leader).get(0));
       String slow = variables("DELAY=25 RELEASE=slow" + round) + APP + UNDO;
-      CompletableFuture<String> deploy = CompletableFuture.supplyAsync(() -> client.run(slow));
+      CompletableFuture<String> deploy = Background.supply(() -> client.run(slow));
       client.await(
           "docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Env}}' app_web",
           "RELEASE=slow" + round);

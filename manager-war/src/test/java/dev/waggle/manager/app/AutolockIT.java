@@ -16,6 +16,7 @@ import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.cluster.EncryptionConfig;
 import dev.waggle.protocol.LockSetting;
 import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.testing.Background;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -191,7 +191,7 @@ class AutolockIT {
   void an_init_that_is_killed_leaves_no_lock_whose_key_nobody_has() throws InterruptedException {
     LoopbackNode node = started("m1");
     node.dieAfter(1);
-    CompletableFuture.runAsync(() -> node.init(false, true));
+    Background.run(() -> node.init(false, true));
     assertThat(node.dead().await(2, TimeUnit.MINUTES)).isTrue();
 
     LoopbackNode next = known(node.restarted());

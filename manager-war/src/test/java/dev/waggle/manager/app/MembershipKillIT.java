@@ -18,6 +18,7 @@ import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Stage;
 import dev.waggle.protocol.RaftMembership;
+import dev.waggle.testing.Background;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -107,7 +108,7 @@ class MembershipKillIT {
   }
 
   private boolean isDead(LoopbackNode node, int afterSteps, Runnable change) throws Exception {
-    CompletableFuture<Void> done = CompletableFuture.runAsync(change);
+    CompletableFuture<Void> done = Background.run(change);
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (System.nanoTime() < deadline) {
       if (node.dead().getCount() == 0) {

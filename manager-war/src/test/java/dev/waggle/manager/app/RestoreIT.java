@@ -28,6 +28,7 @@ import dev.waggle.node.host.BootId;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.Followed;
 import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.testing.Background;
 import dev.waggle.testing.NetworkFixtures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -423,7 +424,7 @@ class RestoreIT {
             () -> worker.backups().rejoin(new RejoinRequest(drill.clusterAddress(), true)))
         .hasMessageContaining("not of an earlier swarm");
     CompletableFuture<Void> back =
-        CompletableFuture.runAsync(
+        Background.run(
             () -> worker.backups().rejoin(new RejoinRequest(real.clusterAddress(), true)));
     await()
         .atMost(TIMEOUT)
@@ -478,7 +479,7 @@ class RestoreIT {
       LoopbackNode killed = node("k" + steps);
       killed.dieAfter(steps);
       CompletableFuture<RestoreReport> asked =
-          CompletableFuture.supplyAsync(() -> restore(killed, file, PASSPHRASE));
+          Background.supply(() -> restore(killed, file, PASSPHRASE));
       assertThat(killed.dead().await(2, TimeUnit.MINUTES)).as("%s", asked).isTrue();
       boolean hasLog = killed.steps().contains(Step.CLUSTER_WRITTEN);
       LoopbackNode next = tracked(killed.restarted());

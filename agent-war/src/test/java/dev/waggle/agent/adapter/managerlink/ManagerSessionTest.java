@@ -27,6 +27,7 @@ import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.protocol.network.NodeRow;
 import dev.waggle.protocol.network.TableDigest;
+import dev.waggle.testing.Background;
 import dev.waggle.testing.NetworkFixtures;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -468,7 +469,7 @@ class ManagerSessionTest {
     next.redirectTo(first.address());
     eventually(() -> assertThat(events.opened).hasSize(1));
     CompletableFuture<Boolean> known =
-        CompletableFuture.supplyAsync(() -> session.sendStopNotice(StopNotice.STOPPING, BUDGET));
+        Background.supply(() -> session.sendStopNotice(StopNotice.STOPPING, BUDGET));
     Thread.sleep(200);
     assertThat(known).isNotDone();
 
@@ -490,7 +491,7 @@ class ManagerSessionTest {
     next.redirectTo(first.address());
     eventually(() -> assertThat(events.opened).hasSize(1));
     CompletableFuture<Boolean> known =
-        CompletableFuture.supplyAsync(() -> session.sendStopNotice(StopNotice.STOPPING, BUDGET));
+        Background.supply(() -> session.sendStopNotice(StopNotice.STOPPING, BUDGET));
     await().atMost(BUDGET).until(() -> managers.asked);
 
     next.redirectTo(next.address());

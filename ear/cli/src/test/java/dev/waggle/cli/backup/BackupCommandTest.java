@@ -10,6 +10,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.node.backup.BackupHeader;
 import dev.waggle.node.backup.BackupWriter;
+import dev.waggle.testing.Background;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,7 +67,7 @@ class BackupCommandTest {
     ServerSocketChannel server =
         ServerSocketChannel.open(StandardProtocolFamily.UNIX)
             .bind(UnixDomainSocketAddress.of(dir.resolve("s")));
-    return CompletableFuture.runAsync(() -> {
+    return Background.run(() -> {
       try (server;
           SocketChannel client = server.accept()) {
         InputStream in = Channels.newInputStream(client);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;
+import dev.waggle.testing.Background;
 import dev.waggle.testing.TlsListeners;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -264,7 +265,7 @@ class ReloadableTlsTest {
 
   private static CompletableFuture<SSLSession> serve(SSLServerSocket listener) {
     CompletableFuture<SSLSession> done = new CompletableFuture<>();
-    CompletableFuture.runAsync(() -> {
+    Background.run(() -> {
       try (SSLSocket socket = (SSLSocket) listener.accept()) {
         socket.setSoTimeout(30_000);
         socket.startHandshake();

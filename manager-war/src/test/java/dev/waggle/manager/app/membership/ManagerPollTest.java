@@ -7,6 +7,7 @@ import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.core.membership.cluster.EpochRule;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.testing.Background;
 import dev.waggle.testing.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,7 +32,7 @@ class ManagerPollTest {
     try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       ManagerAddress slow = new ManagerAddress(LOCKED, "127.0.0.1:" + listener.getLocalPort());
       CompletableFuture<Optional<String>> why =
-          CompletableFuture.supplyAsync(() -> forbidForce(List.of(off, slow)));
+          Background.supply(() -> forbidForce(List.of(off, slow)));
 
       try (Socket asked = listener.accept()) {
         Thread.sleep(LATE.toMillis());

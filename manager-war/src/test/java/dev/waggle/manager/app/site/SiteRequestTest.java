@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.reading.site.Answer;
 import dev.waggle.manager.core.reading.site.Answer.Kind;
 import dev.waggle.manager.core.reading.site.Visit;
+import dev.waggle.testing.Background;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -14,7 +15,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +30,7 @@ class SiteRequestTest {
   private Visit.Response ask(String response, Duration timeout) throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       var answer =
-          CompletableFuture.supplyAsync(
+          Background.supply(
               () -> SiteRequest.send(SITE, server.getLocalPort(), List.of("a=1", "b=2"), timeout));
       try (Socket client = server.accept()) {
         new BufferedReader(new InputStreamReader(client.getInputStream(), ISO_8859_1))

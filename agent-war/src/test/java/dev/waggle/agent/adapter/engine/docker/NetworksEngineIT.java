@@ -34,6 +34,7 @@ import dev.waggle.protocol.network.NetworkMode;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.protocol.network.ServiceRow;
+import dev.waggle.testing.Background;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -269,7 +270,7 @@ class NetworksEngineIT {
     DesiredNetworks theirs = new DesiredNetworks(own.swarm(), LocalTables.MATE, own.table());
     Bridges behind = engine.bridges();
     behind.reconcile(desired());
-    CompletableFuture<?> race = CompletableFuture.runAsync(() -> mates.reconcile(theirs));
+    CompletableFuture<?> race = Background.run(() -> mates.reconcile(theirs));
     bridges.reconcile(own);
     race.join();
     assertThat(networks()).containsExactly("app", "zz-ingress");

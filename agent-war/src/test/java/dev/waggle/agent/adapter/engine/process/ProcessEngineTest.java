@@ -24,6 +24,7 @@ import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.AssignedTask;
+import dev.waggle.testing.Background;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -89,8 +89,7 @@ class ProcessEngineTest extends EngineContractTest {
             });
     try {
       for (int i = 0; i < 2; i++) {
-        assertThat(CompletableFuture.supplyAsync(() -> counters(gauges, task)))
-            .succeedsWithin(BUDGET);
+        assertThat(Background.supply(() -> counters(gauges, task))).succeedsWithin(BUDGET);
       }
       await().atMost(BUDGET).until(() -> stuck.getQueueLength() == 1);
     } finally {

@@ -6,6 +6,7 @@ import dev.waggle.manager.adapter.gate.Answer;
 import dev.waggle.manager.adapter.gate.Eventually;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
+import dev.waggle.testing.Background;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -103,7 +104,7 @@ class TunnelTest {
     try (Wire wire = attached()) {
       assertThat(Answer.readHead(wire.in).status()).isEqualTo(101);
       CompletableFuture<Void> sent =
-          CompletableFuture.runAsync(() -> {
+          Background.run(() -> {
             try {
               pour(wire, MUCH);
               wire.halfClose();
