@@ -37,6 +37,7 @@ final class Deployment implements AutoCloseable {
         SharedServer.heap(
             ManagerConfig.text(settings, "waggle.heap"), Runtime.getRuntime().maxMemory()));
     ClassLoaderLeaks.startJdkThreads();
+    ClassLoaderLeaks.loadNettyWithoutJfr();
     return new Deployment(startOnOwnThread(settings, server), server::isListening, servlets);
   }
 

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClassLoaderLeaks {
   private static final Logger LOG = System.getLogger(ClassLoaderLeaks.class.getName());
   private static final long POOL_SECONDS = 10;
+  private static final String NETTY_JFR = "io.netty.jfr.enabled";
 
   private ClassLoaderLeaks() {}
 
@@ -82,6 +83,26 @@ public final class ClassLoaderLeaks {
       return task.get(POOL_SECONDS, TimeUnit.SECONDS);
     } finally {
       self.setContextClassLoader(original);
+    }
+  }
+
+  /**
+   * Call before the first use of Netty, which would give the flight recorder a listener that nobody
+   * can remove. The property is set only while Netty reads it, because the server shares it.
+   */
+  public static void loadNettyWithoutJfr() {
+    // Both WARs have this class, and may call it at once.
+    synchronized (System.getProperties()) {
+      boolean isUnset = System.getProperties().putIfAbsent(NETTY_JFR, "false") == null;
+      try {
+        Class.forName("io.netty.util.internal.PlatformDependent");
+      } catch (ClassNotFoundException e) {
+        LOG.log(Level.DEBUG, "Netty may keep the classes of this deployment", e);
+      } finally {
+        if (isUnset) {
+          System.clearProperty(NETTY_JFR);
+        }
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.csi;
 
 import com.google.protobuf.ByteString;
+import dev.waggle.node.ClassLoaderLeaks;
 import dev.waggle.node.Threads;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
@@ -29,6 +30,10 @@ import java.util.concurrent.TimeUnit;
  * rare, so nothing is kept between them, not even a thread.
  */
 final class CsiChannel implements CsiCalls.Transport, AutoCloseable {
+  static {
+    ClassLoaderLeaks.loadNettyWithoutJfr();
+  }
+
   private static final int MAX_BYTES = 64 << 10;
   private static final MethodDescriptor.Marshaller<ByteString> BYTES =
       new MethodDescriptor.Marshaller<>() {
