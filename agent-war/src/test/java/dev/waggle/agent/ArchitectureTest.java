@@ -64,6 +64,11 @@ class ArchitectureTest {
   }
 
   @Test
+  void nothing_runs_on_the_common_pool() {
+    Layering.nothingRunsOnTheCommonPool().check(AGENT);
+  }
+
+  @Test
   void packages_of_the_engine_import_only_downwards() {
     engineIsLayered().check(AGENT);
   }

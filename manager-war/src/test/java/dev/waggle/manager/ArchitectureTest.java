@@ -93,6 +93,11 @@ class ArchitectureTest {
   }
 
   @Test
+  void nothing_runs_on_the_common_pool() {
+    Layering.nothingRunsOnTheCommonPool().check(MANAGER);
+  }
+
+  @Test
   void a_core_class_that_knows_a_framework_is_found() {
     assertFinds(
         Layering.frameworksStayAtTheEdge(),

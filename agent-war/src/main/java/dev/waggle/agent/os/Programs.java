@@ -38,8 +38,7 @@ public final class Programs {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Serves a program's streams on other threads, so that the caller stays interruptible. */
-  private static final Executor PIPE_THREADS =
-      work -> Threads.daemon("waggle-network-pipe", work).start();
+  private static final Executor PIPE_THREADS = Threads.perTask("waggle-network-pipe");
 
   /** How a program ended. */
   public record ExitResult(String program, int status, String out, String err) {

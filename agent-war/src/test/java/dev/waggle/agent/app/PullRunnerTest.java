@@ -34,7 +34,7 @@ class PullRunnerTest {
       new PullRunner(
               this::pullAhead,
               Guards.around(Executor.class, new PullRetry()),
-              job -> Threads.daemon("pull", job).start(),
+              Threads.perTask("pull"),
               loop::add)
           .core();
 

@@ -17,4 +17,9 @@ class ArchitectureTest {
   void no_static_field_changes() {
     Layering.noStaticFieldChanges().check(CLI);
   }
+
+  @Test
+  void nothing_runs_on_the_common_pool() {
+    Layering.nothingRunsOnTheCommonPool().check(CLI);
+  }
 }

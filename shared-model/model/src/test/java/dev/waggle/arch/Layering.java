@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
@@ -22,6 +23,8 @@ import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /**
  * The ArchUnit rules for dependencies. They match packages below {@code dev.waggle} by role ({@code
@@ -249,6 +252,28 @@ public final class Layering {
   /** All static fields are final. */
   public static ArchRule noStaticFieldChanges() {
     return fields().that().areStatic().should().beFinal().allowEmptyShould(true);
+  }
+
+  /**
+   * Asynchronous work names its executor. On two cores the common pool has one thread, and another
+   * application of the server may block it.
+   */
+  public static ArchRule nothingRunsOnTheCommonPool() {
+    return noClasses().should().callMethodWhere(new OnTheCommonPool());
+  }
+
+  private static final class OnTheCommonPool extends DescribedPredicate<JavaMethodCall> {
+    OnTheCommonPool() {
+      super("is asynchronous and has no executor");
+    }
+
+    @Override
+    public boolean test(JavaMethodCall call) {
+      return call.getTargetOwner().isAssignableTo(CompletionStage.class)
+          && (call.getName().endsWith("Async") || call.getName().equals("delayedExecutor"))
+          && call.getTarget().getRawParameterTypes().stream()
+              .noneMatch(type -> type.isEquivalentTo(Executor.class));
+    }
   }
 
   private static final class Primitive extends DescribedPredicate<JavaClass> {

@@ -76,4 +76,9 @@ class LayeringTest {
   void a_static_field_that_changes_is_found() {
     assertFinds(Layering.noStaticFieldChanges(), "mutable", "CountsInAStatic");
   }
+
+  @Test
+  void work_without_an_executor_is_found() {
+    assertFinds(Layering.nothingRunsOnTheCommonPool(), "pool", "UsesTheCommonPool");
+  }
 }

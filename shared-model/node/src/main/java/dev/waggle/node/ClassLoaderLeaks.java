@@ -34,9 +34,7 @@ public final class ClassLoaderLeaks {
   /** Runs the work on a new thread and waits, so no thread locals stay on server threads. */
   public static <T> T onOwnThread(Supplier<T> work) {
     try {
-      return CompletableFuture.supplyAsync(
-              work, task -> Threads.daemon("waggle-deployment", task).start())
-          .join();
+      return CompletableFuture.supplyAsync(work, Threads.perTask("waggle-deployment")).join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }

@@ -2,6 +2,7 @@ package dev.waggle.node;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /** Helpers to create and stop threads. */
 public final class Threads {
@@ -12,6 +13,11 @@ public final class Threads {
     Thread thread = new Thread(work, name);
     thread.setDaemon(true);
     return thread;
+  }
+
+  /** Starts a daemon thread for each task. */
+  public static Executor perTask(String name) {
+    return work -> daemon(name, work).start();
   }
 
   /**

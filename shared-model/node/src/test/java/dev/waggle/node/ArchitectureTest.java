@@ -39,4 +39,9 @@ class ArchitectureTest {
   void no_static_field_changes() {
     Layering.noStaticFieldChanges().check(NODE);
   }
+
+  @Test
+  void nothing_runs_on_the_common_pool() {
+    Layering.nothingRunsOnTheCommonPool().check(NODE);
+  }
 }

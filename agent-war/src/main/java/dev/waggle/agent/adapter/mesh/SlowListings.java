@@ -39,7 +39,7 @@ final class SlowListings<T> {
       running =
           Optional.of(
               CompletableFuture.supplyAsync(
-                  () -> timed(list), work -> Threads.daemon("waggle-network-list", work).start()));
+                  () -> timed(list), Threads.perTask("waggle-network-list")));
     }
     return ended.filter(one -> !one.isCompletedExceptionally()).map(CompletableFuture::join);
   }

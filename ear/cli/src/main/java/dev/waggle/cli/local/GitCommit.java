@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.waggle.cli.command.Caller;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.node.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ public record GitCommit(Caller caller, Path directory, Duration limit) {
 
   /** Gives {@code 3f2a1c9-dirty Subject (Author)}, or nothing if git fails or is too slow. */
   public CompletableFuture<String> describe() {
-    return CompletableFuture.supplyAsync(this::read)
+    return CompletableFuture.supplyAsync(this::read, Threads.perTask("waggle-git"))
         .orTimeout(limit.toMillis(), MILLISECONDS)
         .exceptionally(failure -> "");
   }

@@ -48,8 +48,7 @@ final class Attachment {
                 + DETACH_KEYS,
             "Connection: Upgrade",
             "Upgrade: tcp");
-    return end.completeAsync(
-        () -> copyOutput(output), work -> Threads.daemon("waggle-output", work).start());
+    return end.completeAsync(() -> copyOutput(output), Threads.perTask("waggle-output"));
   }
 
   void startInput() {

@@ -29,6 +29,7 @@ import dev.waggle.manager.core.reading.monitor.Metric;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.node.Hosting;
 import dev.waggle.node.SharedSocket;
+import dev.waggle.node.Threads;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.MultithreadEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
@@ -168,7 +169,7 @@ public final class Gate implements AutoCloseable {
     return serverProbe
         .whenReady(io.next())
         .thenCombine(enginePing.start(), (ready, pinged) -> pinged)
-        .thenRunAsync(() -> listener.open(group))
+        .thenRunAsync(() -> listener.open(group), Threads.perTask("gate-open"))
         .whenComplete((opened, failure) -> {
           if (failure == null) {
             LOG.log(Level.INFO, "listening on {0}", socket);

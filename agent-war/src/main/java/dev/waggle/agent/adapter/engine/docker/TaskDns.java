@@ -63,8 +63,7 @@ final class TaskDns {
     this.info = info;
     this.queries = queries;
     this.directory = directory.toAbsolutePath();
-    this.overrides =
-        new HostsOverrides(this.directory, work -> Threads.daemon("waggle-hosts", work).start());
+    this.overrides = new HostsOverrides(this.directory, Threads.perTask("waggle-hosts"));
   }
 
   HostsOverrides overrides() {

@@ -42,10 +42,7 @@ public final class DataSizes {
   private boolean isWorking;
 
   public DataSizes() {
-    this(
-        path -> measure(path, LIMIT),
-        work -> Threads.daemon("waggle-agent-sizes", work).start(),
-        System::nanoTime);
+    this(path -> measure(path, LIMIT), Threads.perTask("waggle-agent-sizes"), System::nanoTime);
   }
 
   DataSizes(Function<String, DataSize> measure, Executor background, LongSupplier nanoTime) {

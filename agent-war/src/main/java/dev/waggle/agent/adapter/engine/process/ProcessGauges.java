@@ -128,7 +128,7 @@ final class ProcessGauges implements Gauges {
     }
     pendingRead =
         CompletableFuture.supplyAsync(
-            () -> environ.apply(pid), work -> Threads.daemon("waggle-usage-environ", work).start());
+            () -> environ.apply(pid), Threads.perTask("waggle-usage-environ"));
     try {
       return Optional.of(pendingRead.get(1, TimeUnit.SECONDS).orElse(""));
     } catch (ExecutionException | TimeoutException e) {

@@ -40,7 +40,7 @@ public final class MoveHandler implements Handler {
         new ProgressAnswer(
             client,
             request,
-            work -> Threads.daemon("gate-volume-move", work).start(),
+            Threads.perTask("gate-volume-move"),
             "move the data",
             progress ->
                 ready.move(name, node, planOnly, request.caller().actor().orElse(""), progress)));

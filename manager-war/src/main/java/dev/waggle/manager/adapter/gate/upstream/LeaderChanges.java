@@ -1,11 +1,13 @@
 package dev.waggle.manager.adapter.gate.upstream;
 
+import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Notifies waiting requests that the leader may have changed. All share one subscription to {@link
@@ -61,16 +63,18 @@ public final class LeaderChanges {
   private void subscribe() {
     leaders
         .changed()
-        .whenCompleteAsync((nothing, failure) -> {
-          if (failure != null) {
-            LOG.log(Level.WARNING, "the gate no longer gets leader changes", failure);
-          } else if (!closed) {
-            // Subscribe again first, so that no change is missed while the listeners run.
-            subscribe();
-            refresh();
-            listeners.forEach(Runnable::run);
-          }
-        });
+        .whenCompleteAsync((nothing, failure) -> onChange(failure), Threads.perTask("gate-leader"));
+  }
+
+  private void onChange(@Nullable Throwable failure) {
+    if (failure != null) {
+      LOG.log(Level.WARNING, "the gate no longer gets leader changes", failure);
+    } else if (!closed) {
+      // Subscribe again first, so that no change is missed while the listeners run.
+      subscribe();
+      refresh();
+      listeners.forEach(Runnable::run);
+    }
   }
 
   /** Adds a listener, which is called on any thread and must look up what has changed. */

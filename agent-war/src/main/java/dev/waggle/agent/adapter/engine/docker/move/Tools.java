@@ -142,8 +142,7 @@ final class Tools {
     Process process = start(command);
     CompletableFuture<String> error =
         CompletableFuture.supplyAsync(
-            () -> firstError(process),
-            work -> Threads.daemon("waggle-agent-move-errors", work).start());
+            () -> firstError(process), Threads.perTask("waggle-agent-move-errors"));
     try {
       pipe.use(process);
       int status = process.onExit().join().exitValue();
