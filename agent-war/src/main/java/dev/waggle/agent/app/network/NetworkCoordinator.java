@@ -19,6 +19,8 @@ import dev.waggle.protocol.network.NetworkReport;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -37,6 +39,8 @@ import java.util.stream.Stream;
  * NetworkReconciler} and the tasks. Thread-safe; only the methods that say so block.
  */
 public final class NetworkCoordinator {
+  private static final Logger LOG = System.getLogger(NetworkCoordinator.class.getName());
+
   private Desired desired =
       new Desired(
           Optional.empty(),
@@ -408,14 +412,22 @@ public final class NetworkCoordinator {
     stopping.add(task.value());
     setDesired(desired.withStopping(stopping));
     // Wait for the applied table, too: local mode removes aliases only from a drained task.
-    waitUntil(
+    BooleanSupplier isOver =
         () ->
             !inSession
                 || Stream.of(desired.fromLeader(), appliedNetworks())
                     .allMatch(wanted ->
                         trafficState(wanted, task).orElse(TrafficState.DRAINED)
-                            == TrafficState.DRAINED),
-        timeout);
+                            == TrafficState.DRAINED);
+    waitUntil(isOver, timeout);
+    if (!isOver.getAsBoolean()) {
+      LOG.log(
+          Level.WARNING,
+          "stopping task {0}, although a node has not removed it from its load balancers within"
+              + " {1} s. Requests may fail: look for an overloaded node",
+          task.value(),
+          timeout.toSeconds());
+    }
     return true;
   }
 

@@ -16,6 +16,7 @@ import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.node.PluginDescription;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.network.NetworkMode;
+import dev.waggle.protocol.network.NetworkReport;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,9 +33,6 @@ import java.util.function.Consumer;
 public final class NetworkedEngine implements Engine {
   /** The wait for networks. After it the task's status shows the reason, and the wait repeats. */
   private static final Duration NETWORK_TIMEOUT = Duration.ofSeconds(10);
-
-  /** The longest that an unresponsive node may delay a stop. */
-  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
   private final Engine engine;
   private final NetworkCoordinator coordinator;
@@ -92,7 +90,7 @@ public final class NetworkedEngine implements Engine {
   @Override
   public Optional<ContainerView> stop(TaskRef task, StopRule rule) {
     try {
-      if (coordinator.drain(task.task(), DRAIN_TIMEOUT)) {
+      if (coordinator.drain(task.task(), NetworkReport.MAX_LAG)) {
         Thread.sleep(drainPause.toMillis());
       }
     } catch (InterruptedException e) {

@@ -3,6 +3,7 @@ package dev.waggle.protocol.network;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.net.LeaseClaims;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,6 +40,9 @@ public record NetworkReport(
     Optional<LeaseClaims> leases,
     List<String> shared)
     implements NetworkReportBuilder.With {
+  /** How long a connected node may take to apply a table. Drains wait for it until then. */
+  public static final Duration MAX_LAG = Duration.ofSeconds(15);
+
   public NetworkReport {
     used = Copies.of(used);
     shared = Copies.of(shared);

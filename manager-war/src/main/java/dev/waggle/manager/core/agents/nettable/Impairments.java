@@ -11,6 +11,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.protocol.NodeFaults;
+import dev.waggle.protocol.network.NetworkReport;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +44,7 @@ import java.util.TreeSet;
  * the next leader not to reuse that address.
  */
 public final class Impairments {
-  private static final long LAG_MILLIS = 15_000;
+  private static final long LAG_MILLIS = NetworkReport.MAX_LAG.toMillis();
   private static final long CHECK_INTERVAL = 200;
   private static final long MISSED_SCAN_GAP = 1_000;
 

@@ -41,7 +41,7 @@ public final class TableFeeds {
   /** Shorter pauses while connections drain, which takes two or three steps. */
   private static final int ROWS_PER_MILLI_IN_A_DRAIN = 500;
 
-  /** Caps the pause, because tasks wait for their rows to start, and drains time out after 5 s. */
+  /** Caps the pause, because tasks wait for their rows to start, and drains time out. */
   private static final long MAX_PAUSE_MILLIS = 2_000;
 
   /** A new table is built in batches, so that writes and sessions are served in between. */
@@ -267,11 +267,15 @@ public final class TableFeeds {
             .isPresent();
   }
 
-  /** Returns the connected nodes that balance traffic, which a draining task waits for. */
+  /**
+   * Returns the connected nodes that balance traffic, which a draining task waits for. A suspended
+   * node may never catch up, and would delay every stop.
+   */
   private List<NodeId> balancers(ClusterState state) {
     return state.nodes().stream()
         .filter(node ->
             node.bookkeeping().network().filter(part -> part.reported().overlayReady()).isPresent())
+        .filter(node -> !Impairments.isSuspended(node))
         .map(Node::id)
         .filter(connectivity::hasSession)
         .toList();

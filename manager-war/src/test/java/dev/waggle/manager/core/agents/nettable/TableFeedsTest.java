@@ -216,6 +216,19 @@ class TableFeedsTest {
   }
 
   @Test
+  void a_drain_waits_for_a_slow_node_until_that_node_is_suspect() {
+    serve();
+    swarm.agent("n3").applies = false;
+    swarm.done(ServiceCommands.remove("web"));
+    swarm.pass(13);
+    assertThat(trafficState("n1")).isEqualTo(TrafficState.LEAVING);
+
+    swarm.pass(4);
+    assertThat(table("n1").nodes().get(2).suspect()).isTrue();
+    assertThat(trafficState("n1")).isEqualTo(TrafficState.DRAINED);
+  }
+
+  @Test
   void a_drained_member_stays_so_on_its_node_when_its_row_changes() {
     serve();
     String member = table("n1").members().get(0).id();
