@@ -14,7 +14,6 @@ import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
@@ -137,18 +136,11 @@ public record ServiceAdjustment(
     long current = Stopped.replicas(service.spec());
     long last =
         current > 0 ? current : service.previousSpec().map(ServiceSpec::replicas).orElse(0L);
-    if (count <= 1
-        || last > 1
-        || !service.spec().isReplicated()
-        || service.policies().autoscale().isPresent()
-        || service.policies().volumeRules().overlap()) {
+    if (count <= 1 || last > 1 || !service.spec().isReplicated()) {
       return Optional.empty();
     }
-    VolumePins pins = VolumePins.of(state);
-    return pins.pinnedData(service, 1).stream()
-        .filter(LocalData::writable)
-        .filter(pins.pinnedData(service, 2)::contains)
-        .findFirst()
+    return VolumePins.of(state)
+        .sharedByReplicas(service)
         .map(data ->
             Rejection.forbidden(
                 "all replicas of %s would write to %s, and a second writer can corrupt it: ask an administrator to scale it"

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ServiceTasks;
 import dev.waggle.manager.core.state.data.TaskData;
+import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskTransitions;
@@ -64,13 +65,12 @@ public final class ReplicatedOrchestrator implements Decider {
     }
     ServiceSlots slots = ServiceSlots.of(draft.state(), service, rule, context.clusterMillis());
     long missing = service.spec().replicas() - slots.count();
-    Set<Long> refilled =
-        missing > 0 ? slots.freeNumbers(Math.min(missing, Replacement.MAX_PER_ROUND)) : Set.of();
     // All new slots get the same release, and choosing it reads all tasks.
     Service release =
-        refilled.isEmpty()
-            ? service
-            : new ServingRelease(draft.state(), service).forEmpty(TaskSlot.inSlot(1), List.of());
+        missing > 0 ? new ServingRelease(draft.state(), service).forNewReplica() : service;
+    long due = allowedReplicas(draft.state(), service, release) - slots.count();
+    Set<Long> refilled =
+        due > 0 ? slots.freeNumbers(Math.min(due, Replacement.MAX_PER_ROUND)) : Set.of();
     refilled.stream()
         .limit(draft.isBacklogged() ? MAX_WHEN_BUSY : refilled.size())
         .forEach(slot ->
@@ -93,6 +93,19 @@ public final class ReplicatedOrchestrator implements Decider {
       surplus(draft.state(), slots, service)
           .forEach(slot -> remove(draft, context, slots.currentTasks(slot)));
     }
+  }
+
+  /**
+   * A stalled update fills slots with the old release. If that was one server on pinned data, the
+   * new spec's further replicas wait: they would be further servers on the same files.
+   */
+  private static long allowedReplicas(ClusterState state, Service service, Service release) {
+    long wanted = service.spec().replicas();
+    boolean isSingleWriter =
+        wanted > 1
+            && release.spec().replicas() <= 1
+            && VolumePins.of(state).sharedByReplicas(release).isPresent();
+    return isSingleWriter ? 1 : wanted;
   }
 
   private static List<Long> surplus(ClusterState state, ServiceSlots slots, Service service) {

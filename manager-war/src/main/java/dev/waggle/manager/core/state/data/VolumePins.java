@@ -121,6 +121,17 @@ public final class VolumePins {
     return pinnedData(service, DataClaims.mounted(service.spec(), slot), slot);
   }
 
+  /** Returns pinned data that all replicas would write to, unless the service allows that. */
+  public Optional<LocalData> sharedByReplicas(Service service) {
+    if (service.policies().autoscale().isPresent() || service.policies().volumeRules().overlap()) {
+      return Optional.empty();
+    }
+    return pinnedData(service, 1).stream()
+        .filter(LocalData::writable)
+        .filter(pinnedData(service, 2)::contains)
+        .findFirst();
+  }
+
   private List<LocalData> pinnedData(Service service, List<LocalData> mounted, long slot) {
     Policies policies = service.policies();
     String prefix = AnonymousVolumes.prefix(service.name(), slot);

@@ -140,6 +140,23 @@ class StartOrderTest {
   }
 
   @Test
+  void the_new_slots_of_a_held_update_get_no_second_writer_of_the_old_spec() {
+    ServiceFixture server = mounting(service("app").replicas(1).image("server"), "data");
+    world.deploy(inShop(spec(server, "volumes=pinned", "depends-on=db, migrate")), migrate(1), DB);
+    migration(TaskState.COMPLETE);
+
+    ServiceFixture proxy = service("app").replicas(3).image("proxy");
+    world.deploy(migrate(2), inShop(spec(proxy, "depends-on=db, migrate")));
+    world.pass(30);
+    assertThat(world.running("shop_app")).hasSize(1);
+
+    migration(TaskState.COMPLETE);
+    world.pass(60);
+    assertThat(world.starts()).containsOnlyOnce("server").endsWith("proxy", "proxy", "proxy");
+    assertThat(world.nodesOf("shop_app")).hasSize(3).doesNotHaveDuplicates();
+  }
+
+  @Test
   void a_failed_job_pauses_all_that_wait_until_it_completes_after_all() {
     firstRelease();
     List<Task> serving = world.running("shop_app");
