@@ -101,11 +101,9 @@ public final class ReplicatedOrchestrator implements Decider {
    */
   private static long allowedReplicas(ClusterState state, Service service, Service release) {
     long wanted = service.spec().replicas();
-    boolean isSingleWriter =
-        wanted > 1
-            && release.spec().replicas() <= 1
-            && VolumePins.of(state).sharedByReplicas(release).isPresent();
-    return isSingleWriter ? 1 : wanted;
+    return release.spec().replicas() < wanted && VolumePins.of(state).isSingleWriter(release)
+        ? 1
+        : wanted;
   }
 
   private static List<Long> surplus(ClusterState state, ServiceSlots slots, Service service) {

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.ServiceId;
@@ -80,7 +81,9 @@ public final class ReleaseRules {
   private static Service scaled(SpecWrite write, Service next) {
     Service old = write.origin();
     long replicas = next.spec().replicas();
-    Service scaled = next.withLastGood(next.lastGood().map(good -> good.withReplicas(replicas)));
+    long ofLastGood =
+        staysSingleWriter(write.draft().state(), next) ? Math.min(replicas, 1) : replicas;
+    Service scaled = next.withLastGood(next.lastGood().map(good -> good.withReplicas(ofLastGood)));
     // A new run would stop another healthy task for the spec that has failed.
     return replicas > 0
             && old.hold().isEmpty()
@@ -89,6 +92,15 @@ public final class ReleaseRules {
             .withUpdateStatus(old.updateStatus())
             .withBookkeeping(scaled.bookkeeping().withUpdateRun(old.bookkeeping().updateRun()))
         : scaled;
+  }
+
+  /**
+   * Scaling a release whose replicas share no files asks for no further servers on the old files.
+   */
+  private static boolean staysSingleWriter(ClusterState state, Service service) {
+    VolumePins pins = VolumePins.of(state);
+    return TaskFactory.lastGood(service).filter(pins::isSingleWriter).isPresent()
+        && pins.sharedByReplicas(service).isEmpty();
   }
 
   /** Forgets the older release after an update that completed without failing. */

@@ -121,6 +121,11 @@ public final class VolumePins {
     return pinnedData(service, DataClaims.mounted(service.spec(), slot), slot);
   }
 
+  /** Whether the service has one replica at most, and a second would write to the same data. */
+  public boolean isSingleWriter(Service service) {
+    return service.spec().replicas() <= 1 && sharedByReplicas(service).isPresent();
+  }
+
   /** Returns pinned data that all replicas would write to, unless the service allows that. */
   public Optional<LocalData> sharedByReplicas(Service service) {
     if (service.policies().autoscale().isPresent() || service.policies().volumeRules().overlap()) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.deciders.policy;
 
+import static dev.waggle.manager.core.deciders.policy.Specs.mounting;
 import static dev.waggle.manager.core.deciders.policy.Specs.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -93,6 +94,25 @@ class FailedReleaseTest {
     deploy(web("bad", "rollback"));
     failBadTasks();
     assertThat(serving()).containsExactly(target);
+  }
+
+  @Test
+  void scaling_a_release_without_the_data_adds_no_writer_of_the_old_one() {
+    deploy(mounting(web("server", "rollback"), "data"), "volumes=pinned");
+    deploy(web("bad", "rollback"));
+    world.scale("web", 3);
+    failBadTasks();
+    world.pass(30);
+    assertThat(serving()).containsExactly("server");
+  }
+
+  @Test
+  void a_single_writer_that_is_scaled_up_keeps_the_count_in_a_rollback() {
+    deploy(mounting(web("server", "rollback"), "data"), "volumes=pinned");
+    deploy(mounting(web("bad", "rollback"), "data"), "volumes=pinned");
+    world.scale("web", 2);
+    failBadTasks();
+    assertThat(serving()).containsExactly("server", "server");
   }
 
   @Test
