@@ -64,8 +64,8 @@ class ArchitectureTest {
   }
 
   @Test
-  void nothing_runs_on_the_common_pool() {
-    Layering.nothingRunsOnTheCommonPool().check(AGENT);
+  void async_stages_name_their_executor() {
+    Layering.asyncStagesNameTheirExecutor().check(AGENT);
   }
 
   @Test

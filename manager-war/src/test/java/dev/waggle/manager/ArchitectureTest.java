@@ -93,8 +93,8 @@ class ArchitectureTest {
   }
 
   @Test
-  void nothing_runs_on_the_common_pool() {
-    Layering.nothingRunsOnTheCommonPool().check(MANAGER);
+  void async_stages_name_their_executor() {
+    Layering.asyncStagesNameTheirExecutor().check(MANAGER);
   }
 
   @Test

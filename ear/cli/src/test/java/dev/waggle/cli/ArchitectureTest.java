@@ -19,7 +19,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void nothing_runs_on_the_common_pool() {
-    Layering.nothingRunsOnTheCommonPool().check(CLI);
+  void async_stages_name_their_executor() {
+    Layering.asyncStagesNameTheirExecutor().check(CLI);
   }
 }

@@ -258,7 +258,7 @@ public final class Layering {
    * Asynchronous work names its executor. On two cores the common pool has one thread, and another
    * application of the server may block it.
    */
-  public static ArchRule nothingRunsOnTheCommonPool() {
+  public static ArchRule asyncStagesNameTheirExecutor() {
     return noClasses().should().callMethodWhere(new OnTheCommonPool());
   }
 

@@ -79,6 +79,6 @@ class LayeringTest {
 
   @Test
   void work_without_an_executor_is_found() {
-    assertFinds(Layering.nothingRunsOnTheCommonPool(), "pool", "UsesTheCommonPool");
+    assertFinds(Layering.asyncStagesNameTheirExecutor(), "pool", "UsesTheCommonPool");
   }
 }

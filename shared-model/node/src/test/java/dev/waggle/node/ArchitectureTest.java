@@ -41,7 +41,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void nothing_runs_on_the_common_pool() {
-    Layering.nothingRunsOnTheCommonPool().check(NODE);
+  void async_stages_name_their_executor() {
+    Layering.asyncStagesNameTheirExecutor().check(NODE);
   }
 }

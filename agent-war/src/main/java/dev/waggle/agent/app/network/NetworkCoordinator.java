@@ -423,8 +423,8 @@ public final class NetworkCoordinator {
     if (!isOver.getAsBoolean()) {
       LOG.log(
           Level.WARNING,
-          "stopping task {0}, although a node has not removed it from its load balancers within"
-              + " {1} s. Requests may fail: look for an overloaded node",
+          "stopping task {0}, although not all load balancers have confirmed its removal within"
+              + " {1} s. Requests may fail: check the load of this node and of the others",
           task.value(),
           timeout.toSeconds());
     }

@@ -44,7 +44,6 @@ import java.util.TreeSet;
  * the next leader not to reuse that address.
  */
 public final class Impairments {
-  private static final long LAG_MILLIS = NetworkReport.MAX_LAG.toMillis();
   private static final long CHECK_INTERVAL = 200;
   private static final long MISSED_SCAN_GAP = 1_000;
 
@@ -106,7 +105,7 @@ public final class Impairments {
     /** A node that has not connected yet does not lag: {@link Presence} limits that wait. */
     boolean lags(long nowMillis) {
       return nowMillis - Math.max(progressMillis, pendingSinceMillis.orElse(nowMillis))
-          >= LAG_MILLIS;
+          >= NetworkReport.MAX_LAG.toMillis();
     }
   }
 
