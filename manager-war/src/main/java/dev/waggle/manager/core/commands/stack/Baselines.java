@@ -2,6 +2,7 @@ package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.deciders.diagnosis.Diagnosis;
 import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackFields;
@@ -18,6 +19,7 @@ import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.stack.Baseline;
 import dev.waggle.model.stack.StackPlan.Action;
 import dev.waggle.model.stack.StackPlan.Change;
+import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +41,9 @@ record Baselines(Stack before, Stack after) {
             .filter(name -> dependsOnAny(name, changed) && wasWell(name))
             .toList();
     changed.addAll(dependents);
+    before.services().stream()
+        .filter(this::isReplacingTasks)
+        .forEach(old -> changed.add(old.name()));
     boolean isRepeat =
         changes.stream()
             .allMatch(one -> one.action() == Action.RETRY || one.action() == Action.RUN);
@@ -69,6 +74,22 @@ record Baselines(Stack before, Stack after) {
             .flatMap(old -> old.lastGood().map(good -> StackFields.of(good.spec(), old.spec())))
             .filter(fields -> !fields.isEmpty())
             .isPresent();
+  }
+
+  /**
+   * The spec may be the file's while tasks still run another, as in a rollback. An update that
+   * waits or fails is the trouble of an unchanged service.
+   */
+  private boolean isReplacingTasks(Service old) {
+    ClusterState state = before.state();
+    Diagnosis diagnosis = new Diagnosis(state, old);
+    return diagnosis.isUpdating()
+        && state
+            .streamTasksOf(old.id())
+            .anyMatch(task ->
+                task.state() == TaskState.RUNNING && TaskStaleness.isDirty(state, old, task))
+        && !diagnosis.health().isProblem()
+        && diagnosis.sentence().isEmpty();
   }
 
   /** A job runs at every release, so it counts only with a new spec. */

@@ -12,6 +12,7 @@ import dev.waggle.model.spec.Availability;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.ServiceNames;
+import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,6 +112,39 @@ class RolloutScopeTest {
     assertThat(warnings()).hasSize(2);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_deploy_waits_for_a_rollback_that_is_under_way(boolean isAutomatic) {
+    String slow =
+        FILE.replace(
+            "'worker:1'}",
+            "'worker:1', deploy: {replicas: 4, rollback_config: {delay: 40s},"
+                + " update_config: {parallelism: 0, monitor: 60s, failure_action: rollback}}}");
+    shop.deploy(slow);
+    world.pass(120);
+    shop.deploy(slow.replace("worker:1", "worker:2"));
+    world.pass(20);
+    if (isAutomatic) {
+      world.end(world.running("shop_worker").subList(0, 1), TaskState.FAILED);
+    } else {
+      world.rollBack("shop_worker");
+    }
+    world.pass(5);
+    assertThat(world.stored("shop_worker").isRollingBack()).isTrue();
+
+    shop.deploy(slow.replace("web:1", "web:2"));
+    for (int second = 0; shop.status().verdictOrState() == Rollout.PROGRESSING; second++) {
+      assertThat(second).isLessThan(300);
+      world.pass(1);
+    }
+
+    assertThat(shop.status().verdictOrState()).isEqualTo(Rollout.CONVERGED);
+    assertThat(world.running("shop_worker"))
+        .hasSize(4)
+        .extracting(task -> world.state().templateOf(task).containerOrEmpty().imageOrEmpty())
+        .containsOnly("worker:1");
+  }
+
   private void releaseThatRunsNowhere() {
     switchOff();
     assertThat(release(NEW_CACHE)).isEqualTo(Rollout.CONVERGED);
@@ -199,6 +233,8 @@ class RolloutScopeTest {
 
     assertThat(release(limited.replace("pg:1", "pg:2"))).isEqualTo(Rollout.CONVERGED);
     assertThat(warnings()).anyMatch(text -> text.startsWith("shop_pg 0/3: the update waits"));
+    assertThat(release(limited.replace("pg:1", "pg:2").replace("web:1", "web:2")))
+        .isEqualTo(Rollout.CONVERGED);
   }
 
   @Test
