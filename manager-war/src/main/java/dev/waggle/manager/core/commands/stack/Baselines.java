@@ -2,7 +2,6 @@ package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.deciders.diagnosis.Diagnosis;
 import dev.waggle.manager.core.deciders.diagnosis.Health;
-import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackFields;
@@ -13,13 +12,13 @@ import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.policy.Stopped;
+import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.stack.Baseline;
 import dev.waggle.model.stack.StackPlan.Action;
 import dev.waggle.model.stack.StackPlan.Change;
-import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,19 +76,19 @@ record Baselines(Stack before, Stack after) {
   }
 
   /**
-   * The spec may be the file's while tasks still run another, as in a rollback. An update that
-   * waits or fails is the trouble of an unchanged service.
+   * The spec may be the file's while tasks still run another container, as in a rollback. A restart
+   * runs the same one, and a service that fails already is the trouble of an unchanged one.
    */
   private boolean isReplacingTasks(Service old) {
     ClusterState state = before.state();
     Diagnosis diagnosis = new Diagnosis(state, old);
+    ContainerSpec wanted = old.spec().taskTemplateOrEmpty().containerOrEmpty();
     return diagnosis.isUpdating()
         && state
             .streamTasksOf(old.id())
-            .anyMatch(task ->
-                task.state() == TaskState.RUNNING && TaskStaleness.isDirty(state, old, task))
-        && !diagnosis.health().isProblem()
-        && diagnosis.sentence().isEmpty();
+            .filter(task -> Unavailability.isReliable(state, task))
+            .anyMatch(task -> !state.templateOf(task).containerOrEmpty().equals(wanted))
+        && !diagnosis.health().isProblem();
   }
 
   /** A job runs at every release, so it counts only with a new spec. */

@@ -145,6 +145,18 @@ class RolloutScopeTest {
         .containsOnly("worker:1");
   }
 
+  @Test
+  void a_slow_restart_holds_up_no_deploy() {
+    String slow =
+        FILE.replace(
+            "'worker:1'}", "'worker:1', deploy: {replicas: 4, update_config: {delay: 2m}}}");
+    release(slow);
+    world.force("shop_worker");
+    world.pass(15);
+
+    assertThat(release(slow.replace("web:1", "web:2"))).isEqualTo(Rollout.CONVERGED);
+  }
+
   private void releaseThatRunsNowhere() {
     switchOff();
     assertThat(release(NEW_CACHE)).isEqualTo(Rollout.CONVERGED);
