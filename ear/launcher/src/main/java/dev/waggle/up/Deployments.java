@@ -6,9 +6,6 @@ import java.util.List;
 /**
  * Checks that the server has deployed each WAR. It goes on after a failure, and a node without its
  * agent would answer but never run a task.
- *
- * <p>A deployment can fail by chance: for a moment the server holds a WAR's class loader only
- * weakly, and a garbage collection then takes it. The next start succeeds.
  */
 final class Deployments {
   private Deployments() {}

@@ -175,6 +175,7 @@ public final class NodeLauncher {
     try {
       Class<?> server = Class.forName(SERVER);
       server.getMethod("main", String[].class).invoke(null, (Object) all);
+      TemporaryLoaders.release();
       Deployments.require(wars, server);
     } catch (InvocationTargetException e) {
       // Standard output is DATA/log/server.out.
