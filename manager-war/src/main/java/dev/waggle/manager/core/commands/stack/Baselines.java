@@ -76,8 +76,9 @@ record Baselines(Stack before, Stack after) {
   }
 
   /**
-   * The spec may be the file's while tasks still run another container, as in a rollback. A restart
-   * runs the same one, and a service that fails already is the trouble of an unchanged one.
+   * The spec may be the file's while tasks still have another container, as in a rollback. A
+   * restart has the same one, and an update that needs a person is the trouble of an unchanged
+   * service.
    */
   private boolean isReplacingTasks(Service old) {
     ClusterState state = before.state();
@@ -86,9 +87,9 @@ record Baselines(Stack before, Stack after) {
     return diagnosis.isUpdating()
         && state
             .streamTasksOf(old.id())
-            .filter(task -> Unavailability.isReliable(state, task))
+            .filter(task -> !task.state().isTerminal())
             .anyMatch(task -> !state.templateOf(task).containerOrEmpty().equals(wanted))
-        && !diagnosis.health().isProblem();
+        && diagnosis.remedies().isEmpty();
   }
 
   /** A job runs at every release, so it counts only with a new spec. */

@@ -96,6 +96,7 @@ public final class ReleaseRules {
 
   /**
    * Scaling a release whose replicas share no files asks for no further servers on the old files.
+   * The orchestrator knows a single writer by the count that is kept here.
    */
   private static boolean staysSingleWriter(ClusterState state, Service service) {
     VolumePins pins = VolumePins.of(state);

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.deciders.data.Disks;
+import dev.waggle.manager.core.deciders.diagnosis.Diagnosis;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.stack.Note;
@@ -41,6 +43,11 @@ class RolloutScopeTest {
       """;
   private static final String NEW_WEB = FILE.replace("web:1", "web:2");
   private static final String NEW_CACHE = FILE.replace("cache:1", "cache:2");
+  private static final String SLOW_ROLLBACK =
+      FILE.replace(
+          "'worker:1'}",
+          "'worker:1', deploy: {replicas: 4, rollback_config: {delay: 40s},"
+              + " update_config: {parallelism: 0, monitor: 60s, failure_action: rollback}}}");
 
   private final Shop shop = new Shop();
   private final PolicyWorld world = shop.world;
@@ -60,6 +67,14 @@ class RolloutScopeTest {
 
   private Rollout verdict() {
     world.pass(60);
+    return shop.status().verdictOrState();
+  }
+
+  private Rollout awaitVerdict(int maxSeconds) {
+    for (int second = 0; shop.status().verdictOrState() == Rollout.PROGRESSING; second++) {
+      assertThat(second).isLessThan(maxSeconds);
+      world.pass(1);
+    }
     return shop.status().verdictOrState();
   }
 
@@ -102,27 +117,35 @@ class RolloutScopeTest {
     switchOff();
 
     shop.deploy(FILE.replace("pg:1", "pg:2").replace("cache:1", "cache:2"));
-    for (int second = 0; shop.status().verdictOrState() == Rollout.PROGRESSING; second++) {
-      assertThat(second).isLessThan(60);
-      world.pass(1);
-    }
+    awaitVerdict(60);
 
     assertThat(shop.history()).startsWith("2 deploy converged");
     assertThat(world.starts()).filteredOn("pg:2"::equals).hasSize(2);
     assertThat(warnings()).hasSize(2);
   }
 
+  private String image(Task task) {
+    return world.state().templateOf(task).containerOrEmpty().imageOrEmpty();
+  }
+
+  private void assertDeployAwaitsRollback() {
+    assertThat(world.stored("shop_worker").isRollingBack()).isTrue();
+
+    shop.deploy(SLOW_ROLLBACK.replace("web:1", "web:2"));
+
+    assertThat(awaitVerdict(300)).isEqualTo(Rollout.CONVERGED);
+    assertThat(world.running("shop_worker"))
+        .hasSize(4)
+        .extracting(this::image)
+        .containsOnly("worker:1");
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void a_deploy_waits_for_a_rollback_that_is_under_way(boolean isAutomatic) {
-    String slow =
-        FILE.replace(
-            "'worker:1'}",
-            "'worker:1', deploy: {replicas: 4, rollback_config: {delay: 40s},"
-                + " update_config: {parallelism: 0, monitor: 60s, failure_action: rollback}}}");
-    shop.deploy(slow);
+    shop.deploy(SLOW_ROLLBACK);
     world.pass(120);
-    shop.deploy(slow.replace("worker:1", "worker:2"));
+    shop.deploy(SLOW_ROLLBACK.replace("worker:1", "worker:2"));
     world.pass(20);
     if (isAutomatic) {
       world.end(world.running("shop_worker").subList(0, 1), TaskState.FAILED);
@@ -130,19 +153,39 @@ class RolloutScopeTest {
       world.rollBack("shop_worker");
     }
     world.pass(5);
-    assertThat(world.stored("shop_worker").isRollingBack()).isTrue();
 
-    shop.deploy(slow.replace("web:1", "web:2"));
-    for (int second = 0; shop.status().verdictOrState() == Rollout.PROGRESSING; second++) {
-      assertThat(second).isLessThan(300);
-      world.pass(1);
+    assertDeployAwaitsRollback();
+  }
+
+  @Test
+  void it_also_waits_if_the_bad_release_is_in_a_crash_loop() {
+    shop.deploy(SLOW_ROLLBACK);
+    world.pass(120);
+    shop.setImage("shop_worker", "worker:2");
+    world.pass(120);
+    for (int round = 0; round < 4; round++) {
+      world.end(world.running("shop_worker"), TaskState.FAILED);
+      world.pass(round < 3 ? 8 : 15);
     }
+    world.rollBack("shop_worker");
+    world.pass(1);
+    assertThat(new Diagnosis(world.state(), world.stored("shop_worker")).health().isProblem())
+        .isTrue();
 
-    assertThat(shop.status().verdictOrState()).isEqualTo(Rollout.CONVERGED);
-    assertThat(world.running("shop_worker"))
-        .hasSize(4)
-        .extracting(task -> world.state().templateOf(task).containerOrEmpty().imageOrEmpty())
-        .containsOnly("worker:1");
+    assertDeployAwaitsRollback();
+  }
+
+  @Test
+  void or_if_the_tasks_of_the_bad_release_are_still_starting() {
+    shop.deploy(SLOW_ROLLBACK);
+    world.pass(120);
+    world.hang(task -> image(task).equals("worker:2"));
+    shop.setImage("shop_worker", "worker:2");
+    world.pass(10);
+    world.rollBack("shop_worker");
+    world.pass(1);
+
+    assertDeployAwaitsRollback();
   }
 
   @Test
