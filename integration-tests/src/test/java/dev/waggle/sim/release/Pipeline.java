@@ -7,7 +7,9 @@ import dev.waggle.manager.adapter.images.LayerFiles;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.policy.RegistryPrefix;
 import dev.waggle.model.spec.Availability;
@@ -26,6 +28,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A CI job that deploys the shop. Checks that a green job has deployed what it has built. */
 final class Pipeline implements PolicyCheck {
@@ -101,17 +104,29 @@ final class Pipeline implements PolicyCheck {
         .limit(1)
         .filter(newest ->
             newest.hasConverged() && !step.before().revisionsOf(Shop.NAME).get(0).hasConverged())
-        .forEach(this::isGreen);
+        .forEach(newest -> isGreen(new Stack(step.after(), Shop.NAME), newest));
   }
 
-  private void isGreen(StackRevision revision) {
+  private void isGreen(Stack stack, StackRevision revision) {
     facts.count(Seen.GREEN, true);
     for (ServiceSpec spec : revision.content().services()) {
-      if (Shop.SERVERS.contains(spec.nameOrEmpty())) {
+      if (Shop.SERVERS.contains(spec.nameOrEmpty()) && !warnsOfChangeByHand(stack, spec)) {
         requireRunning(spec.nameOrEmpty(), image(spec));
       }
     }
     requireRunning(Shop.PROXY, digests.getOrDefault(revision.summary().message(), ""));
+  }
+
+  /** A service that the deploy has left alone may get another image meanwhile, with a warning. */
+  private static boolean warnsOfChangeByHand(Stack stack, ServiceSpec spec) {
+    String name = spec.nameOrEmpty();
+    Predicate<ServiceSpec> hasImage = other -> image(other).equals(image(spec));
+    return stack.revisions().stream()
+            .limit(2)
+            .allMatch(one -> one.specOf(name).filter(hasImage).isPresent())
+        && stack.service(name).map(Service::spec).filter(hasImage).isEmpty()
+        && StackReport.status(stack).warnings().stream()
+            .anyMatch(note -> note.text().startsWith(name + " "));
   }
 
   private void requireRunning(String service, String image) {
