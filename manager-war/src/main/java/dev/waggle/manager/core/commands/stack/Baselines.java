@@ -1,10 +1,12 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.manager.core.deciders.diagnosis.Attempt;
 import dev.waggle.manager.core.deciders.diagnosis.Diagnosis;
 import dev.waggle.manager.core.deciders.diagnosis.Health;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackFields;
+import dev.waggle.manager.core.deciders.update.UpdateLimit;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.manager.core.state.slot.TaskSlot;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Compares a stack before and after a deploy or rollback, for its {@link RolloutScope}.
@@ -77,19 +80,24 @@ record Baselines(Stack before, Stack after) {
 
   /**
    * The spec may be the file's while tasks still have another container, as in a rollback. A
-   * restart has the same one, and an update that needs a person is the trouble of an unchanged
-   * service.
+   * restart has the same one. An update that is stuck is the trouble of an unchanged service, but
+   * failures of the tasks that it replaces do not stop it.
    */
   private boolean isReplacingTasks(Service old) {
     ClusterState state = before.state();
     Diagnosis diagnosis = new Diagnosis(state, old);
+    if (!diagnosis.isUpdating()
+        || !diagnosis.remedies().isEmpty()
+        || UpdateLimit.stalled(state, old).isPresent()) {
+      return false;
+    }
     ContainerSpec wanted = old.spec().taskTemplateOrEmpty().containerOrEmpty();
-    return diagnosis.isUpdating()
-        && state
-            .streamTasksOf(old.id())
-            .filter(task -> !task.state().isTerminal())
-            .anyMatch(task -> !state.templateOf(task).containerOrEmpty().equals(wanted))
-        && diagnosis.remedies().isEmpty();
+    Predicate<Attempt> isNew =
+        one -> state.templateOf(one.task()).containerOrEmpty().equals(wanted);
+    List<Attempt> tasks =
+        diagnosis.replicas().attempts().stream().filter(Attempt::isCurrent).toList();
+    return tasks.stream().filter(isNew.negate()).anyMatch(Attempt::isPlaced)
+        && tasks.stream().filter(isNew).noneMatch(one -> one.health().isProblem());
   }
 
   /** A job runs at every release, so it counts only with a new spec. */

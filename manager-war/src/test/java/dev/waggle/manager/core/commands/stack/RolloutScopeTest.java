@@ -200,6 +200,40 @@ class RolloutScopeTest {
     assertThat(release(slow.replace("web:1", "web:2"))).isEqualTo(Rollout.CONVERGED);
   }
 
+  @Test
+  void nor_does_it_beside_an_old_task_on_a_machine_that_is_off() {
+    String slow =
+        FILE.replace(
+            "'worker:1'}", "'worker:1', deploy: {replicas: 4, update_config: {delay: 2m}}}");
+    release(slow);
+    switchOff();
+    String file = slow.replace("worker:1", "worker:2");
+    shop.deploy(file);
+    assertThat(awaitVerdict(600)).isEqualTo(Rollout.CONVERGED);
+    world.force("shop_worker");
+    world.pass(15);
+
+    assertThat(release(file.replace("web:1", "web:2"))).isEqualTo(Rollout.CONVERGED);
+  }
+
+  @Test
+  void a_rollback_that_finds_no_node_only_warns() {
+    String file =
+        FILE.replace(
+            "'worker:1'}",
+            "'worker:1', deploy: {replicas: 3, placement: {max_replicas_per_node: 1}}}");
+    release(file);
+    shop.setImage("shop_worker", "worker:2");
+    world.pass(60);
+    List.of("n1", "n2").forEach(node -> world.set(node, Availability.PAUSE));
+    world.rollBack("shop_worker");
+    world.pass(30);
+    assertThat(world.running("shop_worker")).extracting(this::image).contains("worker:2");
+
+    assertThat(release(file.replace("web:1", "web:2"))).isEqualTo(Rollout.CONVERGED);
+    assertThat(warnings()).anyMatch(text -> text.startsWith("shop_worker "));
+  }
+
   private void releaseThatRunsNowhere() {
     switchOff();
     assertThat(release(NEW_CACHE)).isEqualTo(Rollout.CONVERGED);
@@ -288,8 +322,13 @@ class RolloutScopeTest {
 
     assertThat(release(limited.replace("pg:1", "pg:2"))).isEqualTo(Rollout.CONVERGED);
     assertThat(warnings()).anyMatch(text -> text.startsWith("shop_pg 0/3: the update waits"));
-    assertThat(release(limited.replace("pg:1", "pg:2").replace("web:1", "web:2")))
-        .isEqualTo(Rollout.CONVERGED);
+    String next = limited.replace("pg:1", "pg:2").replace("web:1", "web:2");
+    assertThat(release(next)).isEqualTo(Rollout.CONVERGED);
+
+    world.hang(task -> image(task).startsWith("pg:"));
+    world.end(world.running("shop_pg").subList(0, 1), TaskState.FAILED);
+    world.pass(10);
+    assertThat(release(next.replace("worker:1", "worker:2"))).isEqualTo(Rollout.CONVERGED);
   }
 
   @Test
