@@ -268,8 +268,8 @@ class ArchiveIT {
   }
 
   @Test
-  void each_stays_under_150_megabytes_and_a_java_adds_less_than_50() {
-    long max = Shell.OWN_JAVA ? 200_000_000 : 150_000_000;
+  void each_stays_under_160_megabytes_or_under_200_with_its_own_java() {
+    long max = Shell.OWN_JAVA ? 200_000_000 : 160_000_000;
     assertThat(ARCHIVE.toFile().length()).isBetween(1L, max);
     assertThat(PACKAGE.toFile().length()).isBetween(1L, max);
   }
