@@ -109,12 +109,14 @@ class MonitoringIT {
     String handbook = Files.readString(ROOT.resolve("docs/operation/monitoring.md"));
     List<String> served = names("(?m)(?<=^|^# TYPE )waggle_\\w+", scrape);
     // A plain process takes no limits, so those metrics have no sample here. Nor has an external
-    // CA, a registry secret, lost data or a site. HttpsExampleIT reads those of a site.
+    // CA, a registry secret, lost data or a site. HttpsExampleIT reads those of a site, and
+    // SwarmMetricsTest those of a verification and of a kept task.
     String named =
         (Files.readString(RULES) + handbook)
             .replaceAll(
                 "waggle_(service_\\w+_limit_\\w+|external_ca_up|registry_secret_refused|(data|site)_\\w+)",
-                "");
+                "")
+            .replaceAll("waggle_(job_verification_\\w+|service_tasks_kept_unhealthy)", "");
     assertThat(served).containsAll(names("waggle_\\w+\\b(?!\\()", named));
     assertThat(handbook).contains(names("(?m)(?<=^# TYPE )waggle_\\w+", scrape));
     assertThat(scrape).contains("memory_usedHeap_bytes").doesNotContain("ft_retry");

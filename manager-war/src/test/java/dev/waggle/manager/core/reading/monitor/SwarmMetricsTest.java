@@ -58,6 +58,33 @@ class SwarmMetricsTest {
   }
 
   @Test
+  void a_task_that_is_kept_unhealthy_is_counted() {
+    PolicyWorld world = new PolicyWorld();
+    world.deploy(Specs.spec(service("web").replicas(1), "replace-unhealthy=never"));
+    world.pass(600);
+    world.setUnhealthy(world.running("web"), true);
+    world.pass(120);
+
+    assertThat(lines(world.state()))
+        .anyMatch(line -> line.matches("waggle_service_tasks_kept_unhealthy.*\"web\"} 1"));
+  }
+
+  @Test
+  void a_job_has_the_times_of_its_verification_after_its_first_success() {
+    PolicyWorld world = new PolicyWorld();
+    world.deploy(Specs.spec(service("backup").job(1, 1), "cron=@yearly", "cron.verify=@daily"));
+    world.pass(2);
+    world.force("backup");
+    world.pass(2);
+    world.end(world.running("backup"), TaskState.COMPLETE);
+
+    assertThat(lines(world.state()))
+        .contains("waggle_job_verification_failed_timestamp_seconds{service=\"backup\"} 0")
+        .anyMatch(
+            line -> line.matches("waggle_job_verification_overdue_timestamp_seconds.* \\d{10}"));
+  }
+
+  @Test
   void a_stopped_job_has_its_times_while_a_service_of_its_stack_runs() {
     PolicyWorld world = new PolicyWorld();
     String[] labels = {"cron=@daily", "cron.verify=@weekly"};
