@@ -58,6 +58,7 @@ class TutorialIT {
   final WaggleSwarm nodes = Swarms.ofWaggle(hosts);
   @AutoClose private final ExampleSwarm example = new ExampleSwarm(FaultSwarm.kept(nodes, 3));
   @AutoClose private Pebble ca;
+  @AutoClose private NameServer zone;
   @AutoClose private Webhook webhook;
 
   /** The machine that takes the commands. */
@@ -65,10 +66,11 @@ class TutorialIT {
 
   @Test
   void the_page_works_as_it_is_written() throws IOException {
-    Hosts.require("micromamba", "mmdebstrap", "curl", "openssl", "wg");
+    Hosts.require("micromamba", "mmdebstrap", "curl", "openssl", "wg", "knotd");
     hosts.up(ALL.size());
     ca = Pebble.start(hosts, home.resolve("ca"), Duration.ofDays(90));
     ca.pointOnlyForTheCa("shop.example.com", 1);
+    zone = NameServer.start(hosts, home); // answers the CA's query for an AAAA record
     webhook = Webhook.start(hosts, home);
     type("mkdir -p ~/waggle/share/waggle; cp -rL ../examples ~/waggle/share/waggle");
 
