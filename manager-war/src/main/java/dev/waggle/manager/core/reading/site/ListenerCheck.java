@@ -4,6 +4,7 @@ import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -32,7 +33,7 @@ public record ListenerCheck(State state, Optional<String> cause) {
     WRONG,
     /** A task listens nowhere yet, and is in no crash loop. It may only be slow. */
     SILENT,
-    /** A task is starting. Its agent reports the listeners once it runs. */
+    /** A task is starting, or its node does not answer. Its agent has yet to report. */
     PENDING,
     /** No task runs, a node cannot tell, or the labels do not say where the proxy connects. */
     UNKNOWN,
@@ -99,6 +100,9 @@ public record ListenerCheck(State state, Optional<String> cause) {
         .anyMatch(one -> one.isOnAllAddresses() || addresses.contains(one.address()))) {
       return new ListenerCheck(State.LISTENS, Optional.empty());
     }
+    if (!isHeard(state, task)) {
+      return new ListenerCheck(State.PENDING, Optional.empty());
+    }
     String cause;
     if (all.isEmpty()) {
       cause =
@@ -115,6 +119,15 @@ public record ListenerCheck(State state, Optional<String> cause) {
     }
     boolean mayBeSlow = all.isEmpty() && CrashLoop.of(state, task).isEmpty();
     return new ListenerCheck(mayBeSlow ? State.SILENT : State.WRONG, Optional.of(cause));
+  }
+
+  /** While its node restarts or is cut off, a task may have opened the port since its report. */
+  private static boolean isHeard(ClusterState state, Task task) {
+    return task.nodeId()
+        .flatMap(state.nodes()::get)
+        .filter(
+            node -> node.status().state() == NodeState.READY && !NodeConditions.isStarting(node))
+        .isPresent();
   }
 
   private static String ports(List<Listener> listeners) {

@@ -19,6 +19,8 @@ import dev.waggle.model.task.TaskStatus;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ListenerCheckTest {
   private static final String FILE =
@@ -91,6 +93,20 @@ class ListenerCheckTest {
     report(1, on("web", 1));
 
     assertThat(checks()).containsExactly(new ListenerCheck(State.LISTENS, Optional.empty()));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UNKNOWN", "DISCONNECTED"})
+  void the_last_report_of_a_node_that_does_not_answer_fails_nothing(NodeState silent) {
+    report(0, ALL);
+    report(1);
+    Draft draft = new Draft(shop.world.state());
+    Node node = draft.state().nodes().get(task(1).nodeId().orElseThrow()).orElseThrow();
+    draft.put(node.withStatus(node.status().withState(silent)));
+    Service web = shop.world.stored("shop_web");
+
+    assertThat(ListenerCheck.of(draft.state(), web, Site.of(web.spec()).get(0)).state())
+        .isEqualTo(State.PENDING);
   }
 
   @Test
