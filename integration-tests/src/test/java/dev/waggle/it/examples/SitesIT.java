@@ -54,9 +54,11 @@ class SitesIT {
   @Order(1)
   void the_stack_of_0_4_works_as_before(@TempDir Path copy) {
     assertThat(first.run(1, BLOG)).contains("https/setup");
+    // 0.4 had no setup. Today's deploys its stack, but must not call commands that it lacks.
     first.run(
         "cp -r %s %s; cp %s/https/setup %2$s/https"
             .formatted(RELEASED_RECIPE, copy, ExampleSwarm.EXAMPLES));
+    first.run("sed -i 's/^in_certs() .*/in_certs() { :; }/' %s/https/setup".formatted(copy));
     first.run(ca.setup("me@shop.test").replace(ExampleSwarm.EXAMPLES.toString(), copy.toString()));
 
     assertThat(first.run(DEPLOY + "site.yaml shop")).contains("\nhttps://shop.test  200");
