@@ -99,13 +99,18 @@ public final class DataHints implements Decider {
             .anyMatch(
                 id -> draft.state().nodes().contains(id) && !draft.base().nodes().contains(id));
     if (pinLost || (joined && LostData.mayTurnUpAfter(draft.state()).isPresent())) {
-      draft.putTasks(
-          draft.state().unassignedTasks().stream()
-              .map(task ->
-                  task.withDataHint(
-                      task.dataHint().withSearched(false).withObstacle(Optional.empty())))
-              .toList());
+      forgetSearches(draft);
     }
+  }
+
+  /** Makes each task that waits for a node wait for a new search for its unpinned data. */
+  public static void forgetSearches(Draft draft) {
+    draft.putTasks(
+        draft.state().unassignedTasks().stream()
+            .map(task ->
+                task.withDataHint(
+                    task.dataHint().withSearched(false).withObstacle(Optional.empty())))
+            .toList());
   }
 
   private static Optional<NodeId> nodeWithData(TaskData earlier) {

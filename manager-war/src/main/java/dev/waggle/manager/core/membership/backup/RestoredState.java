@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.membership.backup;
 
+import dev.waggle.manager.core.deciders.data.DataHints;
 import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.membership.cluster.Admitted;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
@@ -93,6 +94,8 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
         .forEach(draft::remove);
     // A backup has no image files. The manager records those that it finds.
     backup.images().forEach(image -> draft.put(image.withHolders(List.of())));
+    // A task that was pending at the backup may have run since, and has left data on its node.
+    DataHints.forgetSearches(draft);
     CronRuns.afterRestore(draft, context);
     Cluster cluster = draft.state().cluster().orElseThrow();
     Cluster.Restoration restoration =

@@ -36,7 +36,7 @@ public final class Specs {
     return spec.withName("shop_" + spec.nameOrEmpty()).withLabels(labels);
   }
 
-  static ServiceFixture mounting(ServiceFixture service, String... volumes) {
+  public static ServiceFixture mounting(ServiceFixture service, String... volumes) {
     List<Mount> mounts =
         IntStream.range(0, volumes.length)
             .mapToObj(n ->

@@ -1,5 +1,8 @@
 package dev.waggle.manager.core.membership.backup;
 
+import static dev.waggle.manager.core.Clusters.service;
+import static dev.waggle.manager.core.deciders.policy.Specs.mounting;
+import static dev.waggle.manager.core.deciders.policy.Specs.spec;
 import static dev.waggle.testing.NetworkFixtures.on;
 import static dev.waggle.testing.NetworkFixtures.overlay;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +12,7 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.commands.node.NodeCommands;
+import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.membership.cluster.Autolock;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
@@ -32,6 +36,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.object.service.DataHint;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.Epoch;
@@ -175,11 +180,7 @@ class RestoredSwarmTest {
   @Test
   void with_pins_the_swarm_waits_a_minute_for_the_search_for_newer_data() {
     swarm.done((draft, context) -> {
-      for (Node node : draft.state().nodes()) {
-        draft.put(
-            node.withBookkeeping(
-                node.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT))));
-      }
+      upgradeNodes(draft);
       NodePins.change(
           draft,
           context.wallClock(),
@@ -192,6 +193,31 @@ class RestoredSwarmTest {
     assertThat(RestoreHold.isActive(swarm.state())).isTrue();
     swarm.pass(10);
     assertThat(RestoreHold.isActive(swarm.state())).isFalse();
+  }
+
+  @Test
+  void data_that_was_new_for_a_pending_task_is_searched_for_again() {
+    swarm.write(RestoredSwarmTest::upgradeNodes);
+    swarm.create(
+        spec(
+            mounting(service("db").replicas(1).constraints("node.labels.db==yes"), "data"),
+            "volumes=pinned"));
+    Task pending = swarm.tasks("db").get(0);
+    swarm.write(draft -> draft.put(pending.withDataHint(DataHint.NONE.withSearched(true))));
+    assertThat(DataSearch.ofWaiting(swarm.state())).isEmpty();
+
+    swarm.restore(swarm.state());
+
+    assertThat(DataSearch.ofWaiting(swarm.state()).map(DataSearch::tasks))
+        .contains(List.of(pending.id()));
+  }
+
+  private static void upgradeNodes(Draft draft) {
+    for (Node node : draft.state().nodes()) {
+      draft.put(
+          node.withBookkeeping(
+              node.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT))));
+    }
   }
 
   @Test
