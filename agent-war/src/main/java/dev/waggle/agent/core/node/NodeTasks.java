@@ -20,8 +20,10 @@ import dev.waggle.protocol.AssignmentSet;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.ManagerMessage.NodesGone;
+import dev.waggle.protocol.data.DataGuard;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -185,7 +187,7 @@ public final class NodeTasks {
       runners.remove(task);
       outbox.forget(task);
       effects.add(new Effect.Forget(task));
-      if (ofEarlierEpoch.remove(task)) {
+      if (ofEarlierEpoch.remove(task) || runner.task().assigned().data().isPresent()) {
         allowStarts(now, effects);
       }
       AssignedTask reassigned = work.tasks().get(task);
@@ -356,13 +358,23 @@ public final class NodeTasks {
     }
   }
 
-  /** A restored swarm cannot wait for a writer that it does not know, so the node does. */
+  /** A swarm cannot wait for a writer that it does not know, as after a restore. The node does. */
   private void allowStart(TaskRunner runner, Tick now, List<Effect> effects) {
-    if (runner.task().assigned().data().isPresent() && whyNotReady().isPresent()) {
+    if (runner.task().assigned().data().filter(this::mayHaveUnknownWriter).isPresent()) {
       runner.step(now, effects, outbox);
     } else {
       runner.allowStart(now, effects, outbox);
     }
+  }
+
+  /** A restart forgets which tasks are of an earlier epoch, but not that they are withdrawn. */
+  private boolean mayHaveUnknownWriter(DataGuard data) {
+    return whyNotReady().isPresent()
+        || runners.values().stream()
+            .map(TaskRunner::task)
+            .filter(task -> task.withdrawn() && !task.state().isTerminal())
+            .flatMap(task -> task.assigned().data().stream())
+            .anyMatch(other -> !Collections.disjoint(other.pinned(), data.pinned()));
   }
 
   private void begin(AssignedTask assigned, Tick now, List<Effect> effects) {

@@ -36,6 +36,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeTasksTest {
   private static final ContainerView CREATED = ContainerView.created("c1");
@@ -394,6 +395,31 @@ class NodeTasksTest {
         .containsExactly(new TaskAction.Prepare());
     assertThat(begun(finish(new TaskAction.Remove(), StepOutcome.done())))
         .containsExactly(new TaskAction.Prepare());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void after_a_restart_a_task_still_waits_for_a_withdrawn_writer_of_its_data(boolean wasStored) {
+    LocalTask running = local(1, TaskState.RUNNING, TaskState.RUNNING);
+    LocalTask writer =
+        running.withAssigned(writing("rows", running.assigned())).withWithdrawn(wasStored);
+    node = new NodeTasks(Optional.of(fence(1, 5)), List.of(writer));
+    node.resume(now());
+    set(
+        writing("rows", assigned(2, TaskState.RUNNING)),
+        writing("uploads", assigned(3, TaskState.RUNNING)));
+    finish(new TaskAction.Await(), StepOutcome.done(RUNNING));
+
+    assertThat(begun(node.onOutcome(id(2), new TaskAction.Accept(), StepOutcome.done(), now())))
+        .isEmpty();
+    assertThat(begun(node.onOutcome(id(3), new TaskAction.Accept(), StepOutcome.done(), now())))
+        .containsExactly(new TaskAction.Prepare());
+    assertThat(begun(finish(new TaskAction.Remove(), StepOutcome.done())))
+        .containsExactly(new TaskAction.Prepare());
+  }
+
+  private static AssignedTask writing(String data, AssignedTask task) {
+    return task.withData(Optional.of(new DataGuard(List.of(data), List.of(), false)));
   }
 
   @Test
