@@ -50,20 +50,30 @@ public final class RestoredPins {
     for (Node holder : draft.state().nodes()) {
       for (String key : Labels.pins(holder.spec())) {
         LocalData data = NodePins.data(holder, key);
-        answered.stream()
-            .filter(id -> !id.equals(holder.id()))
-            .filter(id ->
-                createdAt(draft.state(), inventory, id, data)
-                    .filter(time -> time.isAfter(restore.takenAt()) && time.isBefore(end))
-                    .isPresent())
-            .findFirst()
-            .ifPresent(other -> NewerCopy.note(draft, now, holder.id(), key, Optional.of(other)));
+        List<NodeId> newer =
+            answered.stream()
+                .filter(id -> !id.equals(holder.id()))
+                .filter(id ->
+                    createdAt(draft.state(), inventory, id, data)
+                        .filter(time -> time.isAfter(restore.takenAt()) && time.isBefore(end))
+                        .isPresent())
+                .toList();
+        if (!newer.isEmpty()) {
+          NewerCopy.note(draft, now, holder.id(), key, Optional.of(newer.get(0)));
+        }
+        newer.forEach(id -> forgetOldCopy(draft, now, id, key));
       }
     }
     List<NodeId> searched = new ArrayList<>(restore.searched().orElseThrow());
     searched.removeIf(id -> !draft.state().nodes().contains(id));
     searched.addAll(answered);
     Restorations.update(draft, was -> was.withSearched(Optional.of(searched)));
+  }
+
+  /** The backup's note is of an earlier copy, and would let a removal of old copies take this. */
+  private static void forgetOldCopy(Draft draft, Instant now, NodeId id, String key) {
+    NodePins.change(
+        draft, now, id, node -> NodePins.has(node, key) ? node : NodePins.without(node, key));
   }
 
   /** Empty unless the node has files of its own there, which no move or reset has left. */

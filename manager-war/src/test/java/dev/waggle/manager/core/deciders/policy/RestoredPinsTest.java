@@ -8,7 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.agents.dispatch.NodeDeparture;
+import dev.waggle.manager.core.deciders.data.CopyAges;
+import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Disks;
+import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.RestoredPins;
 import dev.waggle.manager.core.reading.data.DataLoss;
 import dev.waggle.manager.core.state.data.NodePins;
@@ -75,6 +78,20 @@ class RestoredPinsTest {
 
     assertThat(world.nodesOf("db")).containsExactly("n2");
     assertThat(DataLoss.all(world.state())).isEmpty();
+  }
+
+  @Test
+  void the_backups_note_of_an_earlier_move_does_not_make_the_newer_copy_an_old_one() {
+    LocalData data = LocalData.volume("data");
+    world.change(
+        draft -> NodePins.change(draft, now(), nodeId("n2"), n -> NodePins.withOldCopy(n, data)));
+    restore();
+
+    Inventory copies =
+        disks.ask(world.state().nodes().values(), DataSearch.queryFor(List.of(data)));
+    CopyAges ages = new CopyAges(copies, data, Optional.of(world.node("n1")));
+    assertThat(ages.isSpare(world.node("n2"))).isFalse();
+    assertThat(DataLoss.all(world.state())).hasSize(1);
   }
 
   @Test
