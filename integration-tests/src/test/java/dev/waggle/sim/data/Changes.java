@@ -68,12 +68,23 @@ final class Changes {
   }
 
   void deployStaging() {
+    if (isShopUnknown()) {
+      return;
+    }
     perhapsWatched(
         () -> count(Situation.SECOND_STACK, clients.deploy(staging, release(staging.db(), true))));
   }
 
+  /** Then staging would become the owner of the shop's data, and the shop would be refused. */
+  private boolean isShopUnknown() {
+    return new Stack(world.state(), shop.name()).isNew();
+  }
+
   /** Both clients scan the nodes for data before either deploys. */
   void deployAtOnce() {
+    if (isShopUnknown()) {
+      return;
+    }
     BooleanSupplier one = clients.prepare(shop, release(shop.db(), true));
     BooleanSupplier other = clients.prepare(staging, release(staging.db(), true));
     boolean first = one.getAsBoolean();
@@ -81,7 +92,7 @@ final class Changes {
   }
 
   void rename() {
-    Project project = dice.chance(0.8) ? shop : staging;
+    Project project = dice.chance(0.8) || isShopUnknown() ? shop : staging;
     String next = project.db().equals("db") ? "database" : "db";
     perhapsWatched(() -> {
       if (clients.deploy(project, release(next, dice.chance(0.6)))) {

@@ -15,6 +15,7 @@ import dev.waggle.sim.world.Dice;
 import dev.waggle.sim.world.Operator;
 import dev.waggle.sim.world.Simulation;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -37,6 +38,7 @@ final class DataLifeWorkload {
   private final Changes changes;
   private final Remedies remedies;
   private ClusterState backup = ClusterState.empty();
+  private Instant backedUpAt = Instant.EPOCH;
   private RowChecks.Whereabouts atBackup = RowChecks.Whereabouts.UNKNOWN;
 
   DataLifeWorkload(Simulation world) {
@@ -91,6 +93,7 @@ final class DataLifeWorkload {
         () -> any(fleet.absentNodes()).ifPresent(this::giveUp),
         this::backUp,
         this::loseManager,
+        this::restoreOutdatedPin,
         remedies::nameCopies,
         this::reset,
         this::cleanUp);
@@ -166,18 +169,35 @@ final class DataLifeWorkload {
 
   private void backUp() {
     backup = world.state();
+    backedUpAt = world.wallClock();
     atBackup = rows.whereabouts();
     world.trace().line("operator", "backs up the state of " + backup.appliedIndex());
   }
 
   private void loseManager() {
     if (dice.chance(0.8)) {
-      fleet.restore(backup, () -> rows.wentBack(backup, atBackup));
+      restore();
     } else {
       fleet.startAnew(() -> rows.wentBack(world.state(), RowChecks.Whereabouts.UNKNOWN));
       changes.deployShop();
     }
     backUp();
+  }
+
+  /** The backup misses a reset and the new data. Single steps seldom get there. */
+  private void restoreOutdatedPin() {
+    backUp();
+    lose();
+    world.pass(Budgets.OTHER_EPOCH);
+    reset();
+    changes.deployShop();
+    world.pass(Budgets.OTHER_EPOCH);
+    restore();
+    backUp();
+  }
+
+  private void restore() {
+    fleet.restore(backup, backedUpAt, () -> rows.wentBack(backup, atBackup));
   }
 
   /** All machines join again. Then the shop must run on its data, and no former node has a pin. */
@@ -193,6 +213,7 @@ final class DataLifeWorkload {
     changes.removeStaging();
     remedies.nameCopies();
     world.pass(Budgets.OTHER_EPOCH);
+    remedies.nameCopies(); // The machines that have just joined may have reported a newer copy.
     for (NodeId node : fleet.absentNodes()) {
       Optional<Rejection> refusal = fleet.remove(node, false);
       world

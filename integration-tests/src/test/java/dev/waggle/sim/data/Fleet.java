@@ -24,6 +24,7 @@ import dev.waggle.sim.world.Operator;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -217,7 +218,7 @@ final class Fleet implements NodeDisks {
   // --- the whole swarm
 
   /** The manager loses its data. The backup is restored on the same machine, or on another. */
-  void restore(ClusterState backup, Runnable opened) {
+  void restore(ClusterState backup, Instant takenAt, Runnable opened) {
     hasGoneBack = true;
     if (dice.chance(0.5) && (!all(Membership.OUT).isEmpty() || machines.size() < MAX_MACHINES)) {
       Machine lost = manager;
@@ -236,7 +237,7 @@ final class Fleet implements NodeDisks {
     world
         .trace()
         .line("operator", "restores the state of " + backup.appliedIndex() + " on " + host);
-    host.request(world.swarm().restoreOn(host, backup));
+    host.request(world.swarm().restoreOn(host, backup, takenAt));
     world.await(
         "restored log",
         Budgets.SESSION,

@@ -70,7 +70,8 @@ final class RowChecks implements PolicyCheck {
   }
 
   /**
-   * What had happened to the data when a backup was taken. Forgotten data has no count of moves.
+   * What had happened to the data when a backup was taken. Forgotten data has no count of moves,
+   * and given-up data is in no life.
    */
   record Whereabouts(
       Map<String, Integer> moves, Map<String, Integer> lives, Map<Place, String> sources) {
@@ -211,7 +212,9 @@ final class RowChecks implements PolicyCheck {
   /** Whether only a person can tell which copy counts. */
   boolean isAmbiguous(String source) {
     Newest data = newest.get(source);
-    return data.isForgotten && data.resetOn.isEmpty() && data.places.size() > 1;
+    return data.isForgotten
+        && data.places.size() > 1
+        && holders(source).noneMatch(one -> data.resetOn.filter(one::hasBeen).isPresent());
   }
 
   boolean isGivenUp(String source) {
@@ -296,7 +299,7 @@ final class RowChecks implements PolicyCheck {
       if (!data.isForgotten && !data.isGivenUp) {
         now.moves().put(source, data.moves);
       }
-      now.lives().put(source, data.life);
+      now.lives().put(source, data.isGivenUp ? -1 : data.life);
     });
     return now;
   }

@@ -1,7 +1,9 @@
 package dev.waggle.sim.data;
 
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.UpdatePhase;
 import dev.waggle.protocol.data.DataReport.UsedMount;
 import dev.waggle.sim.agent.SimEngine;
 import dev.waggle.sim.check.PolicyCheck;
@@ -51,7 +53,7 @@ final class SuccessorChecks implements PolicyCheck {
             .get(server.task())
             .flatMap(Task::serviceId)
             .flatMap(world.state().services()::get)
-            .filter(service -> service.spec().replicas() > 0)
+            .filter(service -> service.spec().replicas() > 0 && !isUnprovenUpdate(service))
             .isEmpty());
     List<Server> before =
         watched.stream().filter(it -> it.mount().target().equals(target)).toList();
@@ -76,6 +78,11 @@ final class SuccessorChecks implements PolicyCheck {
     }
     watched.clear();
     return !before.isEmpty() && servers().containsAll(before);
+  }
+
+  /** Until a release has worked, a deploy replaces a successor that has not started yet. */
+  private static boolean isUnprovenUpdate(Service service) {
+    return service.updatePhase() == UpdatePhase.RUNNING && service.lastGood().isEmpty();
   }
 
   private List<Server> servers() {

@@ -77,24 +77,22 @@ public final class SimRejoin {
       }
       long age = Duration.between(at.get(), host.wallClock()).toSeconds();
       Followed.Call call = new Followed.Call(host.address().addr(), OptionalLong.of(age), at);
-      RestoredManager self =
-          new RestoredManager(
-              RestoredManager.FORMAT,
-              absent.id(),
-              leader.log().epochCount(),
-              host.address(),
-              false);
+      long epoch = leader.log().epochCount();
+      ManagerAddress self = host.address();
       calls.to(
           absent.bookkeeping().clusterAddr().orElseThrow(),
-          (node, reply) -> node.rejoin().follow(self, call),
+          (node, reply) -> node.rejoin().follow(self, epoch, call),
           answer -> {});
     }
   }
 
-  private void follow(RestoredManager restored, Followed.Call call) {
+  /** The call names no node, so it may reach the one that has an absent node's address now. */
+  private void follow(ManagerAddress manager, long epoch, Followed.Call call) {
     if (!host.listens()) {
       return;
     }
+    RestoredManager restored =
+        new RestoredManager(RestoredManager.FORMAT, host.id(), epoch, manager, false);
     LeaderAfterRestore outlived =
         lastLeader
             .filter(last -> last.epoch() == rule().agentEpoch())

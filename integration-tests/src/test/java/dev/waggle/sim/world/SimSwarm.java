@@ -28,6 +28,7 @@ import dev.waggle.sim.lifecycle.SimAdmission;
 import dev.waggle.sim.lifecycle.SimNode;
 import dev.waggle.sim.manager.SimLog;
 import dev.waggle.sim.manager.SimManager;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -98,7 +99,12 @@ public final class SimSwarm {
 
   /** {@code waggle restore}, after its check of the old swarm. */
   public NodeRequest restoreOn(SimHost host, ClusterState backup) {
-    RestoredState restored = new RestoredState(backup, world.wallClock());
+    return restoreOn(host, backup, world.wallClock());
+  }
+
+  /** Copies of pinned data that were created after {@code takenAt} count as newer. */
+  public NodeRequest restoreOn(SimHost host, ClusterState backup, Instant takenAt) {
+    RestoredState restored = new RestoredState(backup, takenAt);
     Epoch epoch = new Epoch(restored.epoch(List.of(), world.wallClock()), world.idDice().id());
     ClusterState state =
         restored.withManager(
