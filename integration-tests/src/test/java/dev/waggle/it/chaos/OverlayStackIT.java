@@ -224,7 +224,8 @@ class OverlayStackIT {
               .hasSameElementsAs(tasks));
       swarm.ask(2, "shop_web", "db:80");
       plain.awaitPrinted("clear");
-      assertThat(secret.end()).contains("handshake").doesNotContain("clear");
+      // No handshake is due if the tunnel of another scene is still up.
+      assertThat(secret.end()).contains("sealed").doesNotContain("clear");
     }
     swarm.docker("service rm the_vault");
   }
