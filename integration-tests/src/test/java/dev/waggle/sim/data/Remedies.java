@@ -90,6 +90,7 @@ record Remedies(Operator operator, Fleet fleet, RowChecks rows, Set<Situation> r
   /** Where a swarm cannot know which copy counts, the operator moves the pin's label. */
   void nameCopies() {
     for (String source : rows.sources()) {
+      newerCopyOf(source).ifPresent(this::choose);
       Machine holder = rows.holders(source).findFirst().orElse(null);
       if (holder != null
           && holder.is(Membership.IN)
@@ -97,7 +98,6 @@ record Remedies(Operator operator, Fleet fleet, RowChecks rows, Set<Situation> r
           && !RestoreHold.isActive(world().state())) {
         pin(LocalData.named(source));
       }
-      newerCopyOf(source).ifPresent(this::choose);
     }
   }
 
