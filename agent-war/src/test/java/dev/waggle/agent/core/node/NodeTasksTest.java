@@ -382,19 +382,13 @@ class NodeTasksTest {
 
   @Test
   void a_task_with_data_waits_for_the_writers_that_a_new_epoch_does_not_know() {
-    Optional<DataGuard> guard = Optional.of(new DataGuard(List.of("rows"), List.of(), false));
     run();
     Fence restored = new Fence(fence(1, 5).swarm(), 7, 1, 1);
     List<AssignedTask> next =
-        List.of(assigned(2, TaskState.RUNNING).withData(guard), assigned(3, TaskState.RUNNING));
+        List.of(writing("rows", assigned(2, TaskState.RUNNING)), assigned(3, TaskState.RUNNING));
     node.assign(new AssignmentSet(restored, 1, next, List.of(), List.of()), now());
 
-    assertThat(begun(node.onOutcome(id(2), new TaskAction.Accept(), StepOutcome.done(), now())))
-        .isEmpty();
-    assertThat(begun(node.onOutcome(id(3), new TaskAction.Accept(), StepOutcome.done(), now())))
-        .containsExactly(new TaskAction.Prepare());
-    assertThat(begun(finish(new TaskAction.Remove(), StepOutcome.done())))
-        .containsExactly(new TaskAction.Prepare());
+    assertOnlyTask2WaitsForRemovalOfTask1();
   }
 
   @ParameterizedTest
@@ -410,6 +404,10 @@ class NodeTasksTest {
         writing("uploads", assigned(3, TaskState.RUNNING)));
     finish(new TaskAction.Await(), StepOutcome.done(RUNNING));
 
+    assertOnlyTask2WaitsForRemovalOfTask1();
+  }
+
+  private void assertOnlyTask2WaitsForRemovalOfTask1() {
     assertThat(begun(node.onOutcome(id(2), new TaskAction.Accept(), StepOutcome.done(), now())))
         .isEmpty();
     assertThat(begun(node.onOutcome(id(3), new TaskAction.Accept(), StepOutcome.done(), now())))

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.update.Successors;
+import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -134,14 +135,15 @@ public final class Disks implements NodeDisks {
 
   /** Marks all nodes as running this version, so that the leader queries their data. */
   public static void upgrade(PolicyWorld world) {
-    world.change(draft ->
-        draft
-            .state()
-            .nodes()
-            .forEach(node ->
-                draft.put(
-                    node.withBookkeeping(
-                        node.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT))))));
+    world.change(Disks::upgradeNodes);
+  }
+
+  public static void upgradeNodes(Draft draft) {
+    for (Node node : draft.state().nodes()) {
+      draft.put(
+          node.withBookkeeping(
+              node.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT))));
+    }
   }
 
   /** Advances ten seconds, in which the leader runs its data searches. */

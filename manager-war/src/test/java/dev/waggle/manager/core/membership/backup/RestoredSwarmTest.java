@@ -13,6 +13,7 @@ import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.membership.cluster.Autolock;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
@@ -31,7 +32,6 @@ import dev.waggle.model.api.BackupRequest;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Version;
-import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.Task;
@@ -180,7 +180,7 @@ class RestoredSwarmTest {
   @Test
   void with_pins_the_swarm_waits_a_minute_for_the_search_for_newer_data() {
     swarm.done((draft, context) -> {
-      upgradeNodes(draft);
+      Disks.upgradeNodes(draft);
       NodePins.change(
           draft,
           context.wallClock(),
@@ -197,7 +197,7 @@ class RestoredSwarmTest {
 
   @Test
   void data_that_was_new_for_a_pending_task_is_searched_for_again() {
-    swarm.write(RestoredSwarmTest::upgradeNodes);
+    swarm.write(Disks::upgradeNodes);
     swarm.create(
         spec(
             mounting(service("db").replicas(1).constraints("node.labels.db==yes"), "data"),
@@ -210,14 +210,6 @@ class RestoredSwarmTest {
 
     assertThat(DataSearch.ofWaiting(swarm.state()).map(DataSearch::tasks))
         .contains(List.of(pending.id()));
-  }
-
-  private static void upgradeNodes(Draft draft) {
-    for (Node node : draft.state().nodes()) {
-      draft.put(
-          node.withBookkeeping(
-              node.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT))));
-    }
   }
 
   @Test
