@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.waggle</groupId>
   <artifactId>waggle</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Waggle</name>
   <description>Docker Swarm mode as Jakarta EE software</description>
@@ -22,13 +22,11 @@
   </modules>
 
   <properties>
-    <!-- For existing application servers and Debian 12 (docs/contributing.md#versions). -->
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- The last one for Java 17. From Java 21 on the profile payara-7 replaces it. -->
-    <payara.version>6.2025.10</payara.version>
+    <payara.version>7.2026.12</payara.version>
     <!-- Ends the version of a distribution that needs more than Java 17. -->
     <waggle.variant/>
     <!-- The servers that waggle.ear is tested on. -->
@@ -652,7 +650,7 @@
                   <version>[3.10,4)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <banDuplicatePomDependencyVersions/>
                 <dependencyConvergence/>
@@ -688,17 +686,6 @@
   </build>
 
   <profiles>
-    <!-- Payara 6 gets no security fixes any more, and 7 needs Java 21. bin/waggle has the same rule. -->
-    <profile>
-      <id>payara-7</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <payara.version>7.2026.12</payara.version>
-        <waggle.variant>+java21</waggle.variant>
-      </properties>
-    </profile>
     <!-- The formatter and the linters use javac's internals, so they run on JDK 25 only. -->
     <profile>
       <id>other-jdk</id>

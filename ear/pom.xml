@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.waggle</groupId>
     <artifactId>waggle</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0-SNAPSHOT</version>
   </parent>
   <artifactId>ear</artifactId>
   <packaging>ear</packaging>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.waggle</groupId>
     <artifactId>shared-model</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0-SNAPSHOT</version>
   </parent>
   <artifactId>protocol</artifactId>
   <packaging>jar</packaging>

@@ -19,7 +19,7 @@ class ArchitectureTest {
         .contains(
             "dev.waggle.manager.core.state",
             "dev.waggle.manager.core.state.decision",
-            "dev.waggle.manager.core.membership.raft",
+            "dev.waggle.manager.core.raft",
             "dev.waggle.manager.adapter.security");
   }
 

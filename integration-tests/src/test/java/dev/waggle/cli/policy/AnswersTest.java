@@ -3,7 +3,7 @@ package dev.waggle.cli.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.reading.console.Ref;
 import dev.waggle.manager.core.reading.console.ServiceReport;

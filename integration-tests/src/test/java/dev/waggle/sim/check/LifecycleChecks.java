@@ -12,7 +12,7 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.SaveRole;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.SetLogAside;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Wipe;
 import dev.waggle.manager.core.membership.lifecycle.NodeRequest;
-import dev.waggle.manager.core.membership.raft.RaftStartException;
+import dev.waggle.manager.core.raft.RaftStartException;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;

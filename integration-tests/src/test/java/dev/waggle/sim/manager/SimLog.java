@@ -4,7 +4,7 @@ import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.adapter.raft.OwnEntries;
 import dev.waggle.manager.core.agents.dispatch.RaftContacts;
 import dev.waggle.manager.core.membership.cluster.FormerManagers;
-import dev.waggle.manager.core.membership.raft.RaftTuning;
+import dev.waggle.manager.core.raft.RaftTuning;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.manager.core.state.decision.Outcome;

@@ -3,6 +3,8 @@ package dev.waggle.manager.core;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static dev.waggle.arch.Verdict.assertFinds;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
@@ -21,21 +23,16 @@ class CorePartsTest {
 
   /** Each part, with the parts that it may use. */
   private static final Map<String, String> USES =
-      Map.of(
-          "state",
-          "",
-          "deciders",
-          "state",
-          "agents",
-          "state deciders",
-          "membership",
-          "state deciders agents",
-          "commands",
-          "state deciders agents membership",
-          "reading",
-          "state deciders agents membership",
-          "leader",
-          "state deciders agents membership reading");
+      Map.ofEntries(
+          entry("raft", ""),
+          entry("state", ""),
+          entry("rules", "state deciders"),
+          entry("deciders", "state rules"),
+          entry("agents", "state rules deciders"),
+          entry("membership", "raft state rules deciders agents"),
+          entry("commands", "raft state rules deciders agents membership"),
+          entry("reading", "raft state rules deciders agents membership"),
+          entry("leader", "raft state rules deciders agents membership reading"));
 
   private static final ArchRule ALL_IS_IN_A_PART =
       classes().should().resideInAnyPackage(packages(USES.keySet().stream()));
@@ -43,7 +40,7 @@ class CorePartsTest {
   private static final ArchRule NO_STRAY_DECIDER =
       noClasses()
           .that()
-          .resideInAnyPackage(packages(Stream.of("commands", "reading")))
+          .resideInAnyPackage(packages(Stream.of("rules", "commands", "reading")))
           .should()
           .beAssignableTo(Decider.class);
 
@@ -87,9 +84,18 @@ class CorePartsTest {
   }
 
   @Test
-  void commands_and_reading_hold_no_decider() {
+  void rules_commands_and_reading_hold_no_decider() {
     NO_STRAY_DECIDER.check(CORE);
     assertFinds(NO_STRAY_DECIDER, "parts", "RunsUnasked");
+  }
+
+  @Test
+  void each_package_below_deciders_holds_one() {
+    assertThat(CORE.getPackage("dev.waggle.manager.core.deciders").getSubpackages())
+        .allSatisfy(room ->
+            assertThat(room.getClasses())
+                .as(room.getName())
+                .anyMatch(type -> type.isAssignableTo(Decider.class)));
   }
 
   @Test

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.manager.core.deciders.text.TaskErrors;
+import dev.waggle.manager.core.rules.text.TaskErrors;
 import dev.waggle.manager.core.reading.history.HistoryFacts;
 import jakarta.persistence.EntityManager;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.raft;
 
-import dev.waggle.manager.core.membership.raft.Callback;
+import dev.waggle.manager.core.raft.Callback;
 import java.util.concurrent.CompletableFuture;
 
 /** Adapts a Raft {@link Callback} to a future. */

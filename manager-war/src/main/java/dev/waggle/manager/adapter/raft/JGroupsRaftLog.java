@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.raft;
 
-import dev.waggle.manager.core.membership.raft.CommittedEntry;
-import dev.waggle.manager.core.membership.raft.NotLeaderException;
+import dev.waggle.manager.core.raft.CommittedEntry;
+import dev.waggle.manager.core.raft.NotLeaderException;
 import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.manager.core.state.decision.Outcome;
 import dev.waggle.manager.core.state.decision.ProposalLog;

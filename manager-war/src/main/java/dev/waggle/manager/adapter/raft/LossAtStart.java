@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.raft;
 
-import dev.waggle.manager.core.membership.raft.LostRecord;
-import dev.waggle.manager.core.membership.raft.RaftLog;
-import dev.waggle.manager.core.membership.raft.RaftStartException;
-import dev.waggle.manager.core.membership.raft.VoterHistory;
+import dev.waggle.manager.core.raft.LostRecord;
+import dev.waggle.manager.core.raft.RaftLog;
+import dev.waggle.manager.core.raft.RaftStartException;
+import dev.waggle.manager.core.raft.VoterHistory;
 import java.lang.System.Logger.Level;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.raft;
 
-import dev.waggle.manager.core.membership.raft.RaftMessage;
+import dev.waggle.manager.core.raft.RaftMessage;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.raft;
 
 import dev.waggle.manager.adapter.raft.library.RunningRaft;
-import dev.waggle.manager.core.membership.raft.RaftMessage;
-import dev.waggle.manager.core.membership.raft.RaftStartException;
+import dev.waggle.manager.core.raft.RaftMessage;
+import dev.waggle.manager.core.raft.RaftStartException;
 import dev.waggle.model.net.HostAndPort;
 import dev.waggle.model.net.Ipv6;
 import java.io.IOException;

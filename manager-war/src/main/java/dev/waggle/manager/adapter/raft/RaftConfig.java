@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.raft;
 
-import dev.waggle.manager.core.membership.raft.RaftTuning;
+import dev.waggle.manager.core.raft.RaftTuning;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.protocol.Epoch;
 import io.soabase.recordbuilder.core.RecordBuilder;

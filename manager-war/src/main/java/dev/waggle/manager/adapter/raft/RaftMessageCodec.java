@@ -1,16 +1,16 @@
 package dev.waggle.manager.adapter.raft;
 
-import dev.waggle.manager.core.membership.raft.LogEntry;
-import dev.waggle.manager.core.membership.raft.RaftMessage;
-import dev.waggle.manager.core.membership.raft.RaftMessage.Append;
-import dev.waggle.manager.core.membership.raft.RaftMessage.AppendAnswer;
-import dev.waggle.manager.core.membership.raft.RaftMessage.InstallSnapshot;
-import dev.waggle.manager.core.membership.raft.RaftMessage.LogEnd;
-import dev.waggle.manager.core.membership.raft.RaftMessage.Resigned;
-import dev.waggle.manager.core.membership.raft.RaftMessage.Unreached;
-import dev.waggle.manager.core.membership.raft.RaftMessage.VoteAnswer;
-import dev.waggle.manager.core.membership.raft.RaftMessage.VoteRequest;
-import dev.waggle.manager.core.membership.raft.StoredSnapshot;
+import dev.waggle.manager.core.raft.LogEntry;
+import dev.waggle.manager.core.raft.RaftMessage;
+import dev.waggle.manager.core.raft.RaftMessage.Append;
+import dev.waggle.manager.core.raft.RaftMessage.AppendAnswer;
+import dev.waggle.manager.core.raft.RaftMessage.InstallSnapshot;
+import dev.waggle.manager.core.raft.RaftMessage.LogEnd;
+import dev.waggle.manager.core.raft.RaftMessage.Resigned;
+import dev.waggle.manager.core.raft.RaftMessage.Unreached;
+import dev.waggle.manager.core.raft.RaftMessage.VoteAnswer;
+import dev.waggle.manager.core.raft.RaftMessage.VoteRequest;
+import dev.waggle.manager.core.raft.StoredSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

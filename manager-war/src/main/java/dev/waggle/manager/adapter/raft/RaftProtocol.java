@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.raft;
 
 import dev.waggle.manager.adapter.raft.library.RunningRaft;
-import dev.waggle.manager.core.membership.raft.RaftMessage;
+import dev.waggle.manager.core.raft.RaftMessage;
 import dev.waggle.node.Threads;
 import java.io.IOException;
 import java.util.Iterator;

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.raft;
 
 import dev.waggle.manager.adapter.raft.library.RaftAddresses;
 import dev.waggle.manager.adapter.raft.library.RunningRaft;
-import dev.waggle.manager.core.membership.raft.RaftMessage;
+import dev.waggle.manager.core.raft.RaftMessage;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;

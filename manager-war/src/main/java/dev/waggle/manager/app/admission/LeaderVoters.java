@@ -5,7 +5,7 @@ import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.membership.cluster.Admitted;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.membership.lifecycle.ManagerList;
-import dev.waggle.manager.core.membership.raft.RaftStatus;
+import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.ByStore;

@@ -19,7 +19,7 @@ import dev.waggle.manager.core.membership.lifecycle.LocalNodeState;
 import dev.waggle.manager.core.membership.lifecycle.LocalStatus;
 import dev.waggle.manager.core.membership.lifecycle.NodeFacts;
 import dev.waggle.manager.core.membership.lifecycle.OpenLog;
-import dev.waggle.manager.core.membership.raft.NotLeaderException;
+import dev.waggle.manager.core.raft.NotLeaderException;
 import dev.waggle.manager.core.reading.monitor.LogCondition;
 import dev.waggle.manager.core.reading.monitor.Metric;
 import dev.waggle.manager.core.reading.monitor.UsageMetrics;

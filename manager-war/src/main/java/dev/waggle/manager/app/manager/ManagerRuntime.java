@@ -10,8 +10,8 @@ import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice;
 import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice.Condition;
 import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice.Voter;
-import dev.waggle.manager.core.membership.raft.Leadership;
-import dev.waggle.manager.core.membership.raft.RaftStatus;
+import dev.waggle.manager.core.raft.Leadership;
+import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.reading.health.Authors;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.monitor.LogCondition;
@@ -87,7 +87,7 @@ public final class ManagerRuntime implements AutoCloseable {
   /**
    * Opens the log and connects to the other managers; blocks up to some ten seconds.
    *
-   * @throws dev.waggle.manager.core.membership.raft.RaftStartException with one line that says what
+   * @throws dev.waggle.manager.core.raft.RaftStartException with one line that says what
    *     to do
    */
   public static ManagerRuntime open(
@@ -100,7 +100,7 @@ public final class ManagerRuntime implements AutoCloseable {
    * Opens the log as the only voter of a new group, dropping all other voters; returns when this
    * manager leads it.
    *
-   * @throws dev.waggle.manager.core.membership.raft.RaftStartException with one line that says what
+   * @throws dev.waggle.manager.core.raft.RaftStartException with one line that says what
    *     to do
    */
   public static ManagerRuntime force(

@@ -8,7 +8,7 @@ import dev.waggle.manager.app.admission.ReachabilityCheck;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.membership.cluster.Autolock;
 import dev.waggle.manager.core.membership.cluster.UnlockKeys;
-import dev.waggle.manager.core.membership.raft.RaftStatus;
+import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.ByEngine;

@@ -8,7 +8,7 @@ import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice.Condition;
 import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice.Voter;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Recovering;
 import dev.waggle.manager.core.membership.lifecycle.ManagerList;
-import dev.waggle.manager.core.membership.raft.RaftStatus;
+import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Threads;

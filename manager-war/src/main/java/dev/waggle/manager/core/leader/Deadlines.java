@@ -5,7 +5,7 @@ import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.DelayedStart;
 import dev.waggle.manager.core.deciders.restart.Orphaning;
 import dev.waggle.manager.core.deciders.update.RollingUpdater;
-import dev.waggle.manager.core.deciders.write.ReleaseRules;
+import dev.waggle.manager.core.rules.write.ReleaseRules;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.adapter.raft.disk.ChecksummedLog;
 import dev.waggle.manager.adapter.raft.disk.SimulatedDisk;
-import dev.waggle.manager.core.membership.raft.LogEntry;
-import dev.waggle.manager.core.membership.raft.RaftStartException;
-import dev.waggle.manager.core.membership.raft.VoterHistory;
+import dev.waggle.manager.core.raft.LogEntry;
+import dev.waggle.manager.core.raft.RaftStartException;
+import dev.waggle.manager.core.raft.VoterHistory;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;

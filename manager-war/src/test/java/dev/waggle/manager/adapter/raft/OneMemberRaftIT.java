@@ -1,16 +1,16 @@
 package dev.waggle.manager.adapter.raft;
 
-import static dev.waggle.manager.core.membership.raft.RecordingMachine.bytes;
+import static dev.waggle.manager.core.raft.RecordingMachine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.adapter.raft.disk.LogCipher;
-import dev.waggle.manager.core.membership.raft.CommittedEntry;
-import dev.waggle.manager.core.membership.raft.Leadership;
-import dev.waggle.manager.core.membership.raft.NotLeaderException;
-import dev.waggle.manager.core.membership.raft.RaftStartException;
-import dev.waggle.manager.core.membership.raft.RecordingMachine;
-import dev.waggle.manager.core.membership.raft.StateMachine;
+import dev.waggle.manager.core.raft.CommittedEntry;
+import dev.waggle.manager.core.raft.Leadership;
+import dev.waggle.manager.core.raft.NotLeaderException;
+import dev.waggle.manager.core.raft.RaftStartException;
+import dev.waggle.manager.core.raft.RecordingMachine;
+import dev.waggle.manager.core.raft.StateMachine;
 import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.manager.core.state.decision.Outcome;
 import dev.waggle.testing.FreePorts;

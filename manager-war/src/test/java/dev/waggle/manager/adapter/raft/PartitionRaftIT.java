@@ -1,18 +1,18 @@
 package dev.waggle.manager.adapter.raft;
 
-import static dev.waggle.manager.core.membership.raft.RecordingMachine.bytes;
+import static dev.waggle.manager.core.raft.RecordingMachine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.adapter.raft.disk.ChecksummedLog;
 import dev.waggle.manager.adapter.raft.disk.DirectoryFiles;
 import dev.waggle.manager.adapter.raft.disk.LogCipher;
-import dev.waggle.manager.core.membership.raft.Leadership;
-import dev.waggle.manager.core.membership.raft.NotLeaderException;
-import dev.waggle.manager.core.membership.raft.OutcomeUnknownException;
-import dev.waggle.manager.core.membership.raft.RaftStartException;
-import dev.waggle.manager.core.membership.raft.RaftTuning;
-import dev.waggle.manager.core.membership.raft.RecordingMachine;
+import dev.waggle.manager.core.raft.Leadership;
+import dev.waggle.manager.core.raft.NotLeaderException;
+import dev.waggle.manager.core.raft.OutcomeUnknownException;
+import dev.waggle.manager.core.raft.RaftStartException;
+import dev.waggle.manager.core.raft.RaftTuning;
+import dev.waggle.manager.core.raft.RecordingMachine;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.protocol.Epoch;
 import dev.waggle.testing.FreePorts;

@@ -1,13 +1,13 @@
 package dev.waggle.manager.adapter.raft;
 
-import static dev.waggle.manager.core.membership.raft.RecordingMachine.bytes;
+import static dev.waggle.manager.core.raft.RecordingMachine.bytes;
 
 import dev.waggle.manager.adapter.raft.disk.DirectoryFiles;
 import dev.waggle.manager.adapter.raft.disk.LogCipher;
 import dev.waggle.manager.adapter.raft.disk.LogFiles;
-import dev.waggle.manager.core.membership.raft.Leadership;
-import dev.waggle.manager.core.membership.raft.RaftTuning;
-import dev.waggle.manager.core.membership.raft.RecordingMachine;
+import dev.waggle.manager.core.raft.Leadership;
+import dev.waggle.manager.core.raft.RaftTuning;
+import dev.waggle.manager.core.raft.RecordingMachine;
 import dev.waggle.testing.FreePorts;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.manager.core.membership.raft.RaftTuning;
+import dev.waggle.manager.core.raft.RaftTuning;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

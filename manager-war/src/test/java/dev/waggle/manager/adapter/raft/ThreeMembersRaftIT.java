@@ -1,20 +1,20 @@
 package dev.waggle.manager.adapter.raft;
 
-import static dev.waggle.manager.core.membership.raft.RecordingMachine.bytes;
+import static dev.waggle.manager.core.raft.RecordingMachine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.adapter.raft.disk.ChecksummedLog;
 import dev.waggle.manager.adapter.raft.disk.DirectoryFiles;
 import dev.waggle.manager.adapter.raft.disk.SimulatedDisk;
-import dev.waggle.manager.core.membership.raft.Leadership;
-import dev.waggle.manager.core.membership.raft.MembershipRefusedException;
-import dev.waggle.manager.core.membership.raft.NotLeaderException;
-import dev.waggle.manager.core.membership.raft.OutcomeUnknownException;
-import dev.waggle.manager.core.membership.raft.RaftStatus;
-import dev.waggle.manager.core.membership.raft.RaftTuning;
-import dev.waggle.manager.core.membership.raft.RecordingMachine;
-import dev.waggle.manager.core.membership.raft.VoterHistory;
+import dev.waggle.manager.core.raft.Leadership;
+import dev.waggle.manager.core.raft.MembershipRefusedException;
+import dev.waggle.manager.core.raft.NotLeaderException;
+import dev.waggle.manager.core.raft.OutcomeUnknownException;
+import dev.waggle.manager.core.raft.RaftStatus;
+import dev.waggle.manager.core.raft.RaftTuning;
+import dev.waggle.manager.core.raft.RecordingMachine;
+import dev.waggle.manager.core.raft.VoterHistory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

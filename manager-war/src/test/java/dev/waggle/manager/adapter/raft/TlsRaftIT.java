@@ -3,9 +3,9 @@ package dev.waggle.manager.adapter.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.manager.core.membership.raft.RaftStartException;
-import dev.waggle.manager.core.membership.raft.RaftTuning;
-import dev.waggle.manager.core.membership.raft.RecordingMachine;
+import dev.waggle.manager.core.raft.RaftStartException;
+import dev.waggle.manager.core.raft.RaftTuning;
+import dev.waggle.manager.core.raft.RecordingMachine;
 import dev.waggle.testing.FreePorts;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;

@@ -20,7 +20,7 @@ import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.membership.cluster.RootCommands;
 import dev.waggle.manager.core.membership.cluster.TokenRotation;
-import dev.waggle.manager.core.membership.raft.Leadership;
+import dev.waggle.manager.core.raft.Leadership;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.api.ApiVersion;

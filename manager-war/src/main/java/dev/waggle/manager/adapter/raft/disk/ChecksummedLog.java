@@ -1,12 +1,12 @@
 package dev.waggle.manager.adapter.raft.disk;
 
-import dev.waggle.manager.core.membership.raft.DamagedLogException;
-import dev.waggle.manager.core.membership.raft.LogEntry;
-import dev.waggle.manager.core.membership.raft.LostRecord;
-import dev.waggle.manager.core.membership.raft.RaftLog;
-import dev.waggle.manager.core.membership.raft.RaftRules;
-import dev.waggle.manager.core.membership.raft.RaftStartException;
-import dev.waggle.manager.core.membership.raft.StoredSnapshot;
+import dev.waggle.manager.core.raft.DamagedLogException;
+import dev.waggle.manager.core.raft.LogEntry;
+import dev.waggle.manager.core.raft.LostRecord;
+import dev.waggle.manager.core.raft.RaftLog;
+import dev.waggle.manager.core.raft.RaftRules;
+import dev.waggle.manager.core.raft.RaftStartException;
+import dev.waggle.manager.core.raft.StoredSnapshot;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,7 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import dev.waggle.manager.core.membership.raft.RaftStartException;
+import dev.waggle.manager.core.raft.RaftStartException;
 import dev.waggle.node.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;

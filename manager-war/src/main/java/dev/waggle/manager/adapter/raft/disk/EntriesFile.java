@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.raft.disk;
 
-import dev.waggle.manager.core.membership.raft.DamagedLogException;
-import dev.waggle.manager.core.membership.raft.LogEntry;
-import dev.waggle.manager.core.membership.raft.LostRecord;
-import dev.waggle.manager.core.membership.raft.RaftRules;
+import dev.waggle.manager.core.raft.DamagedLogException;
+import dev.waggle.manager.core.raft.LogEntry;
+import dev.waggle.manager.core.raft.LostRecord;
+import dev.waggle.manager.core.raft.RaftRules;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.raft.disk;
 
-import dev.waggle.manager.core.membership.raft.DamagedLogException;
-import dev.waggle.manager.core.membership.raft.LogEntry;
+import dev.waggle.manager.core.raft.DamagedLogException;
+import dev.waggle.manager.core.raft.LogEntry;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.raft.disk;
 
-import dev.waggle.manager.core.membership.raft.DamagedLogException;
-import dev.waggle.manager.core.membership.raft.RaftStartException;
+import dev.waggle.manager.core.raft.DamagedLogException;
+import dev.waggle.manager.core.raft.RaftStartException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;

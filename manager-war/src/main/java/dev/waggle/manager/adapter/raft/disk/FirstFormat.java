@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.raft.disk;
 
-import dev.waggle.manager.core.membership.raft.LostRecord;
+import dev.waggle.manager.core.raft.LostRecord;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.raft.disk;
 
-import dev.waggle.manager.core.membership.raft.LogEntry;
-import dev.waggle.manager.core.membership.raft.StoredSnapshot;
+import dev.waggle.manager.core.raft.LogEntry;
+import dev.waggle.manager.core.raft.StoredSnapshot;
 import java.util.List;
 import java.util.Optional;
 

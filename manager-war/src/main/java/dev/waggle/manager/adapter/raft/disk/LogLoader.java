@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.raft.disk;
 
-import dev.waggle.manager.core.membership.raft.DamagedLogException;
-import dev.waggle.manager.core.membership.raft.LostRecord;
-import dev.waggle.manager.core.membership.raft.RaftRules;
-import dev.waggle.manager.core.membership.raft.RaftStartException;
-import dev.waggle.manager.core.membership.raft.StoredSnapshot;
+import dev.waggle.manager.core.raft.DamagedLogException;
+import dev.waggle.manager.core.raft.LostRecord;
+import dev.waggle.manager.core.raft.RaftRules;
+import dev.waggle.manager.core.raft.RaftStartException;
+import dev.waggle.manager.core.raft.StoredSnapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

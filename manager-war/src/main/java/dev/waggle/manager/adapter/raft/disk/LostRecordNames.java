@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.raft.disk;
 
-import dev.waggle.manager.core.membership.raft.LostRecord;
+import dev.waggle.manager.core.raft.LostRecord;
 import java.security.SecureRandom;
 
 /** Gives a lost log record the random name that the operator passes to {@code --accept-cut}. */

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.raft.disk;
 
-import dev.waggle.manager.core.membership.raft.LostRecord;
+import dev.waggle.manager.core.raft.LostRecord;
 import java.util.Optional;
 
 /** The layout of records in the entries file, and the diagnosis of unreadable ones (R14, R20). */

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.raft.disk;
 
-import dev.waggle.manager.core.membership.raft.DamagedLogException;
-import dev.waggle.manager.core.membership.raft.StoredSnapshot;
+import dev.waggle.manager.core.raft.DamagedLogException;
+import dev.waggle.manager.core.raft.StoredSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

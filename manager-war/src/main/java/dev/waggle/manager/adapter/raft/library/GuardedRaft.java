@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.raft.library;
 
-import dev.waggle.manager.core.membership.raft.LogEntry;
-import dev.waggle.manager.core.membership.raft.Outbox;
-import dev.waggle.manager.core.membership.raft.RaftLog;
-import dev.waggle.manager.core.membership.raft.RaftMessage;
-import dev.waggle.manager.core.membership.raft.Replica;
+import dev.waggle.manager.core.raft.LogEntry;
+import dev.waggle.manager.core.raft.Outbox;
+import dev.waggle.manager.core.raft.RaftLog;
+import dev.waggle.manager.core.raft.RaftMessage;
+import dev.waggle.manager.core.raft.Replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,12 +1,12 @@
 package dev.waggle.manager.adapter.raft.library;
 
-import dev.waggle.manager.core.membership.raft.LogEntry;
-import dev.waggle.manager.core.membership.raft.RaftLog;
-import dev.waggle.manager.core.membership.raft.RaftMessage.Append;
-import dev.waggle.manager.core.membership.raft.RaftMessage.AppendAnswer;
-import dev.waggle.manager.core.membership.raft.RaftRules;
-import dev.waggle.manager.core.membership.raft.Replicator;
-import dev.waggle.manager.core.membership.raft.StoredSnapshot;
+import dev.waggle.manager.core.raft.LogEntry;
+import dev.waggle.manager.core.raft.RaftLog;
+import dev.waggle.manager.core.raft.RaftMessage.Append;
+import dev.waggle.manager.core.raft.RaftMessage.AppendAnswer;
+import dev.waggle.manager.core.raft.RaftRules;
+import dev.waggle.manager.core.raft.Replicator;
+import dev.waggle.manager.core.raft.StoredSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.raft.library;
 
-import dev.waggle.manager.core.membership.raft.RaftLog;
-import dev.waggle.manager.core.membership.raft.Replica;
+import dev.waggle.manager.core.raft.RaftLog;
+import dev.waggle.manager.core.raft.Replica;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.function.ObjLongConsumer;

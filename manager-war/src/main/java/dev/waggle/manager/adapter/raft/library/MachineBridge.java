@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.raft.library;
 
-import dev.waggle.manager.core.membership.raft.Replica;
-import dev.waggle.manager.core.membership.raft.StoredSnapshot;
+import dev.waggle.manager.core.raft.Replica;
+import dev.waggle.manager.core.raft.StoredSnapshot;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.raft.library;
 
-import dev.waggle.manager.core.membership.raft.Outbox;
-import dev.waggle.manager.core.membership.raft.RaftMessage;
+import dev.waggle.manager.core.raft.Outbox;
+import dev.waggle.manager.core.raft.RaftMessage;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;

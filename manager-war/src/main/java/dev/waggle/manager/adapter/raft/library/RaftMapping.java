@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.raft.library;
 
-import dev.waggle.manager.core.membership.raft.LogEntry;
-import dev.waggle.manager.core.membership.raft.RaftMessage;
-import dev.waggle.manager.core.membership.raft.StoredSnapshot;
+import dev.waggle.manager.core.raft.LogEntry;
+import dev.waggle.manager.core.raft.RaftMessage;
+import dev.waggle.manager.core.raft.StoredSnapshot;
 import java.io.DataInput;
 import java.io.IOException;
 import java.util.ArrayList;

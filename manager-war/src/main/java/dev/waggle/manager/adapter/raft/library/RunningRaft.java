@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.raft.library;
 
-import dev.waggle.manager.core.membership.raft.Outbox;
-import dev.waggle.manager.core.membership.raft.RaftNode;
-import dev.waggle.manager.core.membership.raft.RaftStartException;
-import dev.waggle.manager.core.membership.raft.RaftStatus;
-import dev.waggle.manager.core.membership.raft.Replica;
+import dev.waggle.manager.core.raft.Outbox;
+import dev.waggle.manager.core.raft.RaftNode;
+import dev.waggle.manager.core.raft.RaftStartException;
+import dev.waggle.manager.core.raft.RaftStatus;
+import dev.waggle.manager.core.raft.Replica;
 import dev.waggle.node.Threads;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.raft.library;
 
-import dev.waggle.manager.core.membership.raft.LogEntry;
-import dev.waggle.manager.core.membership.raft.RaftMessage;
+import dev.waggle.manager.core.raft.LogEntry;
+import dev.waggle.manager.core.raft.RaftMessage;
 import java.util.ArrayDeque;
 
 /**

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.rest.network;
 
 import dev.waggle.manager.adapter.rest.RequestBody;
 import dev.waggle.manager.adapter.rest.RestResource;
-import dev.waggle.manager.core.deciders.network.IngressExtensions;
+import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;

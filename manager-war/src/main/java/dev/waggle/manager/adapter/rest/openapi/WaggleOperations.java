@@ -7,7 +7,7 @@ import static dev.waggle.manager.adapter.rest.openapi.Shapes.listOrNull;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.object;
 
 import dev.waggle.manager.core.agents.dispatch.LiveStatusAnswer;
-import dev.waggle.manager.core.deciders.network.IngressExtensions;
+import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.manager.core.deciders.schedule.PlacementReport;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.reading.history.HistoryPage;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.manager.core.deciders.network.IngressExtensions;
+import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.Table;
 import dev.waggle.model.id.NetworkId;

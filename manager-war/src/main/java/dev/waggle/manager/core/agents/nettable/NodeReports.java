@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.manager.core.deciders.network.NetworkUpgrade;
+import dev.waggle.manager.core.rules.network.NetworkUpgrade;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;

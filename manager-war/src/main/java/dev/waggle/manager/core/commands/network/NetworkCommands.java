@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.commands.network;
 
-import dev.waggle.manager.core.deciders.network.DefaultEncryption;
-import dev.waggle.manager.core.deciders.network.NetworkSpecs;
-import dev.waggle.manager.core.deciders.network.NewNetworks;
+import dev.waggle.manager.core.rules.network.DefaultEncryption;
+import dev.waggle.manager.core.rules.network.NetworkSpecs;
+import dev.waggle.manager.core.rules.network.NewNetworks;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.Rejection;

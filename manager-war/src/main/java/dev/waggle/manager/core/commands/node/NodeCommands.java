@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.node;
 
-import dev.waggle.manager.core.deciders.write.PolicyAdmission;
+import dev.waggle.manager.core.rules.write.PolicyAdmission;
 import dev.waggle.manager.core.membership.cluster.DemotionRule;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.membership.cluster.OlderNodes;

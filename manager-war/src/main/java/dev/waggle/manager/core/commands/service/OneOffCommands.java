@@ -5,7 +5,7 @@ import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.oneoff.OneOffNode;
 import dev.waggle.manager.core.deciders.oneoff.OneOffSpec;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
-import dev.waggle.manager.core.deciders.write.Cause;
+import dev.waggle.manager.core.rules.write.Cause;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;

@@ -2,8 +2,8 @@ package dev.waggle.manager.core.commands.service;
 
 import dev.waggle.manager.core.deciders.update.RegistryLogin;
 import dev.waggle.manager.core.deciders.update.UpdateRetry;
-import dev.waggle.manager.core.deciders.write.Cause;
-import dev.waggle.manager.core.deciders.write.Holds;
+import dev.waggle.manager.core.rules.write.Cause;
+import dev.waggle.manager.core.rules.write.Holds;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;

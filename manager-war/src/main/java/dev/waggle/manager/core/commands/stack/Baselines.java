@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.commands.stack;
 
-import dev.waggle.manager.core.deciders.diagnosis.Attempt;
-import dev.waggle.manager.core.deciders.diagnosis.Diagnosis;
-import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
+import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackFields;

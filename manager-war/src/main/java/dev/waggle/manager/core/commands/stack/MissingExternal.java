@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.stack;
 
-import dev.waggle.manager.core.deciders.site.RecipeProxy;
+import dev.waggle.manager.core.rules.site.RecipeProxy;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;

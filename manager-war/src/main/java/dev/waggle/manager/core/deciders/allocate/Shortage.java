@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.allocate;
 
-import dev.waggle.manager.core.deciders.network.IngressExtensions;
+import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.spec.network.PortProtocol;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.oneoff;
 
-import dev.waggle.manager.core.deciders.write.CronRuns;
+import dev.waggle.manager.core.rules.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.meta.Extra;

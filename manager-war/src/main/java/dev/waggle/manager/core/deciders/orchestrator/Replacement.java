@@ -3,7 +3,7 @@ package dev.waggle.manager.core.deciders.orchestrator;
 import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.restart.StartCondition;
-import dev.waggle.manager.core.deciders.text.TaskErrors;
+import dev.waggle.manager.core.rules.text.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.data.Eviction;

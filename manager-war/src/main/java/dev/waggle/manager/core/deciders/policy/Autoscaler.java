@@ -2,8 +2,8 @@ package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
-import dev.waggle.manager.core.deciders.write.Cause;
-import dev.waggle.manager.core.deciders.write.SpecWrite;
+import dev.waggle.manager.core.rules.write.Cause;
+import dev.waggle.manager.core.rules.write.SpecWrite;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.deciders.policy;
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.deciders.restart.AffectedServices;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
-import dev.waggle.manager.core.deciders.write.CronRuns;
+import dev.waggle.manager.core.rules.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.policy;
 
-import dev.waggle.manager.core.deciders.write.CronRuns;
+import dev.waggle.manager.core.rules.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;

@@ -2,9 +2,9 @@ package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.deciders.update.AutoRollback;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
-import dev.waggle.manager.core.deciders.write.CronRuns;
-import dev.waggle.manager.core.deciders.write.Holds;
-import dev.waggle.manager.core.deciders.write.Statuses;
+import dev.waggle.manager.core.rules.write.CronRuns;
+import dev.waggle.manager.core.rules.write.Holds;
+import dev.waggle.manager.core.rules.write.Statuses;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;

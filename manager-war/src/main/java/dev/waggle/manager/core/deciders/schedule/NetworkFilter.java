@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.schedule;
 
-import dev.waggle.manager.core.deciders.network.IngressExtensions;
+import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.stack;
 
-import dev.waggle.manager.core.deciders.diagnosis.Diagnosis;
+import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Baseline;

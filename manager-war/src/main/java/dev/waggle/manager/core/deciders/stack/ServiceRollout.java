@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.deciders.stack;
 
-import dev.waggle.manager.core.deciders.diagnosis.Diagnosis;
-import dev.waggle.manager.core.deciders.diagnosis.SpecSlots;
-import dev.waggle.manager.core.deciders.diagnosis.SpecSlots.SlotState;
-import dev.waggle.manager.core.deciders.diagnosis.Wait;
+import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
+import dev.waggle.manager.core.rules.diagnosis.SpecSlots;
+import dev.waggle.manager.core.rules.diagnosis.SpecSlots.SlotState;
+import dev.waggle.manager.core.rules.diagnosis.Wait;
 import dev.waggle.manager.core.deciders.policy.Dependencies;
 import dev.waggle.manager.core.deciders.policy.UnschedulableSlots;
 import dev.waggle.manager.core.deciders.reap.TaskReaper;
@@ -11,8 +11,8 @@ import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.deciders.restart.Orphaning;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
-import dev.waggle.manager.core.deciders.text.TaskErrors;
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.text.TaskErrors;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.deciders.update.RollingUpdater;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateRules;

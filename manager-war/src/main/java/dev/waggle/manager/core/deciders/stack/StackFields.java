@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.deciders.stack;
 
 import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
-import dev.waggle.manager.core.deciders.text.SpecDifference;
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.text.SpecDifference;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.policy.Labels;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.stack;
 
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.deciders.update;
 
-import dev.waggle.manager.core.deciders.write.Cause;
-import dev.waggle.manager.core.deciders.write.ReleaseRules;
-import dev.waggle.manager.core.deciders.write.SpecWrite;
+import dev.waggle.manager.core.rules.write.Cause;
+import dev.waggle.manager.core.rules.write.ReleaseRules;
+import dev.waggle.manager.core.rules.write.SpecWrite;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.object.Service;

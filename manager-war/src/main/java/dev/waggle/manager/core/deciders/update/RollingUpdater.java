@@ -5,7 +5,7 @@ import dev.waggle.manager.core.deciders.orchestrator.ReplicatedOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.AffectedServices;
-import dev.waggle.manager.core.deciders.write.ReleaseRules;
+import dev.waggle.manager.core.rules.write.ReleaseRules;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.data.DataOwners;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.update;
 
 import dev.waggle.manager.core.deciders.restart.RestartRule;
-import dev.waggle.manager.core.deciders.text.TaskErrors;
+import dev.waggle.manager.core.rules.text.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.update;
 
 import dev.waggle.manager.core.deciders.restart.RestartRule;
-import dev.waggle.manager.core.deciders.write.Statuses;
+import dev.waggle.manager.core.rules.write.Statuses;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;

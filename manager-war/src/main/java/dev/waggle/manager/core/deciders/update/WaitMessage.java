@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.update;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
-import dev.waggle.manager.core.deciders.text.TaskErrors;
+import dev.waggle.manager.core.rules.text.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.membership.backup;
 
 import dev.waggle.manager.core.deciders.data.DataHints;
-import dev.waggle.manager.core.deciders.write.CronRuns;
+import dev.waggle.manager.core.rules.write.CronRuns;
 import dev.waggle.manager.core.membership.cluster.Admitted;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.NewNode;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.membership.cluster;
 
 import dev.waggle.manager.core.agents.logs.LogSettings;
-import dev.waggle.manager.core.deciders.network.DefaultEncryption;
+import dev.waggle.manager.core.rules.network.DefaultEncryption;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;

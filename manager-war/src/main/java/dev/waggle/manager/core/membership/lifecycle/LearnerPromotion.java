@@ -7,7 +7,7 @@ import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Manager;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.JoinVoters;
-import dev.waggle.manager.core.membership.raft.DamagedLogException;
+import dev.waggle.manager.core.raft.DamagedLogException;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.RaftMembership;

@@ -18,7 +18,7 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.StartLog;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Wipe;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ConfiguredJoin;
-import dev.waggle.manager.core.membership.raft.DamagedLogException;
+import dev.waggle.manager.core.raft.DamagedLogException;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Stage;
 import dev.waggle.protocol.RaftMembership;

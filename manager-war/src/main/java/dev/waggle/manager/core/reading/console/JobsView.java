@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.deciders.diagnosis.Health;
-import dev.waggle.manager.core.deciders.write.CronRuns;
+import dev.waggle.manager.core.rules.diagnosis.Health;
+import dev.waggle.manager.core.rules.write.CronRuns;
 import dev.waggle.manager.core.reading.health.CronAge;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.ServiceHealth;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.deciders.diagnosis.Attempt;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Some;
 import dev.waggle.manager.core.reading.health.SwarmHealth;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.deciders.diagnosis.Health;
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.diagnosis.Health;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.PayloadUse;
 import dev.waggle.manager.core.reading.health.ServiceHealth;

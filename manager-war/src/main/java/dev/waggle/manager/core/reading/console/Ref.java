@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.model.object.Node;
 
 /** An object that a page can link to. */

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
 import java.util.Comparator;

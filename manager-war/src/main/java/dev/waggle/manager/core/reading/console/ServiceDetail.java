@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.deciders.restart.RestartRule;
-import dev.waggle.manager.core.deciders.text.Texts;
-import dev.waggle.manager.core.deciders.write.PolicyRules;
+import dev.waggle.manager.core.rules.text.Texts;
+import dev.waggle.manager.core.rules.write.PolicyRules;
 import dev.waggle.manager.core.reading.health.PayloadUse;
 import dev.waggle.manager.core.reading.health.PendingReasons;
 import dev.waggle.manager.core.reading.health.ServiceHealth;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.deciders.diagnosis.Attempt;
-import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.reading.health.NodeRefusals;
 import dev.waggle.manager.core.reading.health.ServiceHealth;

@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.deciders.restart.Failing;
-import dev.waggle.manager.core.deciders.text.Texts;
-import dev.waggle.manager.core.deciders.write.PolicyRules;
+import dev.waggle.manager.core.rules.text.Texts;
+import dev.waggle.manager.core.rules.write.PolicyRules;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.StackHealth;

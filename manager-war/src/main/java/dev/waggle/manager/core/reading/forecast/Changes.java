@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.forecast;
 
-import dev.waggle.manager.core.deciders.text.SpecDifference;
+import dev.waggle.manager.core.rules.text.SpecDifference;
 import dev.waggle.manager.core.reading.forecast.Plan.PlannedChange;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.health;
 
-import dev.waggle.manager.core.deciders.write.CronRuns;
+import dev.waggle.manager.core.rules.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.CronState;

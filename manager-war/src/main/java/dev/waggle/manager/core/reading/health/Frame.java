@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.health;
 
-import dev.waggle.manager.core.deciders.diagnosis.Attempt;
-import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.membership.cluster.Rehearsals;
 import dev.waggle.model.meta.Words;
 import java.time.Instant;

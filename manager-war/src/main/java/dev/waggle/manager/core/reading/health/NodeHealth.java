@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.agents.dispatch.LiveStatus;
-import dev.waggle.manager.core.deciders.diagnosis.Health;
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.diagnosis.Health;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;

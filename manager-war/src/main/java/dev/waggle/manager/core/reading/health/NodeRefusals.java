@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.deciders.schedule.NodeChecks;
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.model.constraint.Constraint;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;

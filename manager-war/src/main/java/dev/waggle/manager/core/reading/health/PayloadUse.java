@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.health;
 
-import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.id.ServiceId;

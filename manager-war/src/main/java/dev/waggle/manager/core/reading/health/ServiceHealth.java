@@ -1,12 +1,12 @@
 package dev.waggle.manager.core.reading.health;
 
-import dev.waggle.manager.core.deciders.diagnosis.Attempt;
-import dev.waggle.manager.core.deciders.diagnosis.Diagnosis;
-import dev.waggle.manager.core.deciders.diagnosis.Health;
-import dev.waggle.manager.core.deciders.diagnosis.Replicas;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
+import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
+import dev.waggle.manager.core.rules.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Replicas;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;

@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.reading.health;
 
-import dev.waggle.manager.core.deciders.diagnosis.Attempt;
-import dev.waggle.manager.core.deciders.diagnosis.Diagnosis;
-import dev.waggle.manager.core.deciders.diagnosis.Replicas;
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
+import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
+import dev.waggle.manager.core.rules.diagnosis.Replicas;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.health;
 
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.text.Texts;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.health;
 
-import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.model.meta.Words;
 import java.util.ArrayList;
 import java.util.Comparator;

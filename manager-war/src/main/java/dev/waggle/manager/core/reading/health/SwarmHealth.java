@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.agents.dispatch.LiveStatus;
-import dev.waggle.manager.core.deciders.diagnosis.Attempt;
-import dev.waggle.manager.core.deciders.diagnosis.Memo;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
+import dev.waggle.manager.core.rules.diagnosis.Memo;
 import dev.waggle.manager.core.deciders.schedule.NodeChecks;
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.lookup.References;

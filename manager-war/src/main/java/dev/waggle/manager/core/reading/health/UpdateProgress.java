@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.health;
 
-import dev.waggle.manager.core.deciders.diagnosis.Attempt;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.TaskSlot;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.history;
 
-import dev.waggle.manager.core.deciders.text.TaskErrors;
+import dev.waggle.manager.core.rules.text.TaskErrors;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ObjectKind;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.history;
 
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.NodeSpec;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.monitor;
 
 import dev.waggle.manager.core.agents.dispatch.LiveStatus;
-import dev.waggle.manager.core.membership.raft.RaftStatus;
+import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static dev.waggle.manager.core.reading.monitor.Metric.flag;
 import static dev.waggle.manager.core.reading.monitor.Metric.gauge;
 
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
-import dev.waggle.manager.core.membership.raft.RaftStatus;
+import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.reading.monitor.Metric.Sample;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;

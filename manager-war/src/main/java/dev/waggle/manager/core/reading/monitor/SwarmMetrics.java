@@ -3,8 +3,8 @@ package dev.waggle.manager.core.reading.monitor;
 import static dev.waggle.manager.core.reading.monitor.Metric.gauge;
 
 import dev.waggle.manager.core.agents.dispatch.LiveStatus;
-import dev.waggle.manager.core.deciders.diagnosis.Attempt;
-import dev.waggle.manager.core.deciders.network.IngressExtensions;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
+import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;

@@ -6,7 +6,7 @@ import dev.waggle.manager.core.deciders.policy.MoveEligibility;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
 import dev.waggle.manager.core.deciders.policy.RunningMove;
 import dev.waggle.manager.core.deciders.schedule.RunFilter;
-import dev.waggle.manager.core.deciders.write.CronRuns;
+import dev.waggle.manager.core.rules.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.slot.NodeConditions;

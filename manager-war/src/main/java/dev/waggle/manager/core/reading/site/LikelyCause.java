@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.site;
 
-import dev.waggle.manager.core.deciders.site.RecipeProxy;
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.site.RecipeProxy;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeConditions;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.site;
 
-import dev.waggle.manager.core.deciders.site.RecipeProxy;
+import dev.waggle.manager.core.rules.site.RecipeProxy;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.site.TraefikLabels;
 import dev.waggle.model.spec.service.ServiceSpec;

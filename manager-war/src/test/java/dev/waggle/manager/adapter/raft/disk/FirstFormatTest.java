@@ -3,10 +3,10 @@ package dev.waggle.manager.adapter.raft.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.manager.core.membership.raft.DamagedLogException;
-import dev.waggle.manager.core.membership.raft.LostRecord;
-import dev.waggle.manager.core.membership.raft.RaftStartException;
-import dev.waggle.manager.core.membership.raft.VoterHistory;
+import dev.waggle.manager.core.raft.DamagedLogException;
+import dev.waggle.manager.core.raft.LostRecord;
+import dev.waggle.manager.core.raft.RaftStartException;
+import dev.waggle.manager.core.raft.VoterHistory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -3,12 +3,12 @@ package dev.waggle.manager.adapter.raft.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.manager.core.membership.raft.DamagedLogException;
-import dev.waggle.manager.core.membership.raft.LogEntry;
-import dev.waggle.manager.core.membership.raft.LostRecord;
-import dev.waggle.manager.core.membership.raft.RaftStartException;
-import dev.waggle.manager.core.membership.raft.StoredSnapshot;
-import dev.waggle.manager.core.membership.raft.VoterHistory;
+import dev.waggle.manager.core.raft.DamagedLogException;
+import dev.waggle.manager.core.raft.LogEntry;
+import dev.waggle.manager.core.raft.LostRecord;
+import dev.waggle.manager.core.raft.RaftStartException;
+import dev.waggle.manager.core.raft.StoredSnapshot;
+import dev.waggle.manager.core.raft.VoterHistory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

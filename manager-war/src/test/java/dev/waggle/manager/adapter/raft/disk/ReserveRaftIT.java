@@ -5,8 +5,8 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.manager.core.membership.raft.LogEntry;
-import dev.waggle.manager.core.membership.raft.StoredSnapshot;
+import dev.waggle.manager.core.raft.LogEntry;
+import dev.waggle.manager.core.raft.StoredSnapshot;
 import dev.waggle.testing.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Files;

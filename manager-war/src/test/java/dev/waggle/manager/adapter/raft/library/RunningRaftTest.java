@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.adapter.raft.disk.ChecksummedLog;
 import dev.waggle.manager.adapter.raft.disk.SimulatedDisk;
-import dev.waggle.manager.core.membership.raft.RaftMember;
-import dev.waggle.manager.core.membership.raft.RaftNode;
-import dev.waggle.manager.core.membership.raft.RaftTuning;
-import dev.waggle.manager.core.membership.raft.RecordingMachine;
-import dev.waggle.manager.core.membership.raft.Replica;
+import dev.waggle.manager.core.raft.RaftMember;
+import dev.waggle.manager.core.raft.RaftNode;
+import dev.waggle.manager.core.raft.RaftTuning;
+import dev.waggle.manager.core.raft.RecordingMachine;
+import dev.waggle.manager.core.raft.Replica;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
-import dev.waggle.manager.core.deciders.network.NewNetworks;
+import dev.waggle.manager.core.rules.network.NewNetworks;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NetworkId;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.deciders.data.Disks;
-import dev.waggle.manager.core.deciders.diagnosis.Diagnosis;
+import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.state.Draft;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.data.UnusedPins;
-import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.StackFields;
 import dev.waggle.manager.core.deciders.stack.StackReport;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.agents.nettable.WholeTables;
 import dev.waggle.manager.core.deciders.data.Disks;
-import dev.waggle.manager.core.deciders.diagnosis.Diagnosis;
-import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.policy.RunningMove;
 import dev.waggle.manager.core.reading.lists.ServiceStatusCounts;

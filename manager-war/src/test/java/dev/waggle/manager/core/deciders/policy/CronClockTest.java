@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.commands.service.ServiceAdjustment;
-import dev.waggle.manager.core.deciders.write.CronRuns;
+import dev.waggle.manager.core.rules.write.CronRuns;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;

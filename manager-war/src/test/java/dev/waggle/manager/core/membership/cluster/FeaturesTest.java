@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.CommandRunner;
-import dev.waggle.manager.core.deciders.network.NetworkUpgrade;
+import dev.waggle.manager.core.rules.network.NetworkUpgrade;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Features;

@@ -34,7 +34,7 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReportAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SigningRequest;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Submit;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
-import dev.waggle.manager.core.membership.raft.DamagedLogException;
+import dev.waggle.manager.core.raft.DamagedLogException;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.protocol.Epoch;
 import dev.waggle.protocol.NodeCredentials;

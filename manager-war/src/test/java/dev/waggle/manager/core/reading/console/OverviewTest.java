@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.agents.dispatch.LiveStatus;
-import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Authors;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.Problem;

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.TaskFixture;
-import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Authors;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.state.Applied;

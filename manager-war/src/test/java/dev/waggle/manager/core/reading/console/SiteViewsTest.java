@@ -7,7 +7,7 @@ import static dev.waggle.manager.core.Clusters.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Authors;
 import dev.waggle.manager.core.reading.health.Problem;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.waggle.manager.core.ServiceFixture;
-import dev.waggle.manager.core.deciders.diagnosis.Health;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.task.TaskState;

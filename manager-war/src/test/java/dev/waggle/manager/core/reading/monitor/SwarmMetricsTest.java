@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.commands.stack.StackSwitch;
-import dev.waggle.manager.core.deciders.network.IngressExtensions;
+import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.policy.Specs;
 import dev.waggle.manager.core.state.ClusterState;

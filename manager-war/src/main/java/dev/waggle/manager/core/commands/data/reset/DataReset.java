@@ -2,8 +2,8 @@ package dev.waggle.manager.core.commands.data.reset;
 
 import dev.waggle.manager.core.commands.data.move.MovePlan;
 import dev.waggle.manager.core.deciders.data.DataAdvice;
-import dev.waggle.manager.core.deciders.write.Cause;
-import dev.waggle.manager.core.deciders.write.SpecWrite;
+import dev.waggle.manager.core.rules.write.Cause;
+import dev.waggle.manager.core.rules.write.SpecWrite;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.data.DataClaims;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.history.timeline;
 
-import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.reading.history.ChangedPart;
 import dev.waggle.manager.core.reading.history.HistoryRow;
 import dev.waggle.manager.core.reading.history.HistoryRows;

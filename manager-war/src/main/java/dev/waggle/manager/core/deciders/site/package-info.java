@@ -1,3 +1,0 @@
-/** The proxy of the HTTPS recipe, and the sites that it serves. */
-@org.jspecify.annotations.NullMarked
-package dev.waggle.manager.core.deciders.site;

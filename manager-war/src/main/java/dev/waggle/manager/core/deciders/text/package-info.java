@@ -1,3 +1,0 @@
-/** Puts task errors and spec changes into words, without values that may be secret. */
-@org.jspecify.annotations.NullMarked
-package dev.waggle.manager.core.deciders.text;

@@ -1,3 +1,0 @@
-/** The only code that writes a service's spec, for commands and deciders alike. */
-@org.jspecify.annotations.NullMarked
-package dev.waggle.manager.core.deciders.write;

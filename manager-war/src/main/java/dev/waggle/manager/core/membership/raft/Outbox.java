@@ -1,6 +1,0 @@
-package dev.waggle.manager.core.membership.raft;
-
-/** Sends messages to members, in order per receiver. May lose them; never blocks for long. */
-public interface Outbox {
-  void send(String raftId, RaftMessage message);
-}

@@ -1,0 +1,4 @@
+package dev.waggle.manager.core.raft;
+
+/** A committed and locally applied entry. */
+public record CommittedEntry(long index, long term) {}

@@ -1,0 +1,32 @@
+package dev.waggle.manager.core.rules.diagnosis;
+
+import java.util.Locale;
+
+/** The current health of an object, worst first. Past problems do not count. */
+public enum Health {
+  /** Broken. */
+  BAD,
+  /** Degraded, and may not recover by itself. */
+  WARN,
+  /** Starting, stopping or updating. */
+  BUSY,
+  OK,
+  /** Nothing is expected of it: scaled to zero, done, drained, unused, or an earlier task. */
+  IDLE;
+
+  public String apiName() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  public boolean isProblem() {
+    return this == BAD || this == WARN;
+  }
+
+  public boolean isAsWanted() {
+    return this == OK || this == IDLE;
+  }
+
+  public Health orWorse(Health other) {
+    return compareTo(other) <= 0 ? this : other;
+  }
+}

@@ -1,0 +1,3 @@
+/** What commands, deciders and reads share. Nothing here runs unasked. */
+@org.jspecify.annotations.NullMarked
+package dev.waggle.manager.core.rules;
