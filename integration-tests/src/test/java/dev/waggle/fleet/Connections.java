@@ -121,8 +121,8 @@ final class Connections {
     Connection connection = new Connection(route.manager().addr());
     Call call =
         new Call(
-            chunk -> {},
-            status -> {
+            _ -> {},
+            _ -> {
               connection.close();
               closed.run();
             });
@@ -140,7 +140,7 @@ final class Connections {
     private final Consumer<ByteBuf> body;
     private final IntConsumer done;
     private @Nullable Future<?> timer;
-    private Consumer<Consumer<byte[]>> upgraded = writer -> {};
+    private Consumer<Consumer<byte[]>> upgraded = _ -> {};
     private int status;
 
     Call(Consumer<ByteBuf> body, IntConsumer done) {
@@ -175,8 +175,8 @@ final class Connections {
               .connect(new InetSocketAddress(address.getHost(), address.getPort()), from);
       Channel dialed = connected.channel();
       channel = dialed;
-      dialed.closeFuture().addListener(closed -> loop.execute(this::close));
-      connected.addListener(result -> dialed.writeAndFlush(request));
+      dialed.closeFuture().addListener(_ -> loop.execute(this::close));
+      connected.addListener(_ -> dialed.writeAndFlush(request));
     }
 
     private ChannelInitializer<Channel> pipeline(URI address) {

@@ -29,7 +29,7 @@ final class EventLines {
           && !beginning.startsWith("data: {\"Packed\"")) {
         return begun;
       }
-      EventText found = texts.computeIfAbsent(beginning, first -> begun);
+      EventText found = texts.computeIfAbsent(beginning, _ -> begun);
       if (texts.size() > MAX) {
         texts.remove(texts.keySet().iterator().next());
       }

@@ -247,7 +247,7 @@ final class PlayedAgent {
   private void applied(ManagerMessage.Networks networks) {
     List<MemberRow> members = networks.put().members();
     // The leader sends drained members in a separate message.
-    if (!members.isEmpty() && members.get(0).trafficState() == MemberRow.TrafficState.DRAINED) {
+    if (!members.isEmpty() && members.getFirst().trafficState() == MemberRow.TrafficState.DRAINED) {
       members.forEach(row -> tasks.drained(row.id()));
     }
     if (applied != networks.fence().index() && !networks.unhurried()) {
@@ -308,7 +308,7 @@ final class PlayedAgent {
         in.path + Paths.HEARTBEAT,
         heartbeat,
         SessionStepper.HEARTBEAT_TIMEOUT.plus(SessionStepper.leeway(swarmSize())),
-        (status, body) -> {
+        (status, _) -> {
           stepper.heartbeatDone(nowMillis());
           endIfOver(in, status);
           step();
@@ -326,7 +326,7 @@ final class PlayedAgent {
         in.path + Paths.STATUSES,
         said,
         REPORT.plus(SessionStepper.leeway(swarmSize())),
-        (status, body) -> {
+        (status, _) -> {
           boolean taken = status == 200 || status == 204;
           if (taken) {
             in.reportedAll = true;
@@ -358,7 +358,7 @@ final class PlayedAgent {
     connections.upgrade(
         new LeaderRoute(manager, false),
         Paths.CALL,
-        writer -> {},
+        _ -> {},
         () -> loop.schedule(() -> standBy(manager), pause, TimeUnit.MILLISECONDS));
   }
 

@@ -23,7 +23,7 @@ class PlainConditionsTest {
   void no_filter_in_main_code_ignores_its_argument() throws IOException {
     List<Path> sources;
     try (Stream<Path> found =
-        Files.find(SuiteRow.ROOT, 5, (path, attributes) -> path.endsWith("src/main/java"))) {
+        Files.find(SuiteRow.ROOT, 5, (path, _) -> path.endsWith("src/main/java"))) {
       sources = found.toList();
     }
     assertThat(sources).isNotEmpty();

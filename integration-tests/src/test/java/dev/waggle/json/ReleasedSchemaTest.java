@@ -147,7 +147,7 @@ class ReleasedSchemaTest {
         .filter(root -> released.containsKey(root.getKey()))
         .forEach(root -> compare(released, root.getKey(), root.getValue(), root.getValue()));
     assertThat(troubles).isEmpty();
-    assertThat(seen.stream().map(pair -> pair.get(0)))
+    assertThat(seen.stream().map(pair -> pair.getFirst()))
         .as("every released type is compared; add a root that has moved to RENAMED")
         .containsAll(released.keySet());
   }

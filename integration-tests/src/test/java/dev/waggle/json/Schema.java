@@ -89,7 +89,7 @@ final class Schema {
     types.put(name, new Type("begun", Map.of()));
     if (type.isEnum()) {
       EnumCodec words = new EnumCodec(type);
-      put(name, "words", Stream.of(type.getEnumConstants()), words::nameOf, word -> "word");
+      put(name, "words", Stream.of(type.getEnumConstants()), words::nameOf, _ -> "word");
     } else if (type.isSealed()) {
       put(name, "kinds", kinds(type), Class::getSimpleName, this::define);
     } else {

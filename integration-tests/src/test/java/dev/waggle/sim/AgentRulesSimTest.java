@@ -86,7 +86,7 @@ class AgentRulesSimTest {
             Simulation world = world(work);
             SimHost leader = world.leader().orElseThrow().host();
             SimHost reporting = busiest(work.workers());
-            TaskId ended = reporting.containers().running().get(0);
+            TaskId ended = reporting.containers().running().getFirst();
             reporting.engine().lose(ended);
             world.pass(millis);
             leader.powerOff();
@@ -170,7 +170,7 @@ class AgentRulesSimTest {
           world.pass(Budgets.SESSION);
 
           assertThat(running(workers)).as("what runs where no manager was").isEqualTo(before);
-          assertThat(liveStatus(world, workers.get(0)))
+          assertThat(liveStatus(world, workers.getFirst()))
               .hasValueSatisfying(status ->
                   assertThat(status.message()).contains("seen a newer state of the swarm"));
         });

@@ -151,7 +151,7 @@ final class Article {
     operator.achieve(
         "rebalance and clean-up",
         state -> state.cluster().orElseThrow().bookkeeping().settings().rebalance(),
-        state ->
+        _ ->
             new SettingsChange(
                     Optional.empty(),
                     Optional.of(true),

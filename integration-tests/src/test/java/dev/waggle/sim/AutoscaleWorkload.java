@@ -128,7 +128,7 @@ final class AutoscaleWorkload {
   }
 
   private void someAgentsAreOld() {
-    world.load().oldAgents(world.hosts().stream().filter(any -> dice.chance(0.3)).toList());
+    world.load().oldAgents(world.hosts().stream().filter(_ -> dice.chance(0.3)).toList());
   }
 
   private void load(String name) {

@@ -49,7 +49,7 @@ class ConsentSimTest {
     operator.create(
         Operator.pinging("each", 1).withMode(new ServiceMode.Global()).withLabels(ROOT));
     operator.awaitRunning("each", 2, Budgets.ATTEMPTS);
-    SimHost first = work.workers().get(0);
+    SimHost first = work.workers().getFirst();
     operator.availability(first, Availability.PAUSE);
     consent(operator, first, false);
 

@@ -84,8 +84,9 @@ class EarlyChecksSimTest {
   @Test
   void tasks_on_other_nodes_do_not_prove_a_new_placement() {
     begin(Operator.pinging(APP, 3), "stop-first", 1);
-    var move = Mishap.constraints("node.id==" + wanted(OLD).get(0).nodeId().orElseThrow().value());
-    operator.attempt("move", state -> Operator.changed(app(), move));
+    var move =
+        Mishap.constraints("node.id==" + wanted(OLD).getFirst().nodeId().orElseThrow().value());
+    operator.attempt("move", _ -> Operator.changed(app(), move));
     crashAfter(20_000, awaitProvisional());
     await(UpdateState.PAUSED, INTERVAL);
   }
@@ -122,7 +123,7 @@ class EarlyChecksSimTest {
     var change =
         Mishap.config(config -> config.withMonitor(Duration.ofSeconds(monitor)))
             .andThen(Mishap.image(GOOD + "-exit" + crash));
-    operator.attempt("release", state -> Operator.changed(app(), change::apply));
+    operator.attempt("release", _ -> Operator.changed(app(), change::apply));
     world.pass((crash + 2) * 1_000);
     assertThat(wanted(OLD)).hasSizeGreaterThanOrEqualTo(spared);
   }
@@ -203,7 +204,7 @@ class EarlyChecksSimTest {
         awaitProvisional();
         operator.attempt(
             "retry",
-            state ->
+            _ ->
                 (Command<Boolean>)
                     (draft, context) -> {
                       UpdateRetry.begin(draft, app(), context);
@@ -223,7 +224,7 @@ class EarlyChecksSimTest {
     assertThat(TaskList.of(world.state(), Map.of("_up-to-date", List.of("true"))).orThrow())
         .extracting(Task::state)
         .containsExactly(TaskState.STARTING);
-    assertThat(new Dependencies(world.state(), node -> true, 0).of(APP)).isPresent();
+    assertThat(new Dependencies(world.state(), _ -> true, 0).of(APP)).isPresent();
   }
 
   @Test

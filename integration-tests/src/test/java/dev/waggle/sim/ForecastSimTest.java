@@ -136,7 +136,7 @@ class ForecastSimTest {
               leader.context(),
               leader.dispatcher()::takesTasks,
               ControlLimits.DEFAULT,
-              change -> 1,
+              _ -> 1,
               EngineJson::fieldName,
               () -> 0));
     }
@@ -160,7 +160,7 @@ class ForecastSimTest {
       List<Verdict<R>> answer = new ArrayList<>();
       leader.host().process(() -> leader.submit(command, Optional.empty(), answer::add));
       await("answer", witness, () -> !answer.isEmpty());
-      return answer.get(0);
+      return answer.getFirst();
     }
 
     private Plan whatIf(Witness witness, int number) {

@@ -39,7 +39,7 @@ class HalfAliveSimTest {
         .achieve(
             "network",
             state -> state.networks().stream().anyMatch(one -> one.name().equals("net")),
-            state -> NetworkCommands.create(overlay("net", "10.9.0.0/28")));
+            _ -> NetworkCommands.create(overlay("net", "10.9.0.0/28")));
     work.operator().create(publishing(on("app", 4, "net"), 8080, 80));
     work.operator().awaitRunning("app", 4, Budgets.ATTEMPTS);
     world.pass(1_000);
@@ -47,7 +47,7 @@ class HalfAliveSimTest {
   }
 
   private static Task taskOn(Simulation world, SimHost host) {
-    return world.state().tasksOn(host.id()).get(0);
+    return world.state().tasksOn(host.id()).getFirst();
   }
 
   static void awaitBalanced(Simulation world, Task task, int addresses, long budget) {
@@ -64,7 +64,7 @@ class HalfAliveSimTest {
   void the_tasks_of_a_crashed_engine_leave_all_balancers_and_are_replaced() {
     Workload work = begun(1);
     Simulation world = Scenarios.world(work);
-    SimHost victim = work.workers().get(0);
+    SimHost victim = work.workers().getFirst();
     Task task = taskOn(world, victim);
     awaitBalanced(world, task, 2, 0);
 
@@ -83,21 +83,21 @@ class HalfAliveSimTest {
   void a_broken_network_takes_a_task_out_of_its_balancers_alone() {
     Workload work = begun(2);
     Simulation world = Scenarios.world(work);
-    SimHost victim = work.workers().get(0);
+    SimHost victim = work.workers().getFirst();
     Task task = taskOn(world, victim);
 
     victim.kernel().broken().add(task.attachmentsOrEmpty().get(1).network().id());
     world.pass(2_000);
 
-    assertThat(work.managers().get(0).kernel().balancedTo(task))
-        .containsExactly(Ipv4.withoutLength(NetworkFixtures.addresses(task).get(0)));
+    assertThat(work.managers().getFirst().kernel().balancedTo(task))
+        .containsExactly(Ipv4.withoutLength(NetworkFixtures.addresses(task).getFirst()));
   }
 
   @Test
   void a_locked_manager_s_task_leaves_the_balancers_and_is_replaced_once_it_has_missed_a_change() {
     Workload work = begun(3);
     Simulation world = Scenarios.world(work);
-    SimHost victim = work.managers().get(0);
+    SimHost victim = work.managers().getFirst();
     Task task = taskOn(world, victim);
 
     victim.lock();

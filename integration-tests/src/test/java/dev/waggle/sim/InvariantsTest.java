@@ -282,7 +282,8 @@ class InvariantsTest {
   void a_host_port_that_is_given_twice() {
     operator().create(Workload.published("ports", 1));
     operator().awaitRunning("ports", 1, Budgets.ATTEMPTS);
-    Task holder = manager.state().tasksOf(Operator.service(manager.state(), "ports").id()).get(0);
+    Task holder =
+        manager.state().tasksOf(Operator.service(manager.state(), "ports").id()).getFirst();
     Service service = Operator.service(manager.state(), "ports");
     Task second = copy(holder, new TaskId("0123456789012345678901234"), 2);
     List<StoredObject> objects = List.of(service.withSpec(service.spec().withReplicas(2)), second);
@@ -298,7 +299,7 @@ class InvariantsTest {
     List<Task> made = manager.state().tasksOf(Operator.service(manager.state(), "flaky").id());
     assertThat(made).hasSize(2);
 
-    assertThatThrownBy(() -> plant(duplicate(made.get(0))))
+    assertThatThrownBy(() -> plant(duplicate(made.getFirst())))
         .hasMessageContaining("3 attempts, not 1 + 1");
   }
 
@@ -349,9 +350,9 @@ class InvariantsTest {
             new AssignedTask(duplicate, Workload.SERVICE, List.of(), Optional.empty()),
             duplicate.status(),
             false);
-    other.engine().begin(local, new TaskAction.Prepare(), outcome -> {});
+    other.engine().begin(local, new TaskAction.Prepare(), _ -> {});
     world.pass(2_000);
-    other.engine().begin(local, new TaskAction.Start(), outcome -> {});
+    other.engine().begin(local, new TaskAction.Start(), _ -> {});
 
     assertThatThrownBy(() -> world.pass(2_000)).hasMessageContaining("two containers of");
   }

@@ -100,7 +100,7 @@ class LargeSwarmIT {
     operator.achieve(
         "network",
         state -> state.networks().stream().anyMatch(one -> one.name().equals("full")),
-        state -> NetworkCommands.create(overlay("full", "10.9.0.0/29")));
+        _ -> NetworkCommands.create(overlay("full", "10.9.0.0/29")));
     world.faults().everything();
     for (int round = 0; round < 4; round++) {
       operator.remove("app" + (round - 1));
@@ -119,8 +119,8 @@ class LargeSwarmIT {
   private static void create(Operator operator, List<String> names) {
     operator.achieve(
         "create " + names.size(),
-        state -> state.serviceNamed(names.get(0)).isPresent(),
-        state ->
+        state -> state.serviceNamed(names.getFirst()).isPresent(),
+        _ ->
             (draft, context) -> {
               for (String name : names) {
                 ServiceCommands.create(Operator.pinging(name, REPLICAS), Optional.empty())

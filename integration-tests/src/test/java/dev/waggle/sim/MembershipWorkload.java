@@ -66,7 +66,7 @@ final class MembershipWorkload {
       case 0, 1 -> add(fresh -> join(fresh, dice.chance(0.7) ? Role.MANAGER : Role.WORKER));
       case 2 -> host.request(new NodeRequest.Leave(dice.chance(0.7)));
       case 3, 4 -> host.request(SimSwarm.FORCE);
-      case 5 -> submit(host, "removes", (leader, node) -> NodeCommands.remove(node.key(), true));
+      case 5 -> submit(host, "removes", (_, node) -> NodeCommands.remove(node.key(), true));
       case 6 -> restore();
       case 7 -> host.unlock();
       default -> submit(host, "changes the role of", this::otherRole);
@@ -81,7 +81,7 @@ final class MembershipWorkload {
       case 3 ->
           restart(
               host,
-              () -> host.dataDirectory().raftId().ifPresent(any -> host.dataDirectory().lock()));
+              () -> host.dataDirectory().raftId().ifPresent(_ -> host.dataDirectory().lock()));
       case 4 -> host.pause(dice.between(100, 10_000));
       case 5 -> powerOff(host, dice.between(500, 20_000));
       default -> {
@@ -120,7 +120,7 @@ final class MembershipWorkload {
       last.manager()
           .ifPresent(restored ->
               restored.submit(
-                  NodeCommands.remove(old.id().value(), true), Optional.empty(), verdict -> {}));
+                  NodeCommands.remove(old.id().value(), true), Optional.empty(), _ -> {}));
     }
   }
 
@@ -137,9 +137,7 @@ final class MembershipWorkload {
       SimManager leader = dice.oneOf(leaders);
       world.trace().line("operator", what + " " + host + " at " + leader.host());
       leader.submit(
-          change.apply(leader, Operator.node(leader.state(), host)),
-          Optional.empty(),
-          verdict -> {});
+          change.apply(leader, Operator.node(leader.state(), host)), Optional.empty(), _ -> {});
     }
   }
 

@@ -144,7 +144,7 @@ class ModesSimTest {
           Simulation world = world(work);
           world.swarm().join("w9", dev.waggle.model.spec.Role.WORKER);
           awaitOnceOnEach(work, Budgets.SESSION + Budgets.ATTEMPTS);
-          SimHost drained = work.workers().get(0);
+          SimHost drained = work.workers().getFirst();
           work.operator().availability(drained, Availability.DRAIN);
           world.await(
               "the drained node is empty",

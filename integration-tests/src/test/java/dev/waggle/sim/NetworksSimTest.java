@@ -83,7 +83,7 @@ class NetworksSimTest {
     operator.achieve(
         "network " + stack,
         state -> network(state, stack).isPresent(),
-        state -> NetworkCommands.create(spec));
+        _ -> NetworkCommands.create(spec));
     operator.create(publishing(on("app" + stack, REPLICAS, "net" + stack), 0, 80));
   }
 
@@ -98,11 +98,11 @@ class NetworksSimTest {
   /** Removes some standalone containers, and schedules new ones during the coming faults. */
   private static void createStandaloneContainers(Simulation world, String round) {
     for (SimHost host : world.hosts()) {
-      host.standaloneAddresses().removeIf(any -> world.workDice().chance(0.3));
+      host.standaloneAddresses().removeIf(_ -> world.workDice().chance(0.3));
       for (int i = 0; i < 3; i++) {
         String ticket = round + host.name() + "x" + i;
         network(world.state(), 1)
-            .filter(any -> host.agent().isPresent())
+            .filter(_ -> host.agent().isPresent())
             .ifPresent(network ->
                 host.later(
                     world.workDice().between(0, 5_000),

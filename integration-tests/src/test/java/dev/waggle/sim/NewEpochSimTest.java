@@ -29,7 +29,7 @@ class NewEpochSimTest {
         Bug.EPOCHS_NOT_ASKED,
         work -> {
           Simulation world = world(work);
-          SimHost survivor = work.managers().get(0);
+          SimHost survivor = work.managers().getFirst();
           List<SimHost> lost = work.managers().subList(1, 3);
           List<List<TaskId>> before = running(work.workers());
           lost.forEach(SimHost::powerOff);

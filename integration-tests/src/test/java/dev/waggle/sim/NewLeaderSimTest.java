@@ -60,8 +60,8 @@ class NewLeaderSimTest {
           work.operator()
               .achieve(
                   "create " + services,
-                  state -> state.serviceNamed(services.get(0)).isPresent(),
-                  state -> createAll(services));
+                  state -> state.serviceNamed(services.getFirst()).isPresent(),
+                  _ -> createAll(services));
           services.forEach(
               name -> work.operator().awaitRunning(name, 1, Budgets.SESSION + Budgets.ATTEMPTS));
           assertThat(

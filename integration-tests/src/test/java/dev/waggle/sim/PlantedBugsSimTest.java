@@ -71,7 +71,7 @@ public class PlantedBugsSimTest {
     Simulation world = new Simulation(seed, planted);
     Workload work = new Workload(world);
     work.begin(3, 6);
-    SimHost dies = work.workers().get(0);
+    SimHost dies = work.workers().getFirst();
     world.queue().after(world.workDice().between(50, 400), () -> world.trouble().powerOff(dies));
     work.operator().create("many", 30);
     world.pass(Budgets.DOWN);

@@ -74,7 +74,7 @@ final class PolicyWorkload {
     if (moves) {
       operator.attempt(
           "rebalance",
-          state ->
+          _ ->
               new SettingsChange(
                       Optional.empty(),
                       Optional.of(dice.chance(0.8)),
@@ -131,9 +131,9 @@ final class PolicyWorkload {
                 .state()
                 .tasks()
                 .get(next.runningMove().orElseThrow().from())
-                .filter(any -> dice.chance(0.5))
+                .filter(_ -> dice.chance(0.5))
                 .orElse(next);
-        SimHost host = task.nodeId().flatMap(world::hostOf).orElse(world.hosts().get(0));
+        SimHost host = task.nodeId().flatMap(world::hostOf).orElse(world.hosts().getFirst());
         if (dice.chance(0.4)) {
           host.engine().lose(task.id());
         } else {
@@ -312,7 +312,7 @@ final class PolicyWorkload {
       if (spec.isJob()
           || spec.nameOrEmpty().startsWith(PolicySpecs.STACK)
           || world.state().serviceNamed(spec.nameOrEmpty()).filter(this::isWell).isEmpty()) {
-        write(spec, image, any -> PolicySpecs.withImage(spec, image));
+        write(spec, image, _ -> PolicySpecs.withImage(spec, image));
       }
     }
     world.passUntil(
@@ -342,7 +342,7 @@ final class PolicyWorkload {
         .forEach(spec -> write(spec, image, now -> PolicySpecs.withImage(now, image)));
     requireFinished(drained);
     while (!drained.isEmpty()) {
-      operator.availability(drained.remove(0), Availability.ACTIVE);
+      operator.availability(drained.removeFirst(), Availability.ACTIVE);
       requireFinished(drained);
     }
   }

@@ -173,7 +173,8 @@ class PromisesSimTest {
           Workload work = quiet(seed);
           Simulation world = world(work);
           Map<String, List<TaskId>> before = running(world);
-          for (SimHost host : List.of(world.leader().orElseThrow().host(), work.workers().get(0))) {
+          for (SimHost host :
+              List.of(world.leader().orElseThrow().host(), work.workers().getFirst())) {
             world.trouble().stopProcess(host, 9 * GRACE);
             staysUp(world, 9 * GRACE + SimHost.STOP_NOTICE_TAKES);
             work.operator().awaitSessions(host);
@@ -191,7 +192,8 @@ class PromisesSimTest {
           Simulation world = world(work);
           Map<String, List<TaskId>> before = running(world);
 
-          for (SimHost host : List.of(world.leader().orElseThrow().host(), work.workers().get(0))) {
+          for (SimHost host :
+              List.of(world.leader().orElseThrow().host(), work.workers().getFirst())) {
             world.trouble().startSlowly(host, GRACE - 5_000, 3 * GRACE);
             staysUp(world, 2 * GRACE);
             world.log().stepDown(world.leader().orElseThrow().host(), "the test wants another");

@@ -69,7 +69,7 @@ final class RandomRequests {
     operator.achieve(
         "create secret",
         state -> state.secretNamed(SECRET).isPresent(),
-        state -> SecretCommands.create(secret));
+        _ -> SecretCommands.create(secret));
     for (SimHost host : workers) {
       Map<String, String> labels = Map.of("zone", dice.oneOf(List.of("a", "b")));
       operator.achieve(

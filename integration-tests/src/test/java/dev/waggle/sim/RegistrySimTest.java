@@ -77,7 +77,7 @@ class RegistrySimTest {
                             Extra.NONE)))
             .withMode(new ServiceMode.Global()));
     operator.awaitRunning("waits", world.hosts().size(), Budgets.ATTEMPTS);
-    SimHost host = work.workers().get(0);
+    SimHost host = work.workers().getFirst();
     world.trouble().reboot(host, 100);
     world.pass(Budgets.SESSION + Budgets.ATTEMPTS);
     List<TaskId> before = wanted(world);

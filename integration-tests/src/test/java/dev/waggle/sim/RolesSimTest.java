@@ -50,7 +50,7 @@ class RolesSimTest {
           Simulation world = world(work);
           SimRoles roles = new SimRoles(world, new Dice(new SplittableRandom(world.seed())));
           roles.start();
-          roles.order(work.operator(), work.workers().get(0), Role.MANAGER);
+          roles.order(work.operator(), work.workers().getFirst(), Role.MANAGER);
           world.await(
               "managers as they are wanted", Budgets.LEADER + Budgets.SESSION, roles::isSettled);
           work.healAndSettle();

@@ -55,7 +55,7 @@ class SecretsSimTest {
             Map.of(secret.id(), secret),
             Map.of());
 
-    assertThatThrownBy(() -> new SecretReach(world).checkAssigned(world.hosts().get(0), told))
+    assertThatThrownBy(() -> new SecretReach(world).checkAssigned(world.hosts().getFirst(), told))
         .hasMessageContaining("knows secret stray, which no task of it uses");
   }
 
@@ -96,7 +96,7 @@ class SecretsSimTest {
     operator.achieve(
         "replace secret " + name,
         state -> state.secretNamed(name).orElseThrow().spec().data().equals(Optional.of(bytes)),
-        state -> SecretCommands.replace(name, bytes, Optional.empty()));
+        _ -> SecretCommands.replace(name, bytes, Optional.empty()));
   }
 
   private static Secret secret(Operator operator, String name) {
@@ -111,7 +111,7 @@ class SecretsSimTest {
     operator.achieve(
         "create secret " + name,
         state -> state.secretNamed(name).isPresent(),
-        state -> SecretCommands.create(spec));
+        _ -> SecretCommands.create(spec));
     return operator.world().state().secretNamed(name).orElseThrow();
   }
 

@@ -166,7 +166,7 @@ class ShutdownSimTest {
   @Test
   void a_new_leader_is_told_again_and_a_task_that_does_not_stop_is_not_awaited_for_ever() {
     begin(4);
-    SimHost host = work.workers().get(0);
+    SimHost host = work.workers().getFirst();
     host.engine().stopsTake(10 * Handover.LIMIT_MILLIS);
     world.trouble().shutDown(host);
     world.pass(1_000);
@@ -181,7 +181,7 @@ class ShutdownSimTest {
   @Test
   void without_a_leader_the_machine_only_takes_its_tasks_out_of_its_own_balancers() {
     begin(5);
-    SimHost host = work.workers().get(0);
+    SimHost host = work.workers().getFirst();
     Task task = taskOn(host, "app");
     work.managers().forEach(SimHost::killProcess);
 
@@ -203,7 +203,7 @@ class ShutdownSimTest {
           Dice dice = world.workDice();
           world.faults().everything();
           for (int i = 0; i < 3; i++) {
-            List<SimHost> hosts = world.hosts().stream().filter(any -> dice.chance(0.7)).toList();
+            List<SimHost> hosts = world.hosts().stream().filter(_ -> dice.chance(0.7)).toList();
             for (SimHost host : hosts) {
               world.trouble().shutDown(host);
               world.pass(dice.between(0, 3_000));

@@ -90,7 +90,7 @@ final class SimMoves implements PolicyCheck {
 
   private void submit(MoveChange change) {
     Command<String> command = change::decide;
-    operator.attempt(change.toString(), any -> command);
+    operator.attempt(change.toString(), _ -> command);
   }
 
   private static Stream<String> volumesOf(SimHost host, TaskId task) {
@@ -106,7 +106,7 @@ final class SimMoves implements PolicyCheck {
   @Override
   public void applied(Step step) {
     for (MovingData moving : MovingData.all(step.before())) {
-      String volume = moving.move().items().get(0);
+      String volume = moving.move().items().getFirst();
       if (PinChecks.holders(step.after(), volume).contains(moving.move().to())) {
         world.invariants().require(copied.remove(volume), volume + " was mounted after its copy");
         world.hostOf(moving.from().id()).orElseThrow().volumes().remove(volume);

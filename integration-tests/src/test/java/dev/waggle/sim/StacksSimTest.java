@@ -90,7 +90,7 @@ class StacksSimTest {
         work.trouble();
       }
       if (world.workDice().chance(0.3)) {
-        work.operator().attempt("rollback", state -> Operator.stackRollback("shop"));
+        work.operator().attempt("rollback", _ -> Operator.stackRollback("shop"));
       } else {
         String secret = world.workDice().chance(0.2) ? "absent" : "key";
         work.operator()
@@ -120,7 +120,7 @@ class StacksSimTest {
     return files.command(
         files.desired(
             new LocalHost(Optional.empty(), "sim", Path.of("")),
-            (nodes, query) -> Inventory.NONE,
+            (_, _) -> Inventory.NONE,
             new LayerFiles(new BlobStore(Path.of("no images")))));
   }
 
@@ -144,7 +144,8 @@ class StacksSimTest {
     for (ServiceSpec spec : content.services()) {
       ContainerSpec container = spec.taskTemplateOrEmpty().containerOrEmpty();
       marks.add(container.imageOrEmpty());
-      marks.add(text(UsedPayloads.secret(state, container.secretsOrEmpty().get(0)).orElseThrow()));
+      marks.add(
+          text(UsedPayloads.secret(state, container.secretsOrEmpty().getFirst()).orElseThrow()));
     }
     world
         .invariants()
@@ -182,12 +183,12 @@ class StacksSimTest {
     work.begin(0, 0);
     rollOut(work.operator(), 1);
     rollOut(work.operator(), 2);
-    work.restore(world.state(), manager -> {});
+    work.restore(world.state(), _ -> {});
     work.operator()
         .achieve(
             "rollback",
             state -> state.serviceNamed("shop_x1").isPresent(),
-            state -> Operator.stackRollback("shop"));
+            _ -> Operator.stackRollback("shop"));
     requireWhole(world, world.state());
   }
 
@@ -200,6 +201,6 @@ class StacksSimTest {
     world.await(
         "a converged stack",
         300_000,
-        () -> world.state().revisionsOf("shop").get(0).hasConverged());
+        () -> world.state().revisionsOf("shop").getFirst().hasConverged());
   }
 }

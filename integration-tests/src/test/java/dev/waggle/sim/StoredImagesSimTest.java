@@ -53,7 +53,7 @@ class StoredImagesSimTest {
       deploy(work, number);
       work.trouble();
       String any = image(world.workDice().between(0, number));
-      operator.attempt("removal of " + any, state -> ImageCommands.remove(any));
+      operator.attempt("removal of " + any, _ -> ImageCommands.remove(any));
     }
     work.heal();
     deploy(work, RELEASES);
@@ -83,11 +83,11 @@ class StoredImagesSimTest {
     operator.achieve(
         "store " + image,
         state -> state.images().contains(image),
-        state -> ImageCommands.add("web", content(number), work.managers().get(0).id()));
+        _ -> ImageCommands.add("web", content(number), work.managers().get(0).id()));
     operator.achieve(
         "copy " + image,
         state -> ImageCopies.hasMajority(state, state.images().get(image).orElseThrow()),
-        state -> ImageCommands.setHolder(image, work.managers().get(1).id(), true));
+        _ -> ImageCommands.setHolder(image, work.managers().get(1).id(), true));
     TaskSpec task = TaskSpec.of(ContainerSpec.of(image));
     Placement placement =
         task.placementOrDefault()

@@ -37,7 +37,7 @@ class UnhealthySimTest {
     operator.achieve(
         "a network",
         state -> state.networks().stream().anyMatch(one -> one.name().equals("net")),
-        state -> NetworkCommands.create(overlay("net")));
+        _ -> NetworkCommands.create(overlay("net")));
   }
 
   private static ServiceSpec app(String image) {
@@ -79,7 +79,7 @@ class UnhealthySimTest {
       world.pass(world.workDice().between(MINUTES, 3 * MINUTES));
       work.depose();
     }
-    work.workers().get(0).restartProcess();
+    work.workers().getFirst().restartProcess();
     world.pass(MINUTES);
     leader.powerOn();
 
@@ -96,7 +96,7 @@ class UnhealthySimTest {
     begin(1);
     operator.create(app("app-ready2-sick200").withReplicas(1));
     awaitAll("a healthy task", 1, task -> task.status().isConfirmedRunning());
-    Task first = wanted().get(0);
+    Task first = wanted().getFirst();
     label("never");
 
     awaitAll("an unhealthy task", 1, task -> task.status().isUnhealthy());

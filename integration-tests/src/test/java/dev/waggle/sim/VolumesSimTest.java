@@ -88,7 +88,7 @@ class VolumesSimTest {
           SimHost first = run.database();
           ClusterState backup = run.world.state();
           run.moveFrom(first);
-          run.work.restore(backup, manager -> {});
+          run.work.restore(backup, _ -> {});
           run.operator.awaitRunning("db", 1, SETTLES);
         });
   }
@@ -148,8 +148,7 @@ class VolumesSimTest {
           SETTLES,
           () ->
               world.state().volumes().stream().allMatch(volume -> volume.publications().isEmpty()));
-      names.forEach(
-          name -> operator.attempt("remove " + name, state -> VolumeCommands.remove(name)));
+      names.forEach(name -> operator.attempt("remove " + name, _ -> VolumeCommands.remove(name)));
       world.await("end of all volumes", SETTLES, () -> world.state().volumes().isEmpty());
       assertThat(world.storage().volumes()).isEmpty();
     }
@@ -203,7 +202,7 @@ class VolumesSimTest {
       operator.achieve(
           "create volume " + name,
           state -> state.volumes().stream().anyMatch(one -> one.name().equals(name)),
-          state ->
+          _ ->
               VolumeCommands.create(
                   new VolumeCreateRequest(name, SimStorage.PLUGIN, Map.of(), Map.of(), spec)));
     }

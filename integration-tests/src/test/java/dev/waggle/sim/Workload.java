@@ -144,7 +144,7 @@ public final class Workload {
     world
         .log()
         .leader()
-        .ifPresent(any -> world.log().deposeUnaware(world.workDice().between(0, 900)));
+        .ifPresent(_ -> world.log().deposeUnaware(world.workDice().between(0, 900)));
   }
 
   /** Like {@link #trouble}, but sometimes loses two of three managers permanently. */
@@ -230,7 +230,7 @@ public final class Workload {
     world.hosts().stream().filter(host -> !backup.nodes().contains(host.id())).forEach(lost::add);
     lost.forEach(world.trouble()::powerOff);
     world.pass(world.workDice().between(0, 20_000));
-    SimHost fresh = world.swarm().reinstall(lost.remove(0));
+    SimHost fresh = world.swarm().reinstall(lost.removeFirst());
     fresh.request(world.swarm().restoreOn(fresh, backup));
     world.await(
         "restored log",
@@ -247,7 +247,7 @@ public final class Workload {
             operator.achieve(
                 "removal of " + id,
                 state -> !state.nodes().contains(id),
-                state -> NodeCommands.remove(id.value(), true)));
+                _ -> NodeCommands.remove(id.value(), true)));
     // A worker whose clock is set back before it follows would refuse the restore.
     world.await(
         "workers of the restored swarm",

@@ -44,7 +44,7 @@ public final class NativeCiphers implements LauncherSessionListener {
       if (type.getMethod("getLoadingError").invoke(provider) == null) {
         Security.insertProviderAt(provider, 1);
       }
-    } catch (ClassNotFoundException e) {
+    } catch (ClassNotFoundException _) {
       // The lanes of integration-tests have this class without the library.
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);

@@ -165,7 +165,7 @@ final class AgentLoop
       while (!closed) {
         runOnce();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       LOG.log(Level.DEBUG, "the agent stops");
     } catch (RuntimeException | Error e) {
       // Ignore errors after close(), because its interrupt aborts any file I/O in progress.

@@ -56,7 +56,7 @@ final class AgentSupervisor implements AutoCloseable {
         Thread.sleep(pause);
         restart(last);
         return;
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         LOG.log(Level.DEBUG, "the agent stops");
         return;
       } catch (RuntimeException | Error again) {

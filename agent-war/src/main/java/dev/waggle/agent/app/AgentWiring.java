@@ -169,8 +169,7 @@ public class AgentWiring {
     leases = Optional.of(leaseReconciler);
     leaseReconciler.start();
     condition.watchThread("leases", leaseReconciler::isAlive);
-    Consumer<Network> provider =
-        runtime instanceof DockerEngine docker ? docker::provide : network -> {};
+    Consumer<Network> provider = runtime instanceof DockerEngine docker ? docker::provide : _ -> {};
     listen(
         AgentSocket.in(config.dataDir()), new GateRequests(coordinator, leaseReconciler, provider));
     TaskOutput.Source output = (TaskOutput.Source) runtime;
@@ -236,7 +235,7 @@ public class AgentWiring {
                 meter,
                 task -> dockerEngine.flatMap(docker -> docker.listeners(task)),
                 dockerEngine
-                    .map(any -> Path.of(config.engine().getPath()))
+                    .map(_ -> Path.of(config.engine().getPath()))
                     .map(at -> new EngineStorage(at, new EnginePlugins(at))),
                 keeper));
     agent = Optional.of(started);
@@ -253,7 +252,7 @@ public class AgentWiring {
   /** Only logs a failure: a full disk must not stop the agent from running its tasks. */
   private void listen(Path path, GateRequests requests) {
     Map<String, GateSocket.Endpoint> endpoints = new HashMap<>(requests.endpoints());
-    endpoints.put(AgentSocket.CONDITION, body -> GateSocket.Answer.ok(condition.current()));
+    endpoints.put(AgentSocket.CONDITION, _ -> GateSocket.Answer.ok(condition.current()));
     try {
       socket = Optional.of(new GateSocket(path, endpoints));
     } catch (IOException e) {

@@ -104,7 +104,7 @@ final class ContainerChecks implements Engine.ChangeListener {
   private Optional<Optional<ContainerView>> tryInspect(TaskRef ref) {
     try {
       return Optional.of(engine.inspect(ref));
-    } catch (RuntimeException | Error e) {
+    } catch (RuntimeException | Error _) {
       return Optional.empty(); // retried at the next poll
     }
   }

@@ -53,7 +53,7 @@ final class DataCalls implements IdleConnections.Callee {
         call.getOutputStream().write(frame);
         in.read(); // the manager closes first, when it has read all
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -62,7 +62,7 @@ final class EngineCalls {
     } catch (EngineFailure.Temporary e) {
       onFailure(trial, e.text());
       return StepOutcome.temporary(e.text());
-    } catch (CircuitBreakerOpenException e) {
+    } catch (CircuitBreakerOpenException _) {
       return onRejected();
     } finally {
       onCallEnded(trial, startMillis);

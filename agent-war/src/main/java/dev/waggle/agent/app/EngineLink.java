@@ -258,7 +258,7 @@ final class EngineLink implements AutoCloseable {
             return true;
           },
           this::onPingResult,
-          why -> onPingResult(false));
+          _ -> onPingResult(false));
     }
   }
 

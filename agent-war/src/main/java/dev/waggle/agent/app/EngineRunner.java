@@ -67,9 +67,9 @@ final class EngineRunner implements AutoCloseable {
   private final EngineCalls calls;
   private final Map<TaskId, Operation> operations = new ConcurrentHashMap<>();
   private volatile TaskInputs taskInputs = TaskInputs.NOTHING;
-  private volatile DriverValues drivers = new DriverValues(wanted -> SecretValue.NO_LEADER);
+  private volatile DriverValues drivers = new DriverValues(_ -> SecretValue.NO_LEADER);
   private volatile TaskMounts mounts = TaskMounts.NONE;
-  private volatile BiConsumer<LocalTask, Runnable> beforeRemoval = (task, stop) -> {};
+  private volatile BiConsumer<LocalTask, Runnable> beforeRemoval = (_, _) -> {};
 
   /**
    * @param nanoCpus the node's share of the machine's processors, in billionths; empty for all
@@ -258,7 +258,7 @@ final class EngineRunner implements AutoCloseable {
           try {
             operation.setPermit(startLimiter.acquire());
             return StepOutcome.done();
-          } catch (InterruptedException e) {
+          } catch (InterruptedException _) {
             return INTERRUPTED;
           }
         },
@@ -268,7 +268,7 @@ final class EngineRunner implements AutoCloseable {
   private StepOutcome throughBreaker(Operation operation, Supplier<ContainerView> call) {
     try {
       return calls.call(() -> callEngine(operation, call));
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       return StepOutcome.temporary("the engine has not started the container yet");
     } catch (CancellationException e) {
       return StepOutcome.temporary(String.valueOf(e.getMessage()));
@@ -293,7 +293,7 @@ final class EngineRunner implements AutoCloseable {
   private static StepOutcome outcomeOf(Supplier<StepOutcome> work) {
     try {
       return work.get();
-    } catch (EngineFailure.Missing gone) {
+    } catch (EngineFailure.Missing _) {
       return StepOutcome.done(); // TaskStepper decides whether to recreate the container
     } catch (EngineFailure failure) {
       return failure.isTemporary()

@@ -72,7 +72,7 @@ final class Guards implements InvocationHandler {
     CircuitBreaker rule = method.getAnnotation(CircuitBreaker.class);
     return rule == null
         ? call.get()
-        : circuits.computeIfAbsent(method, any -> new Circuit(rule, millis)).call(call);
+        : circuits.computeIfAbsent(method, _ -> new Circuit(rule, millis)).call(call);
   }
 
   private static <T> T withRetry(@Nullable Retry retry, Supplier<T> call) {
@@ -98,7 +98,7 @@ final class Guards implements InvocationHandler {
     try {
       Thread.sleep(delay.toMillis());
       return true;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
     }
@@ -115,7 +115,7 @@ final class Guards implements InvocationHandler {
     if (bulkhead == null) {
       return call.get();
     }
-    Semaphore permits = bulkheads.computeIfAbsent(method, any -> new Semaphore(bulkhead.value()));
+    Semaphore permits = bulkheads.computeIfAbsent(method, _ -> new Semaphore(bulkhead.value()));
     if (!permits.tryAcquire()) {
       throw new BulkheadException("too many calls of " + method.getName());
     }

@@ -27,7 +27,7 @@ final class MachineShutdown {
       if (!finished.await(LIMIT_MILLIS, TimeUnit.MILLISECONDS)) {
         warnIncomplete("the agent makes no progress");
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

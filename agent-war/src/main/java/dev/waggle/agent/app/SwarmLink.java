@@ -140,7 +140,7 @@ final class SwarmLink implements AutoCloseable {
         member
             .identity()
             .raftMember()
-            .map(own ->
+            .map(_ ->
                 new ManagerAddress(
                     member.identity().nodeId(), member.identity().listeners().localAddress()));
     if (managers.filter(m -> m == client).isPresent() && session.isPresent()) {

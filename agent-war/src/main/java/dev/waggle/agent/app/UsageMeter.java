@@ -107,7 +107,7 @@ final class UsageMeter implements AutoCloseable {
           LOG.log(Level.WARNING, "cannot measure usage; trying again: {0}", e.toString());
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       LOG.log(Level.DEBUG, "the agent stops measuring");
     }
   }
@@ -161,7 +161,7 @@ final class UsageMeter implements AutoCloseable {
     // Noted first, because the call may never return.
     unanswered.put(task, new Backoff(samples.get(), doublings));
     Optional<Counters> answer = gauges.queryEngine(container);
-    answer.ifPresent(any -> unanswered.remove(task));
+    answer.ifPresent(_ -> unanswered.remove(task));
     return answer;
   }
 

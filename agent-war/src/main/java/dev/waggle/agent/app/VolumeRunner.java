@@ -93,7 +93,7 @@ final class VolumeRunner {
       hasUnsavedPlugins = false;
       volumes.markSaved();
       return Optional.empty();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.of("no cluster volume is mounted until the data directory can be written");
     }
   }

@@ -108,7 +108,7 @@ public final class Programs {
   }
 
   public static ExitResult run(List<String> command, String input) {
-    String program = command.get(0);
+    String program = command.getFirst();
 
     try {
       return awaitExit(program, builder(command).start(), input);
@@ -125,7 +125,7 @@ public final class Programs {
   /** Prepares a command for a caller that serves its streams itself. */
   public static ProcessBuilder builder(List<String> command) {
     List<String> found = new ArrayList<>(command);
-    found.set(0, path(command.get(0)));
+    found.set(0, path(command.getFirst()));
     ProcessBuilder builder = new ProcessBuilder(found).directory(new File("/"));
     // Clear the environment: it may hold a join token, or a locale that translates the output.
     builder.environment().keySet().retainAll(Set.of("PATH"));
@@ -158,7 +158,7 @@ public final class Programs {
   private static void feed(Process process, String input) {
     try (OutputStream in = process.getOutputStream()) {
       in.write(input.getBytes(StandardCharsets.UTF_8));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return; // it has ended early, and its status says why
     }
   }

@@ -19,7 +19,7 @@ class AgentConfigTest {
             Proxy.newProxyInstance(
                 Config.class.getClassLoader(),
                 new Class<?>[] {Config.class},
-                (proxy, method, arguments) -> Optional.ofNullable(texts.get(arguments[0])));
+                (_, _, arguments) -> Optional.ofNullable(texts.get(arguments[0])));
     return AgentConfig.from(config);
   }
 

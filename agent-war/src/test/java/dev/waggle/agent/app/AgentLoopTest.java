@@ -133,7 +133,7 @@ class AgentLoopTest {
                 engine,
                 BreakerTest.calls(),
                 Runnable::run,
-                (identity, credentials) -> dial(),
+                (_, _) -> dial(),
                 new LocalTaskStore(data),
                 new NodeDirectory(data),
                 condition,
@@ -141,7 +141,7 @@ class AgentLoopTest {
                 ImageStore.NONE,
                 () -> {},
                 meter,
-                task -> listeners,
+                _ -> listeners,
                 Optional.empty(),
                 new LogKeeper(data, processes)));
     started.start();
@@ -149,7 +149,7 @@ class AgentLoopTest {
   }
 
   private AgentPorts.Link dial() {
-    Optional<Error> fault = faults.isEmpty() ? Optional.empty() : Optional.of(faults.remove(0));
+    Optional<Error> fault = faults.isEmpty() ? Optional.empty() : Optional.of(faults.removeFirst());
     fault.ifPresent(AgentLoopTest::raise);
     whileDialing.run();
     return new AgentPorts.Link(PlainManagers.dial(), TlsInfo.EMPTY);
@@ -212,7 +212,7 @@ class AgentLoopTest {
         .flatMap(report -> report.updates().stream())
         .filter(update -> update.taskId().equals(task))
         .map(TaskStatusUpdate::status)
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 
   private void awaitReport(TaskId task, TaskState state) {
@@ -324,13 +324,13 @@ class AgentLoopTest {
   void a_joined_node_introduces_itself_with_its_share_of_the_host() throws IOException {
     join();
     awaitSession(1);
-    Hello hello = manager.hellos.get(0);
+    Hello hello = manager.hellos.getFirst();
     assertThat(hello.nodeId()).isEqualTo(NODE);
     assertThat(hello.description().hostname()).contains("waggle-1");
     assertThat(hello.description().resources().nanoCpusOrZero()).isEqualTo(1_000_000_000L);
     assertThat(hello.probeAddress()).get().asString().startsWith("127.0.0.1:");
     await().atMost(BUDGET).until(() -> !manager.reports.isEmpty());
-    assertThat(manager.reports.get(0).full()).isTrue();
+    assertThat(manager.reports.getFirst().full()).isTrue();
   }
 
   @Test
@@ -407,7 +407,7 @@ class AgentLoopTest {
               .with(new Refusal(9, manager.address().addr(), Instant.now(), back))
               .with(new Refusal(10, "drill:2377", Instant.now(), Optional.empty())));
       await().atMost(BUDGET).until(() -> !original.heartbeats.isEmpty());
-      assertThat(original.hellos.get(0).epoch()).hasValue(1);
+      assertThat(original.hellos.getFirst().epoch()).hasValue(1);
       original.send(
           complete(
               new Fence(TestTasks.SWARM, 1, 3, 2), kept, task(2, TaskState.RUNNING, "sleep 100")));
@@ -483,7 +483,7 @@ class AgentLoopTest {
     manager.endSession();
     awaitSession(2);
     await().atMost(BUDGET).until(() -> !manager.reports.isEmpty());
-    assertThat(manager.reports.get(0).full()).isTrue();
+    assertThat(manager.reports.getFirst().full()).isTrue();
     awaitReport(id(1), TaskState.RUNNING);
     say();
     await().atMost(BUDGET).until(() -> engine.tasksOf(NODE).isEmpty());
@@ -570,7 +570,7 @@ class AgentLoopTest {
     join();
     await().atMost(BUDGET).until(() -> Files.exists(probe));
     assertThat(Files.readString(probe))
-        .isEqualTo(NODE + " " + manager.hellos.get(0).probeAddress().orElseThrow() + "\n");
+        .isEqualTo(NODE + " " + manager.hellos.getFirst().probeAddress().orElseThrow() + "\n");
 
     leave();
     await().atMost(BUDGET).until(() -> Files.notExists(probe));
@@ -658,7 +658,7 @@ class AgentLoopTest {
         .until(() -> {
           manager.heartbeats.stream()
               .flatMap(heartbeat -> heartbeat.images().stream())
-              .reduce((older, newer) -> newer)
+              .reduce((_, newer) -> newer)
               .ifPresent(open -> manager.send(Answers.all(open, Duration.ofMinutes(1))));
           return file.read().images().isEmpty();
         });
@@ -768,7 +768,7 @@ class AgentLoopTest {
             new AssignmentSet(fence(1, 5), 1, List.of(task), List.of(secret), List.of())));
     awaitReport(id(1), TaskState.RUNNING);
 
-    assertThat(willing.given.get(id(1)).get(0).bytes().bytes()).asString().isEqualTo("hunter2");
+    assertThat(willing.given.get(id(1)).getFirst().bytes().bytes()).asString().isEqualTo("hunter2");
     try (Stream<Path> files = Files.walk(data)) {
       for (Path kept : files.filter(Files::isRegularFile).toList()) {
         String content = Files.readString(kept, StandardCharsets.ISO_8859_1);

@@ -110,7 +110,7 @@ class DamagedFilesTest {
             });
       }
       damage(file, whole, summed, "cut short", b -> Arrays.copyOf(b, b.length / 2));
-      damage(file, whole, summed, "empty", b -> new byte[0]);
+      damage(file, whole, summed, "empty", _ -> new byte[0]);
       damage(file, whole, summed, "zeros", b -> new byte[b.length]);
     }
   }
@@ -127,7 +127,7 @@ class DamagedFilesTest {
         assertThat(highest).as("%s: %s", file, how).contains(fence(3, 40));
       }
       NodeTasks tasks = new NodeTasks(highest, store.tasks());
-      assertThat(StoredTaskOwner.of(tasks, Optional.of(TestTasks.worker(MANAGER)), node -> false))
+      assertThat(StoredTaskOwner.of(tasks, Optional.of(TestTasks.worker(MANAGER)), _ -> false))
           .isEqualTo(StoredTaskOwner.OURS);
       assertThat(whatBecomesOf(tasks)).as("%s: %s", file, how).isEmpty();
     } finally {

@@ -22,12 +22,12 @@ class DataCallsTest {
   void only_a_whole_report_is_sent() {
     assertThat(kindOf(new ProcessDisks()::report)).isEqualTo(DataFrame.REPORT);
     assertThat(
-            kindOf(query -> {
+            kindOf(_ -> {
               throw EngineFailure.temporary("stopped");
             }))
         .isEqualTo(DataFrame.NO_ENGINE);
     assertThat(
-            kindOf(query ->
+            kindOf(_ ->
                 new DataReport(
                     "x".repeat(DataFrame.MAX_BYTES), List.of(), List.of(), List.of(), Map.of())))
         .isEqualTo(DataFrame.TOO_LARGE);

@@ -56,7 +56,7 @@ class EffectRunnerTest {
             store.tasks(),
             engine,
             runner,
-            (task, action, outcome) -> {
+            (task, _, outcome) -> {
               if (outcome instanceof StepOutcome.Progress progress) {
                 progress.trouble().ifPresent(waits::add);
               } else {
@@ -114,7 +114,7 @@ class EffectRunnerTest {
     effects.perform(preparing(), Optional.of(NODE), 0);
     effects.perform(List.of(), Optional.of(NODE), 5_000);
     assertThat(waits).containsExactly(effects.trouble().orElseThrow());
-    assertThat(waits.get(0)).contains(data.resolve("agent/assigned") + ": ");
+    assertThat(waits.getFirst()).contains(data.resolve("agent/assigned") + ": ");
   }
 
   @Test

@@ -212,7 +212,7 @@ class EngineLinkTest implements EngineLink.Listener {
           return seen.containsKey(running.id());
         });
 
-    assertThat(seen.get(running.id())).isEqualTo(Optional.of(exit).filter(any -> counts));
+    assertThat(seen.get(running.id())).isEqualTo(Optional.of(exit).filter(_ -> counts));
   }
 
   private boolean isGoneWhenItRefuses() {
@@ -230,7 +230,7 @@ class EngineLinkTest implements EngineLink.Listener {
     engine.duringWatch = Runnable::run;
     link.watchNode(Optional.of(TestTasks.NODE));
     await().atMost(BUDGET).until(() -> watchesAfterTick() >= 3);
-    engine.duringWatch = broken -> {};
+    engine.duringWatch = _ -> {};
     int before = engine.watching.size();
     await().atMost(BUDGET).until(() -> watchesAfterTick() > before);
     for (int turn = 0; turn < 10; turn++) {

@@ -60,7 +60,7 @@ class EngineRunnerTest {
 
   private StepOutcome outcome() {
     await().atMost(BUDGET).until(() -> !outcomes.isEmpty());
-    return outcomes.get(0);
+    return outcomes.getFirst();
   }
 
   @Test
@@ -246,7 +246,7 @@ class EngineRunnerTest {
       start(busy, 1, outcomes::add);
       await().atMost(BUDGET).until(() -> outcomes.size() == 2);
       assertThat(slow).isEmpty();
-      busy.cancel(engine.creating.get(0));
+      busy.cancel(engine.creating.getFirst());
       await().atMost(BUDGET).until(() -> slow.size() == 1);
       engine.creates.countDown();
       await().atMost(BUDGET).until(() -> slow.size() == 69);
@@ -290,8 +290,8 @@ class EngineRunnerTest {
           WillingEngine.await(starts);
         };
     try (EngineRunner two = new EngineRunner(engine, BreakerTest.calls(), 2, () -> Duration.ZERO)) {
-      start(two, 1, outcome -> {});
-      start(two, 2, outcome -> {});
+      start(two, 1, _ -> {});
+      start(two, 2, _ -> {});
       await().atMost(BUDGET).until(() -> begun.get() == 2);
       start(two, 3, outcomes::add);
       Thread.sleep(200);
@@ -330,7 +330,7 @@ class EngineRunnerTest {
     engine.beforeStart = () -> WillingEngine.await(starts);
     try (EngineRunner two = new EngineRunner(engine, BreakerTest.calls(), 2, () -> Duration.ZERO)) {
       for (int number = 1; number <= 10; number++) {
-        start(two, number, outcome -> {});
+        start(two, number, _ -> {});
       }
       two.begin(
           local(11, TaskState.RUNNING, TaskState.RUNNING), new TaskAction.Await(), outcomes::add);

@@ -19,7 +19,7 @@ class FakeGauges implements Gauges {
   public Map<TaskId, Counters> read(Map<TaskId, ContainerStatus> running) {
     return running.entrySet().stream()
         .filter(task -> task.getValue().pid() > 0)
-        .collect(Collectors.toMap(Map.Entry::getKey, task -> holding(READ)));
+        .collect(Collectors.toMap(Map.Entry::getKey, _ -> holding(READ)));
   }
 
   @Override

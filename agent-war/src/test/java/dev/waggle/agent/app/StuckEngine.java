@@ -55,7 +55,7 @@ final class StuckEngine implements AutoCloseable {
           answer(client);
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // closed
     }
   }

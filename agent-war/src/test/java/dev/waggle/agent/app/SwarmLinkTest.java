@@ -486,7 +486,7 @@ class SwarmLinkTest {
       sink.accept(new ManagerMessage.RoleAssigned(Role.MANAGER, Optional.of("mark")));
       try {
         Thread.sleep(Long.MAX_VALUE);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }
@@ -513,7 +513,7 @@ class SwarmLinkTest {
       super.report(session, statuses);
       try {
         Thread.sleep(Long.MAX_VALUE);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }

@@ -41,11 +41,11 @@ final class WillingEngine implements Engine {
   final Map<TaskId, List<ContainerFile>> given = new ConcurrentHashMap<>();
   final Map<TaskRef, String> recalled = new ConcurrentHashMap<>();
   final List<NodeId> watching = new CopyOnWriteArrayList<>();
-  volatile Consumer<Runnable> duringWatch = broken -> {};
+  volatile Consumer<Runnable> duringWatch = _ -> {};
   volatile Runnable beforeDescribe = () -> {};
-  volatile Consumer<TaskId> duringInspect = task -> {};
+  volatile Consumer<TaskId> duringInspect = _ -> {};
   volatile Runnable duringPing = () -> {};
-  volatile ChangeListener changes = task -> {};
+  volatile ChangeListener changes = _ -> {};
   volatile Runnable beforeStart = () -> {};
   volatile CountDownLatch creates = new CountDownLatch(0);
   volatile CountDownLatch pulls = new CountDownLatch(0);

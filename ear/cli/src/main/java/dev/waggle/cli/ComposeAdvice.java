@@ -48,7 +48,7 @@ record ComposeAdvice(Map<String, String> rows) {
    */
   Optional<String> ofLine(List<String> words) {
     // Only options and their values may precede the verb.
-    int end = words.isEmpty() || words.get(0).startsWith("-") ? words.size() : 1;
+    int end = words.isEmpty() || words.getFirst().startsWith("-") ? words.size() : 1;
     for (int at = 0; at < end; at++) {
       String verb = words.get(at);
       Optional<String> advice = verb.startsWith("-") ? Optional.empty() : ofVerb(verb);

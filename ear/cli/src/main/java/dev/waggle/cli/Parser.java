@@ -37,14 +37,14 @@ record Parser(CommandSpec model) {
     try {
       result = model.commandLine().parseArgs(words.toArray(String[]::new));
     } catch (CommandLine.MissingParameterException e) {
-      throw invalid(e.getMissing().get(0));
+      throw invalid(e.getMissing().getFirst());
     } catch (CommandLine.ParameterException e) {
       throw e.getArgSpec() == null
           ? Failure.usage("an option is invalid")
           : invalid(e.getArgSpec());
     }
     if (!result.unmatched().isEmpty()) {
-      throw unexpected(result.unmatched().get(0));
+      throw unexpected(result.unmatched().getFirst());
     }
     int foreign =
         model.userObject() instanceof ContainerCommand parsed ? parsed.command().size() : 0;

@@ -168,11 +168,11 @@ public final class Waggle {
       failure = e;
     } catch (MalformedJsonException e) {
       failure = Failure.of(e);
-    } catch (InvalidPathException e) {
+    } catch (InvalidPathException _) {
       failure = new Failure("this locale cannot encode a path: set LC_ALL=C.UTF-8");
     } catch (BadBackup e) {
       failure = new Failure(String.valueOf(e.getMessage()));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       return 0; // the JVM is shutting down, and exits with the signal's status
     }
     String helpHint = " (see: waggle help" + (known ? " " + name : "") + ")";

@@ -63,7 +63,7 @@ class ComposeAdviceTest {
           .results()
           .map(found -> found.group(1))
           .forEach(line ->
-              assertThat(Typed.run(home, Map.of(), line, parsed -> call -> 42))
+              assertThat(Typed.run(home, Map.of(), line, _ -> _ -> 42))
                   .as(line)
                   .isEqualTo(new Typed(42, "", "")));
     }

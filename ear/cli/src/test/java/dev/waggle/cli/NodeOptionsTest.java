@@ -64,7 +64,7 @@ class NodeOptionsTest {
 
   private static List<String> table() throws IOException {
     String script = Files.readString(Path.of("../../bin/waggle"));
-    String rows = found(Pattern.compile("node_options=\"([^\"]+)"), script).get(0);
+    String rows = found(Pattern.compile("node_options=\"([^\"]+)"), script).getFirst();
     return Stream.of(rows.split("\\s+"))
         .map(row -> "--" + row.replace(",=", "=").replace(',', ' ').strip())
         .toList();

@@ -49,9 +49,7 @@ class WaggleTest {
         .isNotEmpty()
         .allSatisfy(example -> {
           assertThat(example).startsWith("waggle " + name);
-          assertThat(
-                  Typed.run(
-                      home, Map.of(), example.substring("waggle ".length()), parsed -> call -> 42))
+          assertThat(Typed.run(home, Map.of(), example.substring("waggle ".length()), _ -> _ -> 42))
               .isEqualTo(new Typed(42, "", ""));
         });
     assertThat(Typed.run(home, name + " --help"))

@@ -41,7 +41,7 @@ final class FullCollections {
           && collectors.get("Copy") instanceof NotificationEmitter young) {
         LongSupplier size = () -> old.getUsage().getCommitted();
         FullCollections rule = new FullCollections(size, full::getCollectionCount, System::gc);
-        young.addNotificationListener((event, unused) -> rule.afterYoungCollection(), null, null);
+        young.addNotificationListener((_, _) -> rule.afterYoungCollection(), null, null);
       }
     }
   }

@@ -75,7 +75,7 @@ public final class LogFile extends Handler {
   private byte[] formatted(LogRecord record) {
     try {
       return getFormatter().format(record).getBytes(UTF_8);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       return (record.getMessage() + "\n").getBytes(UTF_8); // logging must not fail its caller
     }
   }
@@ -117,7 +117,7 @@ public final class LogFile extends Handler {
       do {
         TimeUnit.NANOSECONDS.sleep(RETRY.toNanos());
       } while (!catchUp());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -135,7 +135,7 @@ public final class LogFile extends Handler {
         dropped = 0;
         writeBuffer();
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
     failing = false;

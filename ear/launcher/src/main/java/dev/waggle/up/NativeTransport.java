@@ -28,9 +28,9 @@ final class NativeTransport {
       for (Path jar : jars) {
         unpack(jar, directory);
       }
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       // This WAR has no libraries.
-    } catch (IOException e) {
+    } catch (IOException _) {
       discard(directory);
     }
   }

@@ -88,7 +88,7 @@ public final class NodeLauncher {
       start(root, port, serverArgs, warNames(arguments));
       TimeUnit.SECONDS.sleep(ANNOUNCED_SECONDS);
       announcer.close();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (CannotStart e) {
       Console.print(e.line());

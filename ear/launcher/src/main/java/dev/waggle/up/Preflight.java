@@ -62,7 +62,7 @@ final class Preflight {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(port));
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -73,7 +73,7 @@ final class Preflight {
       LocalHttp engine = new LocalHttp(socketOf(setting("engine").orElseThrow()));
       String info = new String(engine.get("/info", INFO_TIMEOUT).body(), StandardCharsets.UTF_8);
       return info.contains("\"ControlAvailable\":true") && info.contains(":" + port + "\"");
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -127,7 +127,7 @@ final class Preflight {
   private static InetAddress resolved(String host) {
     try {
       return InetAddress.getByName(host);
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       throw new CannotStart("--listen: " + host + " is neither an address nor a known host name");
     }
   }
@@ -136,7 +136,7 @@ final class Preflight {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(address, 0));
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

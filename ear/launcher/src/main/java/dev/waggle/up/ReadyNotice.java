@@ -43,7 +43,7 @@ final class ReadyNotice {
       }
     } catch (IOException e) {
       Console.print("cannot tell systemd that the node is ready: " + e.getMessage());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -51,7 +51,7 @@ final class ReadyNotice {
   private static void write(Path file, List<String> lines) {
     try {
       Files.write(file, lines);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // A full disk must not stop the node. Without the file, a purge keeps the data.
     }
   }

@@ -89,7 +89,7 @@ final class RunDirectory implements AutoCloseable {
     try {
       channel.truncate(
           channel.write(US_ASCII.encode(Long.toString(ProcessHandle.current().pid())), 0));
-    } catch (IOException e) {
+    } catch (IOException _) {
       // A full disk must not stop the node. The pid is only used in an error message.
     }
   }
@@ -102,7 +102,7 @@ final class RunDirectory implements AutoCloseable {
     try (FileChannel channel =
         FileChannel.open(data.resolve(LOCK), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       requireLock(data, channel);
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       // No node has run in this directory yet.
     }
   }
@@ -111,7 +111,7 @@ final class RunDirectory implements AutoCloseable {
     @Nullable FileLock lock;
     try {
       lock = channel.tryLock();
-    } catch (OverlappingFileLockException e) {
+    } catch (OverlappingFileLockException _) {
       lock = null; // held by this very process
     }
     if (lock == null) {
@@ -157,7 +157,7 @@ final class RunDirectory implements AutoCloseable {
           delete(run);
         }
       }
-    } catch (IOException | UncheckedIOException | DirectoryIteratorException e) {
+    } catch (IOException | UncheckedIOException | DirectoryIteratorException _) {
       // The machine has no such directory, or its next boot empties it.
     }
   }
@@ -187,7 +187,7 @@ final class RunDirectory implements AutoCloseable {
   private void markForDeletion() {
     try (Stream<Path> walked = Files.walk(runDir)) {
       walked.forEach(path -> path.toFile().deleteOnExit());
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | UncheckedIOException _) {
       // The next start removes the rest.
     }
   }

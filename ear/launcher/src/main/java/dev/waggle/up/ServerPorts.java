@@ -43,7 +43,7 @@ final class ServerPorts {
     try (DirectoryStream<Path> changes =
         Files.newDirectoryStream(agent, AgentDirectory.NETWORK_CHANGES)) {
       changes.forEach(file -> published.or(published(file)));
-    } catch (IOException | DirectoryIteratorException e) {
+    } catch (IOException | DirectoryIteratorException _) {
       // The node has no table.
     }
     int[] firsts =
@@ -67,7 +67,7 @@ final class ServerPorts {
     BitSet ports = new BitSet();
     try (Scanner text = new Scanner(table, StandardCharsets.ISO_8859_1)) {
       text.findAll(PUBLISHED).forEach(port -> ports.set(Integer.parseInt(port.group(1))));
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The node has no table.
     }
     return ports;

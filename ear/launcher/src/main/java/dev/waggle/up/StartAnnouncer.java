@@ -62,7 +62,7 @@ final class StartAnnouncer implements AutoCloseable {
   private static String read(Path file) {
     try {
       return Files.readString(file);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }
@@ -88,7 +88,7 @@ final class StartAnnouncer implements AutoCloseable {
     while (!listener.isClosed()) {
       try (Socket connection = listener.accept()) {
         connection.getOutputStream().write(greeting.getBytes(US_ASCII));
-      } catch (IOException e) {
+      } catch (IOException _) {
         // A plain probe closes the connection without reading.
       }
     }

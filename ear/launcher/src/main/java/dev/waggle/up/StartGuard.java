@@ -41,7 +41,7 @@ final class StartGuard {
                 + data.resolve("log/server.0.log"));
         System.exit(1);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

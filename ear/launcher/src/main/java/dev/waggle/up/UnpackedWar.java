@@ -104,7 +104,7 @@ final class UnpackedWar {
         sum.update(buffer, 0, read);
         size += read;
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // rewriting the file repairs it or reports the error
     }
     return size == entry.getSize() && sum.getValue() == entry.getCrc();

@@ -41,7 +41,7 @@ class PreflightTest {
       String info =
           "{\"Swarm\":{\"ControlAvailable\":true,\"RemoteManagers\":[{\"Addr\":\"%s\"}]}}"
               .formatted(listen);
-      try (FakeNode engine = new FakeNode(engine(), request -> FakeNode.json(200, info))) {
+      try (FakeNode engine = new FakeNode(engine(), _ -> FakeNode.json(200, info))) {
         assertThatThrownBy(() -> preflight("docker", "listen", listen).check())
             .hasMessageContainingAll(
                 listen + " is held by Docker's own swarm", engine.socket() + " swarm leave");
@@ -95,7 +95,7 @@ class PreflightTest {
 
   @Test
   void an_engine_that_answers_is_enough() {
-    try (FakeNode engine = new FakeNode(engine(), request -> FakeNode.json(200, "OK"))) {
+    try (FakeNode engine = new FakeNode(engine(), _ -> FakeNode.json(200, "OK"))) {
       assertThat(engine.socket()).exists();
       assertThatCode(() -> preflight("docker").check()).doesNotThrowAnyException();
     }

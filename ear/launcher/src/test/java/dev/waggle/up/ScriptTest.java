@@ -175,7 +175,7 @@ class ScriptTest {
             "JAVA_HOME=" + java);
 
     assertThat(ended.status()).isZero();
-    String server = Files.readAllLines(directory.resolve("seen")).get(0);
+    String server = Files.readAllLines(directory.resolve("seen")).getFirst();
     assertThat(server).endsWith(" join=" + token).contains("--enable-native-access=ALL-UNNAMED");
     assertThat(server.replace(" join=" + token, "")).doesNotContain("SWMTKN");
   }
@@ -194,7 +194,7 @@ class ScriptTest {
 
     assertThat(waggle(command, "JAVA_HOME=" + recordingJava()).status()).isZero();
 
-    assertThat(Files.readAllLines(directory.resolve("seen")).get(0))
+    assertThat(Files.readAllLines(directory.resolve("seen")).getFirst())
         .contains(" -Xmx" + bytes + " ");
   }
 
@@ -268,7 +268,7 @@ class ScriptTest {
     String home = "JAVA_HOME=" + java;
 
     waggle(node, home);
-    String without = Files.readAllLines(directory.resolve("seen")).get(0);
+    String without = Files.readAllLines(directory.resolve("seen")).getFirst();
     assertThat(without).doesNotContain("SharedArchiveFile").contains(" archive=");
     Path archive = Path.of(without.replaceFirst(".* archive=(\\S+) .*", "$1"));
     Files.createFile(archive);
@@ -358,7 +358,7 @@ class ScriptTest {
     }
 
     assertThat(archives).hasSize(3);
-    assertThat(archives.get(0)).doesNotExist();
+    assertThat(archives.getFirst()).doesNotExist();
     assertThat(archives.subList(1, 3)).allSatisfy(archive -> assertThat(archive).exists());
   }
 

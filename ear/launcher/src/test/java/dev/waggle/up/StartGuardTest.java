@@ -30,7 +30,7 @@ class StartGuardTest {
           try {
             asked.await();
             Files.createFile(data.resolve("waggle.sock"));
-          } catch (InterruptedException e) {
+          } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
           } catch (IOException e) {
             throw new UncheckedIOException(e);

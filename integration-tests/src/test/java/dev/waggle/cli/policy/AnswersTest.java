@@ -3,7 +3,6 @@ package dev.waggle.cli.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.reading.console.Ref;
 import dev.waggle.manager.core.reading.console.ServiceReport;
@@ -12,6 +11,7 @@ import dev.waggle.manager.core.reading.forecast.ManagersLeft;
 import dev.waggle.manager.core.reading.forecast.Outage;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Cluster;
 import java.time.Instant;

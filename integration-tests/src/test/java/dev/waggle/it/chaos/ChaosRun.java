@@ -110,7 +110,7 @@ final class ChaosRun {
         Struck fault = nemesis.strike(kind, order, random);
         inForce.push(new InForce(clients.now(), fault));
         if (kind == Kind.DEMOTION) {
-          demoted.add(order.get(0));
+          demoted.add(order.getFirst());
         }
         log(fault.what());
         Thread.sleep(4_000 + random.nextInt(5_000));

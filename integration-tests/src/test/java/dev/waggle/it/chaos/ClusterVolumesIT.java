@@ -58,7 +58,7 @@ class ClusterVolumesIT {
     }
     String secret = "secret create token " + Files.writeString(directory.resolve("secret"), SECRET);
     useDocker(secret);
-    swarm.form("--dispatcher-heartbeat 5s", host -> "");
+    swarm.form("--dispatcher-heartbeat 5s", _ -> "");
     swarm.docker(secret);
   }
 

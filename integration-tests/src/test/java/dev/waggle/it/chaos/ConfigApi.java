@@ -33,7 +33,7 @@ record ConfigApi(UnixHttp socket, boolean stale) {
   Response call(String group, Request request) {
     try {
       return response(request, send(group, request));
-    } catch (ConnectException e) {
+    } catch (ConnectException _) {
       return Response.undecided(Outcome.FAILED, "nobody listens");
     } catch (IOException e) {
       return unclear(request, "no response: " + e.getClass().getSimpleName());

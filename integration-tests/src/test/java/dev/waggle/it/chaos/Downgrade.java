@@ -33,7 +33,7 @@ final class Downgrade {
       shell(swarm, host, "rm w/agent/fence*.json");
       nodes.install(host, Swarms.released());
     }
-    nodes.beforeLaunch(host -> Map.of("WAGGLE_MOVED", "true"));
+    nodes.beforeLaunch(_ -> Map.of("WAGGLE_MOVED", "true"));
     // A quorum without the newest copy would overwrite entries that this copy has committed.
     start(nodes, List.of(3, 2));
     swarm.leaderAt(3);

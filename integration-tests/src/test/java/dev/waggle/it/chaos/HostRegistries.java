@@ -32,7 +32,7 @@ public final class HostRegistries implements AutoCloseable {
   }
 
   public String name() {
-    return servers.get(0).name();
+    return servers.getFirst().name();
   }
 
   private String on(int host, String line) {

@@ -167,7 +167,7 @@ class Ipv6HostsIT {
         .hasLineCount(3);
 
     swarm.create("talker", "--constraint node.hostname==six3", "sh -c 'echo hello; sleep 1d'");
-    String task = "talker.1." + swarm.awaitTasks("talker", 1).get(0);
+    String task = "talker.1." + swarm.awaitTasks("talker", 1).getFirst();
     soon(() -> assertThat(swarm.docker("service logs talker")).contains("hello"));
     assertThat(swarm.docker("exec " + task + " echo inside")).isEqualTo("inside");
   }

@@ -59,7 +59,7 @@ abstract class LabelScenes {
   @Test
   void a_database_stays_with_its_volume() {
     user.deploy("pinned-volume", "");
-    int home = user.hostsOf("s_db").get(0);
+    int home = user.hostsOf("s_db").getFirst();
     String name = user.swarm().hosts().name(home);
     soon(() -> user.get(home, 8126).required());
     String word = user.get(home, 8126).required().strip();

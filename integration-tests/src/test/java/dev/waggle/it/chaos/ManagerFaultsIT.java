@@ -120,7 +120,8 @@ class ManagerFaultsIT {
     List<Integer> followers =
         new ArrayList<>(swarm.managers().stream().filter(host -> host != leader).toList());
     Map<Integer, Fault> struck = new TreeMap<>();
-    blows.forEach(blow -> struck.put(blow.atLeader() ? leader : followers.remove(0), blow.fault()));
+    blows.forEach(
+        blow -> struck.put(blow.atLeader() ? leader : followers.removeFirst(), blow.fault()));
     return struck;
   }
 
@@ -141,7 +142,7 @@ class ManagerFaultsIT {
       Map<Integer, Fault> struck, FaultSwarm swarm, Running running) {
     struck.forEach((host, fault) -> {
       if (fault.losesTasks()) {
-        int other = swarm.allBut(host).get(0);
+        int other = swarm.allBut(host).getFirst();
         eventually("machine " + host + " is Down")
             .until(() -> swarm.stateOf(host, other).equals("down"));
         running.awaitAll(other);

@@ -65,7 +65,7 @@ final class Nemesis {
   }
 
   Struck strike(Kind kind, List<Integer> order, Random random) {
-    int victim = order.get(0);
+    int victim = order.getFirst();
     List<Integer> one = List.of(victim);
     List<Integer> others = order.subList(1, order.size());
     int minority = (order.size() - 1) / 2;
@@ -131,7 +131,7 @@ final class Nemesis {
     boolean done = others.stream().anyMatch(by -> setRole(host, "worker", by, BRIEF));
     return new Struck(
         "demote " + host + (done ? "" : " (not acknowledged)"),
-        () -> setRole(host, "manager", others.get(0), BRIEF));
+        () -> setRole(host, "manager", others.getFirst(), BRIEF));
   }
 
   private boolean setRole(int host, String role, int by, Duration timeout) {
@@ -141,7 +141,7 @@ final class Nemesis {
     try {
       long version = socket.get(path).json().at("/Version/Index").asLong();
       return socket.post(path + "/update?version=" + version, spec).status() == 200;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

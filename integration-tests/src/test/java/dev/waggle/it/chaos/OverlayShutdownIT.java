@@ -42,7 +42,7 @@ class OverlayShutdownIT {
     nodes = swarm.faults().nodes();
     systemIs("running");
     nodes.beforeLaunch(
-        host -> Map.of("INVOCATION_ID", "1", "PATH", programs + ":" + System.getenv("PATH")));
+        _ -> Map.of("INVOCATION_ID", "1", "PATH", programs + ":" + System.getenv("PATH")));
     swarm.form();
   }
 

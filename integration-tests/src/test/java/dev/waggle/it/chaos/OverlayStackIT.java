@@ -28,7 +28,7 @@ class OverlayStackIT {
   static void deploy() throws IOException {
     hosts = Swarms.hosts("ovls", "10.51.0");
     swarm = new OverlaySwarm(hosts);
-    swarm.form("--dispatcher-heartbeat 15s", host -> "");
+    swarm.form("--dispatcher-heartbeat 15s", _ -> "");
     swarm.docker("network create -d overlay --attachable common");
     swarm.deploy("shop");
     swarm.deploy("blog");
@@ -287,7 +287,7 @@ class OverlayStackIT {
         "shell",
         "--restart-condition none --constraint node.hostname==" + hosts.name(2),
         "sh -c \"trap 'exit 5' USR1; while sleep 0.2; do echo tick; done\"");
-    String name = "shell.1." + swarm.awaitTasks("shell", 1).get(0);
+    String name = "shell.1." + swarm.awaitTasks("shell", 1).getFirst();
     try {
       swarm
           .client(1)

@@ -49,7 +49,7 @@ final class OverlaySwarm implements AutoCloseable {
   }
 
   void form() {
-    form("", host -> "");
+    form("", _ -> "");
   }
 
   /** Starts the nodes, with options for {@code swarm init}, and for each one's init or join. */

@@ -182,7 +182,7 @@ class PoliciesIT {
 
   private static void usageIsShown() {
     int leader = user.swarm().leader();
-    int follower = user.swarm().allBut(leader).get(0);
+    int follower = user.swarm().allBut(leader).getFirst();
     String used = " +<?\\d\\.\\d\\d +";
     soon(() ->
         assertThat(user.waggle(follower, "top s_api").lines())

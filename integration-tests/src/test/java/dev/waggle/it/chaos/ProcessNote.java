@@ -22,7 +22,7 @@ final class ProcessNote {
     try {
       String now = Files.readString(stat, StandardCharsets.ISO_8859_1);
       return fields(now)[START].equals(fields(noted)[START]) && !fields(now)[0].equals("Z");
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return false;
     } catch (IOException e) {
       if (!Files.exists(stat)) {

@@ -50,7 +50,7 @@ final class ReleasedStack implements AutoCloseable {
     containers = store.processes(swarm.machines());
     pinned = pins();
     assertThat(pinned).hasSize(1);
-    assertThat(containers.get(pinned.get(0))).hasSize(1);
+    assertThat(containers.get(pinned.getFirst())).hasSize(1);
     String addresses =
         swarm.machines().stream().map(swarm.hosts()::address).collect(Collectors.joining(" "));
     client = new Background(swarm.hosts(), 1, WRITE.formatted(addresses));

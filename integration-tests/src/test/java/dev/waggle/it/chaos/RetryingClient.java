@@ -86,7 +86,7 @@ final class RetryingClient implements Runnable, AutoCloseable {
     closed = true;
     try {
       thread.join();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -82,7 +82,7 @@ class SecretDriversIT {
     ofDocker = seen(docker);
     waggle("import --from unix://" + docker.socket() + " --save " + directory + "/swarm.json");
     docker.docker("swarm leave --force").required();
-    swarm.form("--dispatcher-heartbeat 30s", host -> "");
+    swarm.form("--dispatcher-heartbeat 30s", _ -> "");
     waggle("import --from " + directory + "/swarm.json --apply" + atManager());
     swarm.docker(CREATE + "--name each --mode global --secret own traffic sleep 999");
   }

@@ -51,12 +51,12 @@ final class SharedSwarm implements ParameterResolver, TestWatcher {
   public FaultSwarm resolveParameter(ParameterContext parameter, ExtensionContext test) {
     Store store = store(test);
     assertThat(store.get(FAILED)).as("an earlier test that failed on this swarm").isNull();
-    return store.getOrComputeIfAbsent(Started.class, key -> Started.now(), Started.class).swarm();
+    return store.getOrComputeIfAbsent(Started.class, _ -> Started.now(), Started.class).swarm();
   }
 
   @Override
   public void testFailed(ExtensionContext test, Throwable cause) {
-    store(test).getOrComputeIfAbsent(FAILED, key -> test.getUniqueId());
+    store(test).getOrComputeIfAbsent(FAILED, _ -> test.getUniqueId());
   }
 
   private static Store store(ExtensionContext test) {

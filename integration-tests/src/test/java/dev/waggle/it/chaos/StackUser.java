@@ -118,7 +118,7 @@ final class StackUser implements AutoCloseable {
   }
 
   void whileOff(int host, Runnable meanwhile) {
-    manager = swarm.allBut(host).get(0);
+    manager = swarm.allBut(host).getFirst();
     swarm.nodes().powerOff(host);
     try {
       meanwhile.run();

@@ -39,7 +39,7 @@ class ClientsIT {
     swarm = Swarms.ofWaggle(Swarms.hosts("clnt", "10.41.0"));
     swarm.start(1);
     commands = DockerCommand.installed(swarm.socket(1));
-    docker = commands.get(0);
+    docker = commands.getFirst();
     docker.run("swarm init --dispatcher-heartbeat 15s");
   }
 
@@ -80,7 +80,7 @@ class ClientsIT {
   @Test
   void every_docker_command_runs_a_service() {
     for (DockerCommand command : commands) {
-      System.out.println("with " + command.run("--version").get(0));
+      System.out.println("with " + command.run("--version").getFirst());
       assertThat(command.run("node ls --format {{.ManagerStatus}}")).containsExactly("Leader");
       assertThat(command.run("info -f {{.Swarm.LocalNodeState}}")).containsExactly("active");
       assertThat(
@@ -89,7 +89,7 @@ class ClientsIT {
                       + " --stop-signal KILL busybox sh -c 'echo hello; exec sleep 3600'"))
           .anyMatch(line -> line.contains("converged"));
       soon(() -> assertThat(command.run("service logs --raw cli")).containsExactly("hello"));
-      String task = command.run("service ps -q --no-trunc cli").get(0);
+      String task = command.run("service ps -q --no-trunc cli").getFirst();
       assertThat(command.run("exec cli.1." + task + " echo inside")).containsExactly("inside");
       command.run("service rm cli");
     }
@@ -122,7 +122,8 @@ class ClientsIT {
           .containsExactly("wiki_search:1/1", "wiki_web:1/1");
     }
 
-    for (String ingress : List.of("ingress", docker.run("network ls -q -f name=ingress").get(0))) {
+    for (String ingress :
+        List.of("ingress", docker.run("network ls -q -f name=ingress").getFirst())) {
       assertThat(docker.run("ps --format {{.Names}} -f network=" + ingress))
           .anyMatch(name -> name.startsWith("wiki_web.1."));
     }

@@ -66,7 +66,7 @@ final class DockerJavaUse implements AutoCloseable {
   }
 
   void update() {
-    Service service = docker.listServicesCmd().withNameFilter(List.of(NAME)).exec().get(0);
+    Service service = docker.listServicesCmd().withNameFilter(List.of(NAME)).exec().getFirst();
     service.getSpec().getTaskTemplate().getContainerSpec().withEnv(List.of("WORD=second"));
     docker
         .updateServiceCmd(service.getId(), service.getSpec())

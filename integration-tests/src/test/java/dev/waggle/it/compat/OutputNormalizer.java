@@ -49,6 +49,6 @@ final class OutputNormalizer {
         .replaceAll(match ->
             Matcher.quoteReplacement(
                 seen.computeIfAbsent(
-                    match.group(), id -> "<" + kind + " " + (seen.size() + 1) + ">")));
+                    match.group(), _ -> "<" + kind + " " + (seen.size() + 1) + ">")));
   }
 }

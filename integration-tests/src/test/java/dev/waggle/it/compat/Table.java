@@ -17,7 +17,7 @@ public record Table(List<Map<String, String>> rows) {
     List<String> lines = text.lines().toList();
     List<Map<String, String>> rows = new ArrayList<>();
     for (int i = 1; i < lines.size(); i++) {
-      rows.add(cells(lines.get(0), lines.get(i)));
+      rows.add(cells(lines.getFirst(), lines.get(i)));
     }
     return new Table(List.copyOf(rows));
   }
@@ -46,7 +46,7 @@ public record Table(List<Map<String, String>> rows) {
         rows.stream()
             .<Map<String, String>>map(row -> {
               Map<String, String> changed = new TreeMap<>(row);
-              changed.replaceAll((title, cell) -> change.apply(cell));
+              changed.replaceAll((_, cell) -> change.apply(cell));
               return changed;
             })
             .toList());

@@ -26,7 +26,7 @@ public final class WaggleSwarm implements Swarm {
   private final WaggleBuild first;
   private final Map<Integer, WaggleBuild> replaced = new TreeMap<>();
   private final Map<Integer, Process> processes = new TreeMap<>();
-  private IntFunction<Map<String, String>> preparation = host -> Map.of();
+  private IntFunction<Map<String, String>> preparation = _ -> Map.of();
 
   /** Creates a swarm whose machines all start with the build {@code first}. */
   public WaggleSwarm(Hosts hosts, WaggleBuild first) {
@@ -185,7 +185,7 @@ public final class WaggleSwarm implements Swarm {
       if (!process.waitFor(30, TimeUnit.SECONDS)) {
         signal("KILL", process);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       signal("KILL", process);
       Thread.currentThread().interrupt();
     }

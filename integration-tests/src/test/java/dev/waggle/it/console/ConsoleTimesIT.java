@@ -37,7 +37,7 @@ class ConsoleTimesIT {
         "page of a service of 10,000 tasks loaded → first row",
         1,
         ROUNDS,
-        round -> {
+        _ -> {
           browser.visit("services/many");
           browser.shows("tbody tr[data-key]");
         });
@@ -61,7 +61,7 @@ class ConsoleTimesIT {
         "leader killed → the page names it",
         3,
         1,
-        round -> {
+        _ -> {
           shop.swarm.kill(leader);
           browser.shows("#problems li", UpSwarm.name(leader));
         });
@@ -70,7 +70,7 @@ class ConsoleTimesIT {
         "second manager killed → the page says that there is no leader",
         3,
         1,
-        round -> {
+        _ -> {
           shop.swarm.kill(watched % 3 + 1);
           browser.shows("#band-leader");
         });
@@ -78,13 +78,13 @@ class ConsoleTimesIT {
         "the page's manager frozen → the page says that it is disconnected",
         6,
         1,
-        round -> shop.swarm.whileFrozen(watched, () -> browser.shows("#band-disconnected")));
+        _ -> shop.swarm.whileFrozen(watched, () -> browser.shows("#band-disconnected")));
     browser.lacks("#band-disconnected");
     time(
         "the page's manager killed → the page says that it is disconnected",
         3,
         1,
-        round -> {
+        _ -> {
           shop.swarm.kill(watched);
           browser.shows("#band-disconnected");
         });

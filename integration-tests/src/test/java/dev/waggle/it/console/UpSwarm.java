@@ -147,7 +147,7 @@ final class UpSwarm implements AutoCloseable {
   private static List<String> commandLine(ProcessHandle process) {
     try {
       return List.of(Files.readString(Path.of("/proc/" + process.pid() + "/cmdline")).split("\0"));
-    } catch (IOException gone) {
+    } catch (IOException _) {
       return List.of();
     }
   }
@@ -192,7 +192,7 @@ final class UpSwarm implements AutoCloseable {
           up.destroyForcibly();
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       remaining().forEach(ProcessHandle::destroyForcibly);

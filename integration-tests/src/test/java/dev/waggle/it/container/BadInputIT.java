@@ -162,7 +162,7 @@ class BadInputIT {
   }
 
   private static String commonPrefix(List<String> ids) {
-    String prefix = ids.get(0);
+    String prefix = ids.getFirst();
     for (String id : ids) {
       while (!id.startsWith(prefix)) {
         prefix = prefix.substring(0, prefix.length() - 1);
@@ -288,7 +288,7 @@ class BadInputIT {
   private static boolean isTurnedAway(SocketChannel channel) {
     try {
       return channel.read(ByteBuffer.allocate(1)) < 0;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return true;
     }
   }

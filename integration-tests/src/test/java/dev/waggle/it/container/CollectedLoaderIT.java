@@ -60,8 +60,8 @@ class CollectedLoaderIT {
           if (event instanceof ClassPrepareEvent context) {
             node.eventRequestManager().createBreakpointRequest(afterCreation(context)).enable();
           } else if (event instanceof BreakpointEvent stop && isFirstTry(stop)) {
-            ClassType system = (ClassType) node.classesByName("java.lang.System").get(0);
-            system.invokeMethod(stop.thread(), system.methodsByName("gc").get(0), List.of(), 0);
+            ClassType system = (ClassType) node.classesByName("java.lang.System").getFirst();
+            system.invokeMethod(stop.thread(), system.methodsByName("gc").getFirst(), List.of(), 0);
             count++;
           }
         }
@@ -78,9 +78,9 @@ class CollectedLoaderIT {
         context
             .referenceType()
             .methodsByName("createDeploymentClassLoader")
-            .get(0)
+            .getFirst()
             .allLineLocations();
-    return lines.get(lines.size() - 1);
+    return lines.getLast();
   }
 
   private static boolean isFirstTry(BreakpointEvent stop) throws Exception {

@@ -198,14 +198,14 @@ final class FakeEngine implements AutoCloseable {
               200, Map.of("Name", "fake", "NCPU", 2, "MemTotal", 1L << 32, "ServerVersion", "1.0"));
       case "POST /images/create" -> new Reply(200, Map.of("status", "there"));
       case "GET /containers/json" -> new Reply(200, list(query));
-      case "POST /containers/create" -> create(query.get("name").get(0), JSON.readTree(body));
+      case "POST /containers/create" -> create(query.get("name").getFirst(), JSON.readTree(body));
       default -> withContainer(what);
     };
   }
 
   private List<Map<String, Object>> list(Map<String, List<String>> query)
       throws JsonProcessingException {
-    JsonNode labels = JSON.readTree(query.getOrDefault("filters", List.of("{}")).get(0));
+    JsonNode labels = JSON.readTree(query.getOrDefault("filters", List.of("{}")).getFirst());
     return containers.values().stream()
         .filter(made -> hasAll(made, labels.path("label")))
         .map(made ->

@@ -51,7 +51,7 @@ public final class ListeningPorts {
       return Files.exists(file, java.nio.file.LinkOption.NOFOLLOW_LINKS)
           ? Files.readSymbolicLink(file).toString()
           : "";
-    } catch (java.nio.file.NoSuchFileException closed) {
+    } catch (java.nio.file.NoSuchFileException _) {
       return "";
     } catch (IOException e) {
       throw new UncheckedIOException(e);

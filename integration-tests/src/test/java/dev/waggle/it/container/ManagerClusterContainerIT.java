@@ -334,7 +334,7 @@ class ManagerClusterContainerIT {
   private static void assertOneHistory() {
     List<JsonNode> first = History.of(trio.nodes().get(0)).await("limit=1000", r -> !r.isEmpty());
     assertThat(first).extracting(row -> row.path("Key")).doesNotHaveDuplicates();
-    String last = "until=" + first.get(0).path("At").asText() + "&type=service&limit=1000";
+    String last = "until=" + first.getFirst().path("At").asText() + "&type=service&limit=1000";
     List<JsonNode> services = History.of(trio.nodes().get(0)).await(last, r -> !r.isEmpty());
     for (MicroNode node : trio.nodes()) {
       History.of(node).await(last, services::equals);
@@ -365,7 +365,7 @@ class ManagerClusterContainerIT {
       trio.start(damaged);
       trio.awaitReachable(trio.nodes());
       assertThat(aside(damaged)).hasSize(1);
-      assertThat(aside(damaged).get(0).resolve("entries")).hasBinaryContent(content);
+      assertThat(aside(damaged).getFirst().resolve("entries")).hasBinaryContent(content);
 
       // From here on, a majority needs the manager whose log was fetched again.
       MicroNode emptied = killTheLeader(writers);

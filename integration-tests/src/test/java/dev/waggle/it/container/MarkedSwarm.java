@@ -126,7 +126,9 @@ final class MarkedSwarm {
                   .anySatisfy(err -> assertThat(err).contains(service.getValue())));
     }
     // The engine repeats the command with its line break.
-    assertThat(ended("start").get(0)).contains("command " + SPEC).doesNotContainPattern("\\p{Cc}");
+    assertThat(ended("start").getFirst())
+        .contains("command " + SPEC)
+        .doesNotContainPattern("\\p{Cc}");
     for (Map.Entry<String, String> end :
         Map.of("paused", "paused", "rolled", "rollback").entrySet()) {
       await().atMost(TIMEOUT).until(() -> updateState(end.getKey()).contains(end.getValue()));

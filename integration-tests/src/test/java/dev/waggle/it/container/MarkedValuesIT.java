@@ -128,7 +128,7 @@ class MarkedValuesIT {
         open.put(plan, viewer.send("POST", "/waggle/v1/plan", plan));
       }
     }
-    String lose = marked("{'Lose':['" + walk.ids("nodes").get(0) + "']}");
+    String lose = marked("{'Lose':['" + walk.ids("nodes").getFirst() + "']}");
     open.put(lose, viewer.send("POST", "/waggle/v1/what-if", lose));
     for (String path : walk.writes()) {
       String target = path.replaceAll("\\{\\w+}", "none");

@@ -168,7 +168,7 @@ final class NodeProcess implements AutoCloseable {
       return printed() + log.substring(Math.max(0, log.length() - MAX_OF_LOG));
     } catch (IOException e) {
       return printed() + e;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return printed();
     }
@@ -239,7 +239,7 @@ final class NodeProcess implements AutoCloseable {
         process.destroyForcibly().waitFor();
         throw new AssertionError("the node had to be killed: " + evidence);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -43,7 +43,7 @@ final class NodeTrio {
     for (MicroNode node : trio.nodes) {
       trio.start(node);
     }
-    MicroNode first = trio.nodes.get(0);
+    MicroNode first = trio.nodes.getFirst();
     Answer init =
         first
             .api()

@@ -338,7 +338,7 @@ class OutsideScanIT {
     try {
       String content = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
       return content.contains(new String(bytes, StandardCharsets.ISO_8859_1));
-    } catch (IOException gone) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -115,7 +115,7 @@ final class PortClient {
       socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
       socket.getOutputStream().flush();
       return everything(socket.getInputStream());
-    } catch (IOException refused) {
+    } catch (IOException _) {
       return "";
     }
   }
@@ -127,9 +127,9 @@ final class PortClient {
       for (int n = in.read(block); n >= 0; n = in.read(block)) {
         said.append(new String(block, 0, n, StandardCharsets.ISO_8859_1));
       }
-    } catch (SocketTimeoutException silent) {
+    } catch (SocketTimeoutException _) {
       said.append("(silence)");
-    } catch (IOException broken) {
+    } catch (IOException _) {
       // Keep the bytes received so far.
     }
     return said.toString();

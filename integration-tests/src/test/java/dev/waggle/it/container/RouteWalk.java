@@ -46,7 +46,7 @@ final class RouteWalk {
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
         long timeout = ANSWER_MILLIS;
-        while (selector.select(key -> {}, timeout) > 0 && channel.read(buffer.clear()) >= 0) {
+        while (selector.select(_ -> {}, timeout) > 0 && channel.read(buffer.clear()) >= 0) {
           answer.write(buffer.array(), 0, buffer.position());
           timeout = target.contains("/events") ? SILENCE_MILLIS : ANSWER_MILLIS;
         }

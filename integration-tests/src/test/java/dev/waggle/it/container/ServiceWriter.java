@@ -93,7 +93,7 @@ public final class ServiceWriter implements Runnable, AutoCloseable {
         refused.put(
             service, answer.status() + " " + answer.body().strip() + " after " + seconds + " s");
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       unknown.add(service); // the node is dead, or died in this moment
     }
   }
@@ -104,7 +104,7 @@ public final class ServiceWriter implements Runnable, AutoCloseable {
     closed = true;
     try {
       thread.join();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

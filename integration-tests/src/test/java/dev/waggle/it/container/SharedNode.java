@@ -36,7 +36,7 @@ final class SharedNode implements ParameterResolver {
   @Override
   public NodeProcess resolveParameter(ParameterContext parameter, ExtensionContext test) {
     return test.getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(SharedNode.class))
-        .getOrComputeIfAbsent(Started.class, key -> Started.now(), Started.class)
+        .getOrComputeIfAbsent(Started.class, _ -> Started.now(), Started.class)
         .node();
   }
 }

@@ -48,6 +48,6 @@ public final class SigkillProcessor implements ServerKillProcessor {
     if (found.size() != 1) {
       throw new IllegalStateException("one process should have " + mark + ", not " + found);
     }
-    return found.get(0);
+    return found.getFirst();
   }
 }

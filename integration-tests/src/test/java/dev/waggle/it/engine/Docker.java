@@ -32,7 +32,7 @@ record Docker(Path socket) {
     CompletableFuture<byte[]> output = Background.supply(() -> readAll(process.getInputStream()));
     try (OutputStream to = process.getOutputStream()) {
       input.transferTo(to);
-    } catch (IOException notAllTaken) {
+    } catch (IOException _) {
       // A command that ends before it has read everything.
     }
     try {

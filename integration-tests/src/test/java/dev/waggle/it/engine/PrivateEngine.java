@@ -131,7 +131,7 @@ public final class PrivateEngine implements AutoCloseable {
       for (String mount : mounts()) {
         new ProcessBuilder("umount", "-l", mount).inheritIO().start().waitFor();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       dockerd.destroyForcibly();
       Thread.currentThread().interrupt();
     }

@@ -104,7 +104,7 @@ class AlertsExampleIT {
         "HTTPS for shop.test has a problem. Reason: no address");
     assertThat(messages()).containsOnlyOnce(lost).doesNotContain("not Ready", "alerts_");
 
-    int second = example.swarm().allBut(leader).get(0);
+    int second = example.swarm().allBut(leader).getFirst();
     example.hosts().powerOff(second);
     String noLeader = "has no leader. Tasks keep running";
     awaitMessages(noLeader, "alrt" + second + " does not answer");

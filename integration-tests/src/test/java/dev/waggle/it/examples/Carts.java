@@ -107,12 +107,12 @@ final class Carts implements AutoCloseable {
         return false;
       }
       List<String> words = List.of(answer.output().strip().split(" "));
-      int count = Integer.parseInt(words.get(0));
+      int count = Integer.parseInt(words.getFirst());
       if (count <= items) {
         losses.add("%s %s had %d, then %s".formatted(LocalTime.now(), name, items, words));
       }
       items = count;
-      replicas.add(words.get(words.size() - 1));
+      replicas.add(words.getLast());
       return true;
     }
   }

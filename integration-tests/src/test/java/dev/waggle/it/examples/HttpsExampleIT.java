@@ -193,10 +193,10 @@ class HttpsExampleIT {
         eventually(running).until(() -> first.run(running), name -> name.matches("tls\\d"));
     int lost = Integer.parseInt(node.substring("tls".length()));
     List<Integer> others = example.swarm().allBut(lost);
-    ca.point("shop.test", others.get(0));
+    ca.point("shop.test", others.getFirst());
 
     example.swarm().nodes().powerOff(lost);
-    String before = awaitTrusted("shop.test", others.get(0));
+    String before = awaitTrusted("shop.test", others.getFirst());
     for (int host : others) {
       eventually("a new certificate").until(() -> !awaitTrusted("shop.test", host).equals(before));
     }

@@ -88,7 +88,7 @@ class JavaExampleIT {
     // The guide examines replica 2.
     int here = client;
     if (replicasAt(here).contains("cart_app.2")) {
-      client = example.swarm().allBut(here).get(0);
+      client = example.swarm().allBut(here).getFirst();
       example.load(List.of(client), "maven:3.10-eclipse-temurin-25");
     }
     try {
@@ -105,7 +105,7 @@ class JavaExampleIT {
   void no_replica_is_replaced_while_the_databases_machine_is_away() throws InterruptedException {
     database = machineOf("cart_db");
     List<Integer> others = example.swarm().allBut(database);
-    moveClient(others.get(0));
+    moveClient(others.getFirst());
     List<String> survivors =
         others.stream().flatMap(host -> tasks("cart_app", at(host)).stream()).toList();
     assertThat(survivors).isNotEmpty();

@@ -131,7 +131,7 @@ class KafkaIT {
   @Test
   @Order(6)
   void all_brokers_of_one_service_start_at_once() throws IOException {
-    int client = swarm.allBut(swarm.leader()).get(0);
+    int client = swarm.allBut(swarm.leader()).getFirst();
     kafka = ClusterProject.of(example, client, "events", "kafka.yaml");
     Files.copy(FILES.resolve("load.yaml"), kafka.directory().resolve("compose.override.yaml"));
     Files.writeString(kafka.directory().resolve(".env"), "CLIENT=" + name(client) + "\n");

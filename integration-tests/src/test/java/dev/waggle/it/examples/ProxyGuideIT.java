@@ -111,7 +111,7 @@ class ProxyGuideIT {
   @Test
   @Order(5)
   void an_allow_list_behind_a_cdn() throws IOException {
-    String curl = deploy("## Allow only some addresses").get(0);
+    String curl = deploy("## Allow only some addresses").getFirst();
     await(curl + " -H 'X-Forwarded-For: 192.0.2.9'", "Forbidden");
 
     run("TRUSTED_IPS=0.0.0.0/1,128.0.0.0/1 " + SETUP);
@@ -124,7 +124,7 @@ class ProxyGuideIT {
   @Test
   @Order(6)
   void a_long_request_outlasts_a_release() throws IOException {
-    String curl = deploy("## Allow long requests").get(0);
+    String curl = deploy("## Allow long requests").getFirst();
     CompletableFuture<String> page = Background.supply(() -> run(curl));
     await("waggle stack exec -T web ps", "sleep 70");
 
@@ -222,7 +222,7 @@ class ProxyGuideIT {
       run(lines.get(0) + "; " + lines.get(1));
       await(lines.get(2), "GET /?item=7");
       example.engine(1).run("docker tag traefik:v3.7.20 own:1");
-      run("TRAEFIK_IMAGE=own:1 " + GUIDE.commands("## Change Traefik itself").get(0));
+      run("TRAEFIK_IMAGE=own:1 " + GUIDE.commands("## Change Traefik itself").getFirst());
       String proxies = run(PROXIES);
 
       assertThat(run(1, "TRAEFIK_ARGS=--nonsense " + SETUP)).doesNotContain("is ready");

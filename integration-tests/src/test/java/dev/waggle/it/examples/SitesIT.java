@@ -122,7 +122,7 @@ class SitesIT {
   void twenty_right_deploys_pass_also_with_a_slow_start_and_a_lost_leader() {
     for (int round = 1; round <= 2; round++) {
       int leader = example.swarm().leader();
-      Terminal client = example.node(example.swarm().allBut(leader).get(0));
+      Terminal client = example.node(example.swarm().allBut(leader).getFirst());
       String slow = variables("DELAY=25 RELEASE=slow" + round) + APP + UNDO;
       CompletableFuture<String> deploy = Background.supply(() -> client.run(slow));
       client.await(
@@ -193,6 +193,6 @@ class SitesIT {
   }
 
   private static Terminal client() {
-    return example.node(example.swarm().allBut(away).get(0));
+    return example.node(example.swarm().allBut(away).getFirst());
   }
 }

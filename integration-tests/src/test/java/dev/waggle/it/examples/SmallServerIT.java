@@ -36,7 +36,7 @@ class SmallServerIT extends TutorialIT {
     Hosts.require("docker-buildx");
     type("mkdir -p ~/docker/cli-plugins; ln -s $(command -v docker-buildx) ~/docker/cli-plugins");
     hosts.limit(1, MEGABYTES);
-    nodes.beforeLaunch(host -> Map.of("HOSTS_LIMITED", "true"));
+    nodes.beforeLaunch(_ -> Map.of("HOSTS_LIMITED", "true"));
     String kills = oomKills();
     AtomicInteger peak = new AtomicInteger();
     Future<?> sampling =

@@ -82,7 +82,7 @@ class FailoverIT {
     assertThat(shop.run(1, "waggle stack rollback shop 1 --yes"))
         .contains("add --use-data shop_data");
     whole("the move to three members");
-    assertThat(shop.run(MANUAL.commands("## Look at it").get(0)))
+    assertThat(shop.run(MANUAL.commands("## Look at it").getFirst()))
         .contains("Leader", "Quorum Standby", "streaming", "Lag");
     assertThat(shop.run(WHAT_IF)).contains("shop_pg continues").doesNotContain(" stops: ");
     pgbench("three members");

@@ -136,7 +136,7 @@ final class ReplicatedShop implements AutoCloseable {
   /** Takes later commands to another machine than this one. Returns the others. */
   List<Integer> avoid(int host) {
     List<Integer> others = swarm().allBut(host);
-    desk = others.get(0);
+    desk = others.getFirst();
     return others;
   }
 
@@ -201,7 +201,7 @@ final class ReplicatedShop implements AutoCloseable {
   }
 
   int standby() {
-    return swarm().allBut(primary()).get(0);
+    return swarm().allBut(primary()).getFirst();
   }
 
   /** Waits until the shop can lose a machine again. */

@@ -43,7 +43,7 @@ final class Writer implements AutoCloseable {
               new Ack(Long.parseLong(words[1]), System.currentTimeMillis(), words[2], words[3]));
         }
       }
-    } catch (IOException closed) {
+    } catch (IOException _) {
       // The writer was ended.
     }
   }

@@ -19,7 +19,7 @@ final class Facts {
 
   /** Adds a line whose position and repetitions are ignored. */
   void add(String subject, String line) {
-    List<String> lines = bySubject.computeIfAbsent(subject, key -> new ArrayList<>());
+    List<String> lines = bySubject.computeIfAbsent(subject, _ -> new ArrayList<>());
     if (!lines.contains(line)) {
       lines.add(line);
     }

@@ -53,7 +53,7 @@ final class OutputFacts {
       while (parser.nextToken() != null) {
         values("", parser.readValueAsTree(), lines);
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
     return Optional.of(lines.stream().sorted().toList());

@@ -94,7 +94,7 @@ final class Replay {
       case AWAIT -> eventually().untilAsserted(() -> shell(step.text()));
       case LET -> {
         String value = Matcher.quoteReplacement(shell(step.rest()));
-        replace(step.firstWord(), found -> value);
+        replace(step.firstWord(), _ -> value);
       }
       case ID -> {
         String id = shell(step.rest());
@@ -130,7 +130,7 @@ final class Replay {
       case REPEAT -> {
         try {
           eventually().until(() -> accepted.test(finish(name, begin(name))));
-        } catch (ConditionTimeoutException e) {
+        } catch (ConditionTimeoutException _) {
           transcript.addFailure(name + " did not become what was recorded");
         }
       }

@@ -51,7 +51,7 @@ final class Histories {
             .filter(call -> call.ended() < began)
             .flatMap(call -> call.response().configs().stream())
             .filter(shown -> shown.name().equals(name))
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
             .orElse(new Shown(name, "none", 0, 0));
     return switch (random.nextInt(7)) {
       case 0 -> Request.list();

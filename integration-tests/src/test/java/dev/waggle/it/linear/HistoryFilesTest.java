@@ -20,7 +20,7 @@ class HistoryFilesTest {
 
   @Test
   void for_porcupine_a_call_of_unknown_outcome_never_returns() {
-    assertThat(HistoryFiles.porcupine(CALLS.get(0)))
+    assertThat(HistoryFiles.porcupine(CALLS.getFirst()))
         .isEqualTo(
             """
             {"ClientId":2,"Call":1,"Return":9223372036854775807,\

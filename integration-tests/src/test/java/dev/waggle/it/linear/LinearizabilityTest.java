@@ -53,7 +53,7 @@ class LinearizabilityTest {
     assertLinearizable();
     then(request, response);
     assertThat(Linearizability.anomalies(history)).singleElement().matches(Anomaly::proven);
-    history.remove(history.size() - 1);
+    history.removeLast();
   }
 
   private void assertLinearizable() {
@@ -158,7 +158,7 @@ class LinearizabilityTest {
   @Test
   void an_anomaly_names_the_call_that_does_not_fit() {
     then(read("a"), MISSING);
-    assertThat(Linearizability.anomalies(history).get(0).explanation())
+    assertThat(Linearizability.anomalies(history).getFirst().explanation())
         .contains("2 of 3 calls", history.get(2).toString());
   }
 

@@ -82,7 +82,7 @@ class MixedServersIT {
     }
     plain.launch(PLAIN);
     plain.awaitAnswer(PLAIN);
-    Machine first = servers.get(0).machine;
+    Machine first = servers.getFirst().machine;
     first.docker("swarm init --advertise-addr " + first.address());
     String join =
         "swarm join --token %s %s:2377"

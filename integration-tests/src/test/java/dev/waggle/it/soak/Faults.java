@@ -30,7 +30,7 @@ final class Faults {
     this.registry = registry;
     this.clients = clients;
     members = new Members(site);
-    reports = shop.machinesOf("reports").get(0);
+    reports = shop.machinesOf("reports").getFirst();
   }
 
   /** The machine that the single database is pinned to. */
@@ -58,7 +58,7 @@ final class Faults {
 
   /** Moves the single database to a worker. The old copy stays, and must never be used again. */
   String moveVolume() {
-    int target = site.swarm().workers().get(0);
+    int target = site.swarm().workers().getFirst();
     hitReports = true;
     site.waggle("", "volume move --yes shop_data " + site.name(target)).required();
     reports = target;
@@ -86,7 +86,7 @@ final class Faults {
   /** Powers the machine off until the others have taken over its tasks. */
   String powerCut(int host) throws IOException {
     List<Integer> others = site.swarm().allBut(host);
-    int asked = others.get(0);
+    int asked = others.getFirst();
     Instant struck = Instant.now();
     site.nodes().powerOff(host);
     try {

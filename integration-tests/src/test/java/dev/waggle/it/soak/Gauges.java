@@ -95,7 +95,7 @@ record Gauges(Site site) {
     for (int sample = 1; sample <= SAMPLES; sample++) {
       for (int host : site.swarm().machines()) {
         Map<Figure, Long> min =
-            all.computeIfAbsent(site.name(host), name -> new EnumMap<>(Figure.class));
+            all.computeIfAbsent(site.name(host), _ -> new EnumMap<>(Figure.class));
         for (Figure figure : Figure.values()) {
           Reading reading = read(host, figure);
           if (reading.value() < min.getOrDefault(figure, Long.MAX_VALUE)) {
@@ -137,7 +137,7 @@ record Gauges(Site site) {
     List<String> du = new ArrayList<>(List.of("du", "-xkad2", directory.toString()));
     without.forEach(name -> du.add("--exclude=" + directory.resolve(name)));
     String said = new Command(du, Map.of()).run().output();
-    String total = said.lines().reduce("", (first, last) -> last);
+    String total = said.lines().reduce("", (_, last) -> last);
     assertThat(total).endsWith("\t" + directory);
     return new Reading(Long.parseLong(total.substring(0, total.indexOf('\t'))), said);
   }

@@ -16,7 +16,7 @@ final class Plateau {
   private final Map<String, List<Long>> samples = new TreeMap<>();
 
   void add(String directory, long kilobytes) {
-    samples.computeIfAbsent(directory, any -> new ArrayList<>()).add(kilobytes);
+    samples.computeIfAbsent(directory, _ -> new ArrayList<>()).add(kilobytes);
   }
 
   List<String> violations() {

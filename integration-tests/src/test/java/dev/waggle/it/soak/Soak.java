@@ -199,7 +199,7 @@ final class Soak {
           shop.awaitBalanced();
           recover();
           Measurement measured =
-              new Gauges(site).measure(moment, site.name(shop.machinesOf("cache").get(0)));
+              new Gauges(site).measure(moment, site.name(shop.machinesOf("cache").getFirst()));
           measurements.add(measured);
           return measured.roles();
         });

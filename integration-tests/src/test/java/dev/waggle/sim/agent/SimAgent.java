@@ -169,7 +169,7 @@ public final class SimAgent {
   void inspectAll() {
     if (host.engine().answers()) {
       Map<TaskId, Boolean> running =
-          host.containers().running().stream().collect(Collectors.toMap(id -> id, id -> true));
+          host.containers().running().stream().collect(Collectors.toMap(id -> id, _ -> true));
       absence.onResponse();
       host.volumes().renewNote(host.wallClock());
       afterAnswer(() -> {
@@ -269,7 +269,7 @@ public final class SimAgent {
             host.engine().answers(),
             host.millis())
         .ifPresentOrElse(
-            end -> over.run(),
+            _ -> over.run(),
             () -> {
               session.report();
               host.later(ANSWER_TAKES, () -> handOver(handover, over));

@@ -41,7 +41,7 @@ public final class SimContainers {
       jobs.add(task);
     }
     owners.put(task, node);
-    return containers.computeIfAbsent(task, t -> ContainerView.created(id));
+    return containers.computeIfAbsent(task, _ -> ContainerView.created(id));
   }
 
   void put(TaskId task, ContainerView container) {
@@ -49,7 +49,7 @@ public final class SimContainers {
   }
 
   public void end(TaskId task, long exitCode) {
-    containers.computeIfPresent(task, (t, c) -> ContainerView.exited(c.id(), exitCode));
+    containers.computeIfPresent(task, (_, c) -> ContainerView.exited(c.id(), exitCode));
   }
 
   public void stop(TaskId task) {
@@ -119,7 +119,7 @@ public final class SimContainers {
     SortedMap<NodeId, Set<TaskId>> beside = new TreeMap<>();
     containers
         .keySet()
-        .forEach(id -> beside.computeIfAbsent(owners.get(id), n -> new TreeSet<>()).add(id));
+        .forEach(id -> beside.computeIfAbsent(owners.get(id), _ -> new TreeSet<>()).add(id));
     beside.remove(node);
     return beside;
   }

@@ -128,7 +128,7 @@ public final class SimEngine {
     if (action instanceof TaskAction.Stop && world.has(Bug.END_TOLD_TOO_EARLY)) {
       Optional<String> id = containers.inspect(task.id()).map(ContainerView::id);
       ended.accept(new StepOutcome.Done(id.map(c -> ContainerView.exited(c, 0))));
-      host.later(takes, () -> tryToEnd(task, action, outcome -> {}));
+      host.later(takes, () -> tryToEnd(task, action, _ -> {}));
     } else {
       host.later(takes, () -> tryToEnd(task, action, ended));
     }
@@ -357,7 +357,7 @@ public final class SimEngine {
       return StepOutcome.fatal("bind source path does not exist: " + missing.get());
     }
     host.volumes().prepared(local.assigned());
-    programs.computeIfAbsent(local.id(), id -> new SimProgram(local));
+    programs.computeIfAbsent(local.id(), _ -> new SimProgram(local));
     Task task = local.assigned().task();
     return StepOutcome.done(
         containers.make(
@@ -419,7 +419,7 @@ public final class SimEngine {
     program
         .timeOf("done")
         .ifPresent(time -> world.queue().after(time.toMillis(), () -> end(id, 0, "is done")));
-    program.timeOf("ready").ifPresent(any -> checkLater(id, program));
+    program.timeOf("ready").ifPresent(_ -> checkLater(id, program));
     return StepOutcome.done(running);
   }
 

@@ -40,7 +40,7 @@ final class SimProgram {
     Optional<CheckSchedule> early =
         allowed.flatMap(checks -> regular.early(checks, CheckSchedule.ENGINE_START_INTERVAL));
     schedule = early.orElse(regular);
-    mode = allowed.filter(any -> early.isPresent());
+    mode = allowed.filter(_ -> early.isPresent());
     verdict = timeOf("ready").isPresent() ? Health.STARTING : Health.NONE;
   }
 
@@ -75,7 +75,7 @@ final class SimProgram {
             && (!image.contains("-needsdb") || dbRuns.getAsBoolean());
     log.add(new CheckSchedule.Result(age, passed));
     if (log.size() > CheckSchedule.LOG_LENGTH) {
-      log.remove(0);
+      log.removeFirst();
     }
     if (passed) {
       streak = 0;

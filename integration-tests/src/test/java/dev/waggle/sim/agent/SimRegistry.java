@@ -47,7 +47,7 @@ public final class SimRegistry implements HostEngine {
     }
     return Flaw.of(image) == Flaw.DENIED || !logins.contains(login())
         ? Optional.of("unauthorized: authentication required")
-        : Optional.of("manifest unknown").filter(any -> Flaw.of(image) == Flaw.MISSING);
+        : Optional.of("manifest unknown").filter(_ -> Flaw.of(image) == Flaw.MISSING);
   }
 
   @Override

@@ -139,7 +139,7 @@ final class SimSession {
             reply ->
                 manager
                     .manager()
-                    .filter(any -> manager.listens())
+                    .filter(_ -> manager.listens())
                     .ifPresentOrElse(
                         m ->
                             m.hello(
@@ -202,7 +202,7 @@ final class SimSession {
     // Every third session sends requests, as a relayed one or that of an older agent does.
     heartbeats =
         Optional.of(new SimHeartbeatStream(world, host, open.manager(), open.id()))
-            .filter(any -> started.heartbeatStream() && open.id().toString().hashCode() % 3 != 0);
+            .filter(_ -> started.heartbeatStream() && open.id().toString().hashCode() % 3 != 0);
     stepper.onOpened(started.heartbeatPeriod(), host.millis());
     reporter.onSessionOpened(host.millis());
     knownBeforeSession = known;

@@ -57,8 +57,8 @@ public final class SimStorage {
   void perform(SimHost host, VolumeOrder order) {
     String name = order.volume().name();
     world.trace().line(host.name(), order.toString());
-    Set<String> nodes = attached.computeIfAbsent(name, any -> new TreeSet<>());
-    Set<SimHost> hosts = mounted.computeIfAbsent(name, any -> new LinkedHashSet<>());
+    Set<String> nodes = attached.computeIfAbsent(name, _ -> new TreeSet<>());
+    Set<SimHost> hosts = mounted.computeIfAbsent(name, _ -> new LinkedHashSet<>());
     switch (order.action()) {
       case CREATE -> specs.put(name, order.volume().spec().orElseThrow());
       case ATTACH -> {
@@ -109,7 +109,7 @@ public final class SimStorage {
       require(
           mounted.getOrDefault(name, Set.of()).contains(host),
           "a container starts without " + name);
-      List<User> all = users.computeIfAbsent(name, any -> new ArrayList<>());
+      List<User> all = users.computeIfAbsent(name, _ -> new ArrayList<>());
       all.removeIf(user -> !user.runs() || user.task().equals(task.id()));
       all.add(new User(host, task.id(), !mount.readOnly().orElse(false)));
       String sharing = mode(name).sharing().orElseThrow();

@@ -55,7 +55,7 @@ public final class AutoscaleChecks implements PolicyCheck {
 
   public void loaded(ServiceId service, Use load) {
     loads
-        .computeIfAbsent(service, any -> new TreeMap<>(Map.of(Long.MIN_VALUE, Use.of(0, 0))))
+        .computeIfAbsent(service, _ -> new TreeMap<>(Map.of(Long.MIN_VALUE, Use.of(0, 0))))
         .put(world.now(), load);
   }
 

@@ -106,7 +106,7 @@ final class CronChecks implements PolicyCheck {
         newest(job, job.jobStatus().flatMap(JobStatus::lastExecution).orElseThrow())
             .orElse(Instant.MIN);
     require(
-        begun.computeIfAbsent(job.id(), id -> new HashSet<>()).add(due),
+        begun.computeIfAbsent(job.id(), _ -> new HashSet<>()).add(due),
         job,
         "runs twice for " + due);
     require(due.isAfter(settled.getOrDefault(job.id(), due)), job, "runs though nothing is due");

@@ -81,7 +81,7 @@ public final class HarmChecks implements PolicyCheck {
     Flaw flaw = Flaw.of(image);
     // A task without a node may get the old one, unless its constraints exclude that.
     next.nodeId()
-        .or(() -> old.nodeId().filter(node -> flaw != Flaw.NOWHERE))
+        .or(() -> old.nodeId().filter(_ -> flaw != Flaw.NOWHERE))
         .flatMap(world::hostOf)
         .ifPresent(host ->
             require(

@@ -224,7 +224,7 @@ public final class Invariants {
             + task.jobIteration()
             + " "
             + taskSlotOf(task);
-    Set<TaskId> made = attempts.computeIfAbsent(slot, key -> new TreeSet<>());
+    Set<TaskId> made = attempts.computeIfAbsent(slot, _ -> new TreeSet<>());
     if (task.bookkeeping().monitorPeriod().isPresent()) {
       made.clear(); // each update tries the slot anew
     }

@@ -96,7 +96,7 @@ final class OrderChecks implements PolicyCheck {
         .forEach(service -> written(step, service));
     for (Service service : state.services()) {
       Release release = Release.of(service);
-      if (!areReady(state, service, any -> true)) {
+      if (!areReady(state, service, _ -> true)) {
         idle.remove(service.id());
       } else if (unwritten.getOrDefault(release, Set.of()).isEmpty()) {
         cleared.add(release);

@@ -51,7 +51,7 @@ public final class PinChecks implements PolicyCheck {
                 .taskTemplate()
                 .containerOrEmpty()
                 .mountsOrEmpty()
-                .get(0);
+                .getFirst();
         String volume =
             mount.source().orElseThrow().replace("{{.Task.Slot}}", Long.toString(task.slot()));
         uses.put(task.id(), new Use(volume, task.nodeId().orElseThrow()));
@@ -82,7 +82,7 @@ public final class PinChecks implements PolicyCheck {
     Use use = uses.get(task);
     if (use != null) {
       invariants.require(
-          data.computeIfAbsent(use.volume(), any -> host.id()).equals(host.id()),
+          data.computeIfAbsent(use.volume(), _ -> host.id()).equals(host.id()),
           () -> "volume " + use.volume() + " is used on a second node: " + host + ", " + task);
     }
   }

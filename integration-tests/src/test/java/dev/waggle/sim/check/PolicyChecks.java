@@ -43,7 +43,7 @@ public final class PolicyChecks {
 
   /** For atomic deploys, which {@link OrderChecks} cannot judge: these checks take its place. */
   public static PolicyChecks with(Simulation world, PolicyCheck... own) {
-    return new PolicyChecks(world, reached -> Stream.of(own));
+    return new PolicyChecks(world, _ -> Stream.of(own));
   }
 
   private PolicyChecks(Simulation world, Function<Set<Situation>, Stream<PolicyCheck>> own) {

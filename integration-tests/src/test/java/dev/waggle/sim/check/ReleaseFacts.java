@@ -95,7 +95,7 @@ public final class ReleaseFacts implements PolicyCheck {
     }
     for (Task task : step.failed()) {
       step.serviceOf(task)
-          .filter(any -> Flaw.of(image(step.after(), task)).works())
+          .filter(_ -> Flaw.of(image(step.after(), task)).works())
           .ifPresent(service -> failuresBySlot(service).merge(task.slot(), 1, Integer::sum));
     }
     noteExposed(step);
@@ -197,7 +197,7 @@ public final class ReleaseFacts implements PolicyCheck {
 
   /** Returns all containers that the service has ever started, oldest first. */
   public List<Container> started(String service) {
-    return started.computeIfAbsent(service, any -> new ArrayList<>());
+    return started.computeIfAbsent(service, _ -> new ArrayList<>());
   }
 
   /** Returns the containers that run, and were not told to stop. */
@@ -250,6 +250,6 @@ public final class ReleaseFacts implements PolicyCheck {
 
   /** Returns how often the tasks of good releases have failed in each slot of the service. */
   public Map<Long, Integer> failuresBySlot(Service service) {
-    return failures.computeIfAbsent(service.id(), any -> new HashMap<>());
+    return failures.computeIfAbsent(service.id(), _ -> new HashMap<>());
   }
 }

@@ -41,7 +41,7 @@ public final class RollbackChecks implements PolicyCheck {
       Service before = step.before().services().get(service.id()).orElse(service);
       String image = image(service.spec());
       List<String> good =
-          targets.computeIfAbsent(service.name(), any -> new ArrayList<>(List.of(image)));
+          targets.computeIfAbsent(service.name(), _ -> new ArrayList<>(List.of(image)));
       if (before.spec().taskTemplate().equals(service.spec().taskTemplate())) {
         continue;
       }
@@ -86,7 +86,7 @@ public final class RollbackChecks implements PolicyCheck {
         || !running.stream().allMatch(one -> one.works() && one.image().equals(image))) {
       wholeSince.remove(name);
     } else if (isFirst
-        || (world.now() - wholeSince.computeIfAbsent(name, any -> world.now()) > PROVEN
+        || (world.now() - wholeSince.computeIfAbsent(name, _ -> world.now()) > PROVEN
             && running.stream().allMatch(one -> world.now() - one.since() > PROVEN))) {
       targets.put(name, new ArrayList<>(List.of(image)));
       holders.put(name, running.stream().map(Container::host).toList());

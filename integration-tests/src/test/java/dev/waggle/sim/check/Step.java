@@ -35,7 +35,7 @@ public record Step(ClusterState before, ClusterState after, List<ClusterEvent> e
   }
 
   List<Task> created() {
-    return became(any -> true);
+    return became(_ -> true);
   }
 
   List<Task> failed() {

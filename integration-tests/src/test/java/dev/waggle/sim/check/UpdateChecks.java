@@ -52,7 +52,7 @@ final class UpdateChecks {
     long found =
         foundUndecided.computeIfAbsent(
             service.id() + "." + run.number(),
-            key -> undecided.stream().filter(task -> before.tasks().contains(task.id())).count());
+            _ -> undecided.stream().filter(task -> before.tasks().contains(task.id())).count());
     boolean goesBack =
         service
             .updateStatus()

@@ -100,7 +100,7 @@ final class Clients {
       operator.achieve(
           "stores " + image,
           state -> state.images().contains(image),
-          state -> ImageCommands.add(service, content, fleet.manager().host().id()));
+          _ -> ImageCommands.add(service, content, fleet.manager().host().id()));
       images.put(service, image);
     }
     return images;

@@ -143,7 +143,7 @@ final class DataLifeWorkload {
     fleet
         .remove(node, false)
         .ifPresentOrElse(
-            refusal -> reached.add(Situation.NODE_REMOVAL_REFUSED),
+            _ -> reached.add(Situation.NODE_REMOVAL_REFUSED),
             () -> reached.add(Situation.NODE_REMOVED));
   }
 

@@ -66,7 +66,7 @@ final class Fleet implements NodeDisks {
 
   private Machine add(SimHost host) {
     machines.add(new Machine(host));
-    return machines.get(machines.size() - 1);
+    return machines.getLast();
   }
 
   List<Machine> machines() {
@@ -200,7 +200,7 @@ final class Fleet implements NodeDisks {
       operator.achieve(
           "node rm --force " + node,
           state -> !state.nodes().contains(node),
-          state -> NodeCommands.remove(node.value(), true));
+          _ -> NodeCommands.remove(node.value(), true));
       return Optional.empty();
     }
     world.passUntil(
@@ -250,7 +250,7 @@ final class Fleet implements NodeDisks {
       operator.achieve(
           "copies " + image.key(),
           state -> state.images().get(image.key()).filter(it -> it.holders().isEmpty()).isEmpty(),
-          state -> ImageCommands.setHolder(image.key(), host.id(), true));
+          _ -> ImageCommands.setHolder(image.key(), host.id(), true));
     }
     if (dice.chance(0.5)) {
       absentNodes().forEach(node -> remove(node, false));

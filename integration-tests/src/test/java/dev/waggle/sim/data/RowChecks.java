@@ -162,7 +162,7 @@ final class RowChecks implements PolicyCheck {
 
   /** Makes the machine's copy the one that counts. */
   private void adopt(Machine machine, String source) {
-    Newest data = newest.computeIfAbsent(source, any -> new Newest());
+    Newest data = newest.computeIfAbsent(source, _ -> new Newest());
     world
         .invariants()
         .require(

@@ -60,7 +60,7 @@ final class SuccessorChecks implements PolicyCheck {
     change.run();
     world.passUntil(BEGINS_WITHIN, watched::isEmpty);
     while (!stopped.isEmpty()) {
-      Server old = stopped.remove(0);
+      Server old = stopped.removeFirst();
       world
           .invariants()
           .require(

@@ -85,7 +85,7 @@ public record SimAdmission(Simulation world, SimManager leader, SimHost caller) 
     submit(
         ClusterCommands.recordRenewal(
             caller.id(), signed.certificate(), Optional.of(caller.listeners().raft())),
-        id ->
+        _ ->
             new Issued(
                 new RenewGrant(
                     kept.observedRole(),

@@ -64,7 +64,7 @@ record SimCalls(Simulation world, SimHost host) {
       return;
     }
     this.<A>to(
-        managers.get(0),
+        managers.getFirst(),
         (called, reply) -> forward(called, call, reply),
         answer -> {
           if (answer.isPresent()) {
@@ -103,8 +103,8 @@ record SimCalls(Simulation world, SimHost host) {
             other
                 .dataDirectory()
                 .identity()
-                .filter(any -> other.isLocked())
-                .map(its -> Optional.of(its.epoch()).filter(any -> its.stage() != Stage.FORCING)),
+                .filter(_ -> other.isLocked())
+                .map(its -> Optional.of(its.epoch()).filter(_ -> its.stage() != Stage.FORCING)),
         then);
   }
 
@@ -125,7 +125,7 @@ record SimCalls(Simulation world, SimHost host) {
                 its.foreignEpochs(),
                 state.filter(known -> known.wasRemoved(host.id())).isPresent(),
                 Optional.of(new EpochStatus.LogFault(true, Optional.empty()))
-                    .filter(any -> node.state() instanceof Recovering)));
+                    .filter(_ -> node.state() instanceof Recovering)));
   }
 
   private <A> void toAll(

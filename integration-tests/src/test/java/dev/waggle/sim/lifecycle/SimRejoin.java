@@ -59,7 +59,7 @@ public final class SimRejoin {
   /** Polls until the process ends. */
   public void poll() {
     called()
-        .filter(any -> host.listens())
+        .filter(_ -> host.listens())
         .ifPresent(call -> sight(call, own -> apply(rule().check(call, own, host.wallClock()))));
     host.manager()
         .filter(manager -> manager.isLeading() && host.listens())
@@ -72,7 +72,7 @@ public final class SimRejoin {
     for (Node absent : CallList.nodesToCall(leader.state(), host.wallClock())) {
       Optional<Instant> at = Restorations.of(leader.state()).orElseThrow().restoredAt();
       if (at.isEmpty()) {
-        leader.submit(BackupCommands.recordRestore(), Optional.empty(), verdict -> {});
+        leader.submit(BackupCommands.recordRestore(), Optional.empty(), _ -> {});
         return;
       }
       long age = Duration.between(at.get(), host.wallClock()).toSeconds();
@@ -81,8 +81,8 @@ public final class SimRejoin {
       ManagerAddress self = host.address();
       calls.to(
           absent.bookkeeping().clusterAddr().orElseThrow(),
-          (node, reply) -> node.rejoin().follow(self, epoch, call),
-          answer -> {});
+          (node, _) -> node.rejoin().follow(self, epoch, call),
+          _ -> {});
     }
   }
 
@@ -135,7 +135,7 @@ public final class SimRejoin {
   }
 
   private void apply(RejoinRule.Decision decision) {
-    called = decision.acceptedCall().or(() -> called.filter(any -> !decision.forgetCall()));
+    called = decision.acceptedCall().or(() -> called.filter(_ -> !decision.forgetCall()));
     decision
         .acceptedCall()
         .ifPresent(call -> world.trace().line(host.name(), "accepts " + call.epoch()));

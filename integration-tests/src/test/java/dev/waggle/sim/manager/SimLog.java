@@ -117,7 +117,7 @@ public final class SimLog {
     first = earlier.first;
     entries.addAll(
         earlier.entries.subList(0, index == 0 ? 0 : (int) dice.between(index, earlier.size())));
-    term = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).term();
+    term = entries.isEmpty() ? 0 : entries.getLast().term();
   }
 
   /** Begins with a snapshot. Nobody reads the entries below it. */
@@ -262,7 +262,7 @@ public final class SimLog {
     leader = Optional.of(elected);
     world.trace().line(elected.name(), "leads in term " + term);
     append(new byte[0]);
-    manager.apply(entries.get(entries.size() - 1));
+    manager.apply(entries.getLast());
     world.invariants().elected(manager);
     manager.leading(term);
   }

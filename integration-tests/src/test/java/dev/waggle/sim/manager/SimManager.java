@@ -94,7 +94,7 @@ public final class SimManager {
     List<Decider> inOrder =
         new ArrayList<>(
             world.has(Bug.PLACED_BEFORE_SESSIONS)
-                ? Deciders.inOrder(dispatcher, ControlLimits.DEFAULT, state -> true)
+                ? Deciders.inOrder(dispatcher, ControlLimits.DEFAULT, _ -> true)
                 : Deciders.inOrder(dispatcher, ControlLimits.DEFAULT));
     if (world.has(Bug.PAUSE_KEEPS_CONSENT)) {
       inOrder.add(new SparesPaused());

@@ -56,8 +56,7 @@ public final class SimRoles {
   private void lead(SimManager leader) {
     String self = leader.host().dataDirectory().raftId().orElseThrow();
     Optional<RoleStep> next =
-        RoleStep.next(leader.state(), members(leader), self)
-            .filter(step -> !dice.chance(STEP_LOST));
+        RoleStep.next(leader.state(), members(leader), self).filter(_ -> !dice.chance(STEP_LOST));
     next.ifPresent(step -> carryOut(step, leader));
   }
 
@@ -70,7 +69,7 @@ public final class SimRoles {
       handOvers++;
       leader.log().stepDown(leader.host(), "is to be a worker");
     } else if (step instanceof RoleStep.Demoted demoted) {
-      leader.submit(RoleCommands.finishDemotion(demoted.node()), Optional.empty(), verdict -> {});
+      leader.submit(RoleCommands.finishDemotion(demoted.node()), Optional.empty(), _ -> {});
     }
   }
 

@@ -143,7 +143,7 @@ final class SimSearches {
                   + inventory.silent().size());
       search
           .resultCommand(manager.state(), inventory, Successors::refusalOn)
-          .ifPresent(command -> manager.submit(command, Optional.empty(), verdict -> {}));
+          .ifPresent(command -> manager.submit(command, Optional.empty(), _ -> {}));
     }
   }
 }

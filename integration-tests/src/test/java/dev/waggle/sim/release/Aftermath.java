@@ -99,7 +99,7 @@ record Aftermath(Simulation world, ReleaseFacts facts) {
     await(
         "a good deploy does not converge",
         () ->
-            world.state().revisionsOf(Shop.NAME).get(0).hasConverged()
+            world.state().revisionsOf(Shop.NAME).getFirst().hasConverged()
                 && Shop.SERVERS.stream()
                     .allMatch(name -> facts.serving(name) == service(name).spec().replicas())
                 && facts.serving(Shop.PROXY) == world.hosts().size());
@@ -112,7 +112,7 @@ record Aftermath(Simulation world, ReleaseFacts facts) {
         .values()
         .stream()
         .max(Long::compare)
-        .filter(any -> facts.serving(Shop.WORKER) == world.hosts().size());
+        .filter(_ -> facts.serving(Shop.WORKER) == world.hosts().size());
   }
 
   private boolean hasFailedRelease(String name) {

@@ -61,7 +61,7 @@ final class Pipeline implements PolicyCheck {
                 Optional.of(
                         Map.of(
                             RegistryPrefix.hostOf(SimRegistry.PRIVATE), world.registry().login()))
-                    .filter(any -> sendsLogin));
+                    .filter(_ -> sendsLogin));
     try {
       operator.attempt(
           message,
@@ -70,7 +70,7 @@ final class Pipeline implements PolicyCheck {
             return sent.command(
                 sent.desired(
                     world.registry(),
-                    (nodes, query) -> Inventory.NONE,
+                    (_, _) -> Inventory.NONE,
                     new LayerFiles(new BlobStore(Path.of("no images")))));
           });
     } catch (RejectedException refused) {
@@ -103,7 +103,8 @@ final class Pipeline implements PolicyCheck {
     step.after().revisionsOf(Shop.NAME).stream()
         .limit(1)
         .filter(newest ->
-            newest.hasConverged() && !step.before().revisionsOf(Shop.NAME).get(0).hasConverged())
+            newest.hasConverged()
+                && !step.before().revisionsOf(Shop.NAME).getFirst().hasConverged())
         .forEach(newest -> isGreen(new Stack(step.after(), Shop.NAME), newest));
   }
 

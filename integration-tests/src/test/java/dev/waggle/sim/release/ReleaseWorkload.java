@@ -134,7 +134,7 @@ final class ReleaseWorkload {
       }
       case 7 -> {
         rolledBack = true;
-        operator.attempt("stack rollback", state -> Operator.stackRollback(Shop.NAME));
+        operator.attempt("stack rollback", _ -> Operator.stackRollback(Shop.NAME));
       }
       case 8 -> rollBack(service(name));
       case 9 -> {
@@ -188,7 +188,7 @@ final class ReleaseWorkload {
     pipeline.deploy(
         shop.request()
             .withResolveImage(
-                Optional.of(DeployRequest.ResolveImage.NEVER).filter(any -> dice.chance(0.5))),
+                Optional.of(DeployRequest.ResolveImage.NEVER).filter(_ -> dice.chance(0.5))),
         dice.chance(0.3));
   }
 
@@ -222,7 +222,7 @@ final class ReleaseWorkload {
   private void replaceKey() {
     operator.attempt(
         "a new key",
-        state ->
+        _ ->
             SecretCommands.create(
                 Operator.replacing(
                     "key", Map.of(), Payload.of(("key " + world.now()).getBytes(UTF_8)))));

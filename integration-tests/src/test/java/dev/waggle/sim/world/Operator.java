@@ -80,16 +80,14 @@ public final class Operator {
       world.pass(SimLog.ELECTED_WITHIN);
     }
     world.trace().line("operator", what);
-    world
-        .leader()
-        .ifPresent(leader -> ask(what, leader, any -> true, command.apply(leader.state())));
+    world.leader().ifPresent(leader -> ask(what, leader, _ -> true, command.apply(leader.state())));
   }
 
   /** Submits the command once, and returns what a client would hear. */
   public <R> Verdict<R> call(String what, Command<R> command) {
     world.trace().line("operator", what);
     return world.passUntil(Budgets.LEADER, () -> world.leader().isPresent())
-        ? ask(what, world.leader().orElseThrow(), any -> true, command)
+        ? ask(what, world.leader().orElseThrow(), _ -> true, command)
         : Verdict.refused(LeaderErrors.NO_LEADER);
   }
 
@@ -110,7 +108,7 @@ public final class Operator {
     while (answers.isEmpty() && world.queue().runNext(end)) {
       // until the answer or the timeout
     }
-    return answers.isEmpty() ? Verdict.refused(LeaderErrors.DEADLINE) : answers.get(0);
+    return answers.isEmpty() ? Verdict.refused(LeaderErrors.DEADLINE) : answers.getFirst();
   }
 
   private void answered(
@@ -153,7 +151,7 @@ public final class Operator {
     achieve(
         "create " + spec.nameOrEmpty() + ", " + spec.modeOrDefault(),
         state -> state.serviceNamed(spec.nameOrEmpty()).isPresent(),
-        state -> ServiceCommands.create(spec, Optional.empty()));
+        _ -> ServiceCommands.create(spec, Optional.empty()));
   }
 
   /** Changes the spec of a service until {@code done} holds. */
@@ -225,7 +223,7 @@ public final class Operator {
     achieve(
         "remove " + name,
         state -> state.serviceNamed(name).isEmpty(),
-        state -> ServiceCommands.remove(name));
+        _ -> ServiceCommands.remove(name));
   }
 
   public static Service service(ClusterState state, String name) {
@@ -253,14 +251,14 @@ public final class Operator {
     achieve(
         "a new login",
         state -> state.secretNamed("login").flatMap(one -> one.spec().data()).equals(spec.data()),
-        state -> SecretCommands.create(spec));
+        _ -> SecretCommands.create(spec));
   }
 
   public void cleanUpAfter(Duration idle) {
     achieve(
         "clean-up",
         state -> state.cluster().orElseThrow().bookkeeping().settings().cleanup(),
-        state ->
+        _ ->
             new SettingsChange(
                     Optional.empty(),
                     Optional.empty(),
@@ -297,7 +295,7 @@ public final class Operator {
         state -> {
           Node node = state.nodes().get(id).orElseThrow();
           Map<String, String> labels = new TreeMap<>(node.spec().labelsOrEmpty());
-          labels.compute(key, (any, old) -> value.orElse(null));
+          labels.compute(key, (_, _) -> value.orElse(null));
           return NodeCommands.update(
               node.key(),
               node.version().index(),
@@ -311,7 +309,7 @@ public final class Operator {
     achieve(
         "removal of " + host,
         state -> !state.nodes().contains(host.id()),
-        state -> NodeCommands.remove(host.id().value(), true));
+        _ -> NodeCommands.remove(host.id().value(), true));
   }
 
   public static Node node(ClusterState state, SimHost host) {

@@ -94,8 +94,8 @@ public final class Seeds {
               + " seeds failed; each is replayed by its line:\n"
               + String.join("\n", failed)
               + "\n\nThe first of them: "
-              + causes.get(0).getMessage(),
-          causes.get(0));
+              + causes.getFirst().getMessage(),
+          causes.getFirst());
     }
   }
 

@@ -176,7 +176,7 @@ public final class SimSwarm {
   /** Joins these workers concurrently. */
   public List<SimHost> joinAll(List<String> names) {
     List<SimHost> hosts = names.stream().map(this::machine).toList();
-    hosts.forEach(host -> host.request(joinAt(world.voters().get(0), Role.WORKER)));
+    hosts.forEach(host -> host.request(joinAt(world.voters().getFirst(), Role.WORKER)));
     hosts.forEach(host -> admit(host, Role.WORKER));
     return hosts;
   }
@@ -184,7 +184,9 @@ public final class SimSwarm {
   /** {@code swarm join} of a machine that is in no swarm. */
   public void admit(SimHost host, Role role) {
     achieve(
-        host, () -> joinAt(world.log().leader().orElse(world.voters().get(0)), role), () -> true);
+        host,
+        () -> joinAt(world.log().leader().orElse(world.voters().getFirst()), role),
+        () -> true);
   }
 
   /** Returns a join request. A simulated token is just the role's name. */

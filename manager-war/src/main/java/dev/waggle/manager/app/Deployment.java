@@ -49,7 +49,7 @@ final class Deployment implements AutoCloseable {
     Collection<? extends Registration> filters;
     try {
       filters = servlets.getFilterRegistrations().values();
-    } catch (UnsupportedOperationException hidden) {
+    } catch (UnsupportedOperationException _) {
       return; // a server may hide them from the listener that starts CDI
     }
     if (filters.stream().noneMatch(one -> GateFilter.class.getName().equals(one.getClassName()))) {

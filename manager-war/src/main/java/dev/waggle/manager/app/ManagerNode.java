@@ -180,7 +180,7 @@ final class ManagerNode implements AutoCloseable {
   private static String hostname() {
     try {
       return InetAddress.getLocalHost().getHostName();
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return unresolvedHostname();
     }
   }
@@ -188,7 +188,7 @@ final class ManagerNode implements AutoCloseable {
   private static String unresolvedHostname() {
     try {
       return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "localhost";
     }
   }
@@ -202,7 +202,7 @@ final class ManagerNode implements AutoCloseable {
     registries.start();
     sites.start();
     gate.openLocal(dataDirectory.socket(), dataDirectory.socketGroup())
-        .whenComplete((opened, failure) -> {
+        .whenComplete((_, failure) -> {
           if (failure == null) {
             LOG.log(
                 Level.INFO,

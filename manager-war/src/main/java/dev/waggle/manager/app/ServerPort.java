@@ -35,7 +35,7 @@ final class ServerPort implements LocalServer {
       Object instance = micro.getMethod("getInstance").invoke(null);
       Object runtime = invoke(instance, "getRuntime");
       Object descriptor = invoke(runtime, "getLocalDescriptor");
-      return (Integer) ((List<?>) invoke(descriptor, "getHttpPorts")).get(0);
+      return (Integer) ((List<?>) invoke(descriptor, "getHttpPorts")).getFirst();
     } catch (ReflectiveOperationException | RuntimeException e) {
       throw new IllegalStateException(
           "the server's HTTP port is not known: set waggle.http.port", e);

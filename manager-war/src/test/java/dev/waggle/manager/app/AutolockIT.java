@@ -210,11 +210,10 @@ class AutolockIT {
     assertThat(promoted.dataDirectory().lockSetting()).isEqualTo(LockSetting.NONE);
     Set<Optional<String>> asManagers = ConcurrentHashMap.newKeySet();
     for (LoopbackNode node : List.of(joined, promoted)) {
-      node.watch(step ->
+      node.watch(_ ->
           node.identity()
               .flatMap(NodeIdentity::raftMember)
-              .ifPresent(
-                  raftMembership -> asManagers.add(node.dataDirectory().lockSetting().key())));
+              .ifPresent(_ -> asManagers.add(node.dataDirectory().lockSetting().key())));
     }
     joined.join(founder, Role.MANAGER);
     swarm.ready(promoted.id());

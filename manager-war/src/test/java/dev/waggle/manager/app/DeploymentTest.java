@@ -26,7 +26,6 @@ class DeploymentTest {
 
   private static <T> T answering(Class<T> type, Object answer) {
     return type.cast(
-        Proxy.newProxyInstance(
-            type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> answer));
+        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, _, _) -> answer));
   }
 }

@@ -150,7 +150,7 @@ class FormerManagerIT {
     return other
         .current()
         .localState()
-        .filter(state -> other.current().leaderNode().isPresent())
+        .filter(_ -> other.current().leaderNode().isPresent())
         .flatMap(state -> state.nodes().get(other.id()))
         .filter(node -> node.role() == Role.WORKER)
         .isPresent();

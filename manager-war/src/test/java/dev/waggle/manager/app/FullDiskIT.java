@@ -89,10 +89,10 @@ class FullDiskIT {
     only.init(false, true);
     ConfigId before = write(config(10));
 
-    disks.get(0).fill();
+    disks.getFirst().fill();
     assertThatThrownBy(() -> write(config(20_000))).isInstanceOf(RejectedException.class);
     soon(() -> assertThat(only.local().error()).contains("No space left on device"));
-    disks.get(0).free();
+    disks.getFirst().free();
 
     soon(() -> only.current().submit(config(20_000)));
     assertThat(only.state().configs().get(before)).isPresent();

@@ -25,13 +25,13 @@ class HistoryConfigTest {
             Proxy.newProxyInstance(
                 Config.class.getClassLoader(),
                 new Class<?>[] {ConfigSource.class},
-                (proxy, method, arguments) -> settings.get(arguments[0]));
+                (_, _, arguments) -> settings.get(arguments[0]));
     Config config =
         (Config)
             Proxy.newProxyInstance(
                 Config.class.getClassLoader(),
                 new Class<?>[] {Config.class},
-                (proxy, method, arguments) ->
+                (_, _, arguments) ->
                     arguments == null
                         ? List.of(source)
                         : Optional.ofNullable(settings.get(arguments[0])));

@@ -133,7 +133,7 @@ class ImageCopiesIT {
         swarm
             .leader()
             .current()
-            .submit((draft, context) -> {
+            .submit((draft, _) -> {
               draft
                   .state()
                   .images()
@@ -287,7 +287,7 @@ class ImageCopiesIT {
             .localState()
             .flatMap(state -> state.nodes().get(id))
             .filter(node -> !ImageCopies.mayHold(node))
-            .ifPresent(node -> hasSeenDemotion.set(true)));
+            .ifPresent(_ -> hasSeenDemotion.set(true)));
     swarm.order(Role.WORKER, nodes.get(2));
     swarm.awaitWorker(nodes.get(2));
     // One that lags is evicted before it learns why, and then keeps its files on purpose.

@@ -57,7 +57,7 @@ final class LoopbackNode implements AutoCloseable {
   private volatile Optional<ManagerNode> node = Optional.empty();
   private volatile Optional<DataDirectory> dataDirectory = Optional.empty();
   private volatile int stepsToLive = Integer.MAX_VALUE;
-  private volatile Consumer<Step> watcher = step -> {};
+  private volatile Consumer<Step> watcher = _ -> {};
 
   /** Creates a node under {@code dir}, which must be short enough for a socket path. */
   LoopbackNode(Path dir, String name) {
@@ -163,7 +163,7 @@ final class LoopbackNode implements AutoCloseable {
   private static void awaitTheEnd() {
     try {
       new CountDownLatch(1).await();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       throw new Killed();
     }
   }

@@ -18,7 +18,7 @@ class ManagerConfigTest {
             Proxy.newProxyInstance(
                 Config.class.getClassLoader(),
                 new Class<?>[] {Config.class},
-                (proxy, method, arguments) -> Optional.ofNullable(settings.get(arguments[0])));
+                (_, _, arguments) -> Optional.ofNullable(settings.get(arguments[0])));
     return ManagerConfig.from(config, "host1");
   }
 

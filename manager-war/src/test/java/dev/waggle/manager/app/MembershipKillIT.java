@@ -121,7 +121,7 @@ class MembershipKillIT {
           node.liveOn();
           return false;
         }
-      } catch (TimeoutException e) {
+      } catch (TimeoutException _) {
         // still running
       } catch (ExecutionException e) {
         if (node.dead().getCount() != 0) {
@@ -382,7 +382,7 @@ class MembershipKillIT {
     node.watch(step -> putInTheWay(step, inTheWay));
     assertThatThrownBy(() -> node.init(true)).isInstanceOf(RejectedException.class);
 
-    node.watch(step -> {});
+    node.watch(_ -> {});
     Files.delete(inTheWay);
 
     awaitAlone(node);

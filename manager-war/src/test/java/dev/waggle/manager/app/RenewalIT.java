@@ -194,7 +194,7 @@ class RenewalIT {
             Hello hello =
                 new Hello(
                     1, node.id(), "p", Optional.empty(), Optional.empty(), NodeDescription.EMPTY);
-            leading().open(hello.withTrust(trust), "127.0.0.1", verdict -> {});
+            leading().open(hello.withTrust(trust), "127.0.0.1", _ -> {});
           }
           return leading().stale().nodes().stream()
               .allMatch(node -> node.bookkeeping().trust().equals(trust));

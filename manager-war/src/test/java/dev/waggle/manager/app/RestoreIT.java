@@ -483,8 +483,7 @@ class RestoreIT {
       assertThat(killed.dead().await(2, TimeUnit.MINUTES)).as("%s", asked).isTrue();
       boolean hasLog = killed.steps().contains(Step.CLUSTER_WRITTEN);
       LoopbackNode next = tracked(killed.restarted());
-      Optional<NodeIdentity.Stage> end =
-          Optional.of(NodeIdentity.Stage.MEMBER).filter(any -> hasLog);
+      Optional<NodeIdentity.Stage> end = Optional.of(NodeIdentity.Stage.MEMBER).filter(_ -> hasLog);
       await().atMost(TIMEOUT).until(() -> next.identity().map(NodeIdentity::stage).equals(end));
       if (hasLog) {
         assertThat(next.current().read().nodes().size()).isEqualTo(2);

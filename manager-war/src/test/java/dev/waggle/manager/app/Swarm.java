@@ -56,7 +56,7 @@ public final class Swarm {
     await()
         .atMost(TIMEOUT)
         .until(() -> {
-          open(id, verdict -> {});
+          open(id, _ -> {});
           return stored(id).role() == role;
         });
     writeAssignedRole(node, role);

@@ -159,7 +159,7 @@ class YearAfterIT {
     long millis = Duration.ofDays(days).toMillis();
     leader
         .current()
-        .submit((draft, context) -> {
+        .submit((draft, _) -> {
           for (Node node : draft.state().nodes().stream().toList()) {
             Node.Bookkeeping kept = node.bookkeeping();
             kept.certificateEndedMillis().stream()
@@ -209,12 +209,12 @@ class YearAfterIT {
 
   private LoopbackNode started(String name) {
     all.add(new LoopbackNode(dir, name, "127.0.0.1", now::get).start());
-    return all.get(all.size() - 1);
+    return all.getLast();
   }
 
   private LoopbackNode restarted(LoopbackNode node) {
     all.add(node.restarted());
-    return all.get(all.size() - 1);
+    return all.getLast();
   }
 
   private static void copy(Path from, Path to) throws IOException {

@@ -17,9 +17,9 @@ import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.schedule.CheckedScheduler;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.deciders.update.RollingUpdater;
+import dev.waggle.manager.core.leader.Deadlines;
 import dev.waggle.manager.core.rules.write.Cause;
 import dev.waggle.manager.core.rules.write.SpecWrite;
-import dev.waggle.manager.core.leader.Deadlines;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
@@ -143,7 +143,7 @@ final class DeciderWorld {
   }
 
   void quietRound() {
-    round(draft -> {});
+    round(_ -> {});
   }
 
   /** Runs rounds until there is nothing left to decide at this time. */
@@ -160,7 +160,7 @@ final class DeciderWorld {
   /** Returns the changes that a new leader's full check would still make. */
   Draft newLeaderChanges() {
     Draft draft = Clusters.draftOf(state);
-    Scheduler fresh = new Scheduler(sessions::contains, state -> true);
+    Scheduler fresh = new Scheduler(sessions::contains, _ -> true);
     deciders(fresh).forEach(decider -> decider.decide(draft, context));
     return draft;
   }

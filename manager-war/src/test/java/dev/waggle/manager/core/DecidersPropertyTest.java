@@ -231,11 +231,11 @@ class DecidersPropertyTest {
     for (Task task : world.state().tasks()) {
       String slot = taskSlot(task);
       if (DesiredState.isWanted(task) && !DesiredState.isJobDone(task)) {
-        wanted.computeIfAbsent(slot, s -> new ArrayList<>()).add(task.id());
+        wanted.computeIfAbsent(slot, _ -> new ArrayList<>()).add(task.id());
       }
       if (world.containers().containsKey(task.id())
           && !unreachable.contains(task.nodeId().orElseThrow())) {
-        running.computeIfAbsent(slot, s -> new ArrayList<>()).add(task.id());
+        running.computeIfAbsent(slot, _ -> new ArrayList<>()).add(task.id());
       }
     }
     assertThat(wanted.values()).as("%s: wanted %s", where, wanted).allMatch(t -> t.size() == 1);

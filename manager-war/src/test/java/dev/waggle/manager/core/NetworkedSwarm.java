@@ -99,7 +99,7 @@ public final class NetworkedSwarm {
   private long entryMillis;
 
   /** Called for each applied entry. */
-  public Consumer<Applied> onApplied = entry -> {};
+  public Consumer<Applied> onApplied = _ -> {};
 
   /** A fake agent with a session and a network table. */
   public static final class PlayedAgent implements AgentDispatch.Stream {
@@ -140,7 +140,7 @@ public final class NetworkedSwarm {
     private List<PullReport> pulls = List.of();
 
     /** Called for each table message that the agent keeps. */
-    public BiConsumer<ManagerMessage.Networks, TableBase> tap = (news, base) -> {};
+    public BiConsumer<ManagerMessage.Networks, TableBase> tap = (_, _) -> {};
 
     @Override
     public boolean offer(ManagerMessage message, TableBase base) {
@@ -185,7 +185,7 @@ public final class NetworkedSwarm {
 
   /** Creates a swarm. A large {@code bytesOfChange} makes the leader split transactions. */
   public NetworkedSwarm(NewCluster.Addresses addresses, long bytesOfChange) {
-    size = change -> bytesOfChange;
+    size = _ -> bytesOfChange;
     leader = leaderOf(ClusterState.empty());
     done(
         ClusterCommands.create(
@@ -205,7 +205,7 @@ public final class NetworkedSwarm {
         "",
         NodeDescription.EMPTY,
         name + ":1",
-        Optional.of(name + ":2").filter(address -> role == Role.MANAGER));
+        Optional.of(name + ":2").filter(_ -> role == Role.MANAGER));
   }
 
   private Leader leaderOf(ClusterState state) {
@@ -272,7 +272,7 @@ public final class NetworkedSwarm {
   }
 
   public PlayedAgent agent(String name) {
-    return agents.computeIfAbsent(name, key -> new PlayedAgent());
+    return agents.computeIfAbsent(name, _ -> new PlayedAgent());
   }
 
   public void reports(String name, UnaryOperator<NetworkReport> change) {
@@ -321,7 +321,7 @@ public final class NetworkedSwarm {
     leader.open(
         hello
             .withEpoch(agent.follows)
-            .withTable(Optional.of(agent.table).filter(any -> agent.offers).map(TableDigest::of)),
+            .withTable(Optional.of(agent.table).filter(_ -> agent.offers).map(TableDigest::of)),
         agent.source.orElse(name),
         verdict -> {
           if (verdict instanceof Verdict.Accepted<ManagerMessage> accepted
@@ -331,7 +331,7 @@ public final class NetworkedSwarm {
         },
         context.clusterMillis());
     settle();
-    agent.session.ifPresent(session -> leader.stream(id, session, agent, known -> {}));
+    agent.session.ifPresent(session -> leader.stream(id, session, agent, _ -> {}));
   }
 
   /** Advances time without heartbeats. The leader runs only at its own deadlines. */
@@ -408,8 +408,8 @@ public final class NetworkedSwarm {
                 new TaskStatusUpdate(task.id(), TaskStatus.of(context.wallClock(), seen, "seen"))));
     agent(state().nodes().get(node).orElseThrow().hostname())
         .session
-        .ifPresent(session ->
-            leader.report(node, session, statuses, verdict -> {}, context.clusterMillis()));
+        .ifPresent(
+            session -> leader.report(node, session, statuses, _ -> {}, context.clusterMillis()));
     settle();
   }
 
@@ -423,7 +423,7 @@ public final class NetworkedSwarm {
         answers::add,
         context.clusterMillis());
     settle();
-    return answers.get(0);
+    return answers.getFirst();
   }
 
   /** Submits a no-op command against the node's write budget and returns the verdict. */
@@ -432,11 +432,11 @@ public final class NetworkedSwarm {
     leader.<Integer>submitFor(
         Clusters.nodeId(name),
         cost,
-        (draft, stamps) -> Verdict.accepted(0),
+        (_, _) -> Verdict.accepted(0),
         answers::add,
         context.clusterMillis());
     settle();
-    return answers.get(0);
+    return answers.getFirst();
   }
 
   /** Submits a command and returns its verdict; empty if the leader has lost its majority. */
@@ -465,7 +465,7 @@ public final class NetworkedSwarm {
 
   /** Changes the state directly, without a command, as another version might have. */
   public void write(Consumer<Draft> change) {
-    done((draft, stamps) -> {
+    done((draft, _) -> {
       change.accept(draft);
       return Verdict.accepted("");
     });
@@ -489,7 +489,7 @@ public final class NetworkedSwarm {
         leader.onProbeResult(agent.locked ? found.withLocked("") : found);
       }
       if (!proposed.isEmpty() && entriesLeft-- > 0) {
-        commit(proposed.get(0));
+        commit(proposed.getFirst());
       } else if (probes.isEmpty() && turn.nextTurnMillis() > 0) {
         return;
       }

@@ -19,7 +19,7 @@ class NodesComeBackTest {
   private final DeciderWorld world =
       new DeciderWorld(
           clusterWith(Clusters.cluster(), node("n1"), node("n2"), node("n3")),
-          sessions -> new Scheduler(sessions, state -> true));
+          sessions -> new Scheduler(sessions, _ -> true));
 
   @BeforeEach
   void lose_all_nodes_and_let_a_service_wait() {

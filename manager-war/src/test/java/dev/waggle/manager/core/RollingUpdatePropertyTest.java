@@ -212,11 +212,11 @@ class RollingUpdatePropertyTest {
     for (Task task : world.state().tasksOf(service.id())) {
       String taskSlot = task.slot() == 0 ? task.nodeId().toString() : "" + task.slot();
       if (!task.desiredState().isAfter(TaskState.RUNNING)) {
-        wanted.computeIfAbsent(taskSlot, p -> new ArrayList<>()).add(task);
+        wanted.computeIfAbsent(taskSlot, _ -> new ArrayList<>()).add(task);
       }
       if (world.containers().containsKey(task.id())
           && task.nodeId().filter(node -> !unreachable.contains(node)).isPresent()) {
-        live.computeIfAbsent(taskSlot, p -> new ArrayList<>()).add(task.id());
+        live.computeIfAbsent(taskSlot, _ -> new ArrayList<>()).add(task.id());
       }
     }
     wanted.forEach((taskSlot, tasks) -> checkWanted(service, tasks, where + " in " + taskSlot));
@@ -265,7 +265,7 @@ class RollingUpdatePropertyTest {
     long found =
         foundInTheAir.computeIfAbsent(
             service.id() + "." + run.number(),
-            key -> inTheAir.stream().filter(task -> before.tasks().contains(task.id())).count());
+            _ -> inTheAir.stream().filter(task -> before.tasks().contains(task.id())).count());
     long max = configInForce(service).parallelismOrZero();
     if (max > 0) {
       assertThat((long) inTheAir.size()).as(where).isLessThanOrEqualTo(Math.max(max, found));

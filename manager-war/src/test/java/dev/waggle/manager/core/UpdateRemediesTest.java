@@ -255,7 +255,7 @@ class UpdateRemediesTest {
     world.logIn("web", "fresh");
     pass(20);
     assertThat(wanted()).containsAll(running);
-    world.end(running.get(0), TaskState.FAILED);
+    world.end(running.getFirst(), TaskState.FAILED);
     pass(20);
 
     assertThat(wanted())

@@ -137,7 +137,7 @@ class UpdateSpreadTest {
     Draft draft = Clusters.draftOf(world.state());
     draft.put(next);
 
-    new Scheduler(any -> true, any -> true).decide(draft, at(10));
+    new Scheduler(_ -> true, _ -> true).decide(draft, at(10));
 
     assertThat(find(draft.state(), "next").nodeId()).contains(nodeId("n3"));
   }

@@ -83,7 +83,7 @@ public final class ComposeLoader {
       Dialect dialect, StackSource request, Sources sources) {
     try {
       return new ComposeLoader(dialect, request, sources).loader.fileVariables();
-    } catch (LoadException reportedByLoad) {
+    } catch (LoadException _) {
       return Map.of();
     }
   }

@@ -46,7 +46,7 @@ public interface Sources {
 
   /** By default the client builds the services that name no image. */
   default BuiltImages images() {
-    return BuiltImages.onClient(service -> false);
+    return BuiltImages.onClient(_ -> false);
   }
 
   /** Returns sources that hold only the files and variables of a request. */

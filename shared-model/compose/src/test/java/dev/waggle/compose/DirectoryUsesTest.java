@@ -97,7 +97,7 @@ class DirectoryUsesTest {
             "services: {a: {image: a, volumes: [%s]}, b: {image: a, %s}}".formatted(mounts, other))
         .load()
         .binds()
-        .get(0)
+        .getFirst()
         .use()
         .orElseThrow();
   }

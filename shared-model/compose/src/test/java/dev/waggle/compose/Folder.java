@@ -83,7 +83,7 @@ final class Folder implements Sources {
   /** A value below {@code services} of the merged project, in one line and without quotes. */
   String at(String path) {
     Optional<Node> node =
-        YamlReader.read("", yaml(), new Budget(), new Notes()).get(0).get("services");
+        YamlReader.read("", yaml(), new Budget(), new Notes()).getFirst().get("services");
     for (String key : path.split("\\.", -1)) {
       node = node.flatMap(map -> map.get(key));
     }
@@ -114,6 +114,6 @@ final class Folder implements Sources {
 
   @Override
   public Optional<String> variable(String name) {
-    return Optional.ofNullable(readVariables.compute(name, (key, old) -> variables.get(key)));
+    return Optional.ofNullable(readVariables.compute(name, (key, _) -> variables.get(key)));
   }
 }

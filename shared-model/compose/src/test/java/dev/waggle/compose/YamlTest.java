@@ -129,8 +129,8 @@ class YamlTest {
       Node root =
           YamlReader.read(
                   "", YamlText.of(List.of(Map.of(text, List.of(text)))), new Budget(), new Notes())
-              .get(0);
-      assertThat(root.items().get(0).get(text).orElseThrow().items().get(0))
+              .getFirst();
+      assertThat(root.items().getFirst().get(text).orElseThrow().items().getFirst())
           .returns(text, Node::text)
           .returns(Node.Kind.TEXT, Node::kind);
     }

@@ -63,7 +63,7 @@ record BytesCodec(boolean payload) implements Codec {
       if (plain.length() % 4 == 0) {
         return Base64.getDecoder().decode(plain);
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new MalformedJsonException(errorMessage(plain));
     }
     throw new MalformedJsonException(errorMessage(plain));

@@ -227,7 +227,7 @@ public final class EngineJson {
       throw new MalformedJsonException(
           "invalid JSON: "
               + GoSyntax.diagnose(json, e.getOriginalMessage().replaceFirst(", from `.*`", "")));
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new MalformedJsonException("invalid JSON: " + GoSyntax.diagnose(json, NOT_UTF_8));
     }
   }
@@ -279,7 +279,7 @@ public final class EngineJson {
   private static boolean hasTrailingContent(JsonParser in) throws IOException {
     try {
       return in.nextToken() != null;
-    } catch (JsonParseException e) {
+    } catch (JsonParseException _) {
       return true;
     }
   }

@@ -35,7 +35,7 @@ final class EnumCodec implements Codec {
       Method apiName = e.getDeclaringClass().getMethod("apiName");
       apiName.setAccessible(true);
       return (String) apiName.invoke(constant);
-    } catch (NoSuchMethodException none) {
+    } catch (NoSuchMethodException _) {
       return e.name();
     } catch (ReflectiveOperationException broken) {
       throw new AssertionError(broken);

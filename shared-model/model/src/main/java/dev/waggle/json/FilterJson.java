@@ -20,7 +20,7 @@ public final class FilterJson {
     Map<?, ?> raw;
     try {
       raw = text.isEmpty() ? Map.of() : EngineJson.api().fromJson(text, Map.class);
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       return Optional.empty();
     }
     Map<String, List<String>> filters = new LinkedHashMap<>();

@@ -30,7 +30,7 @@ record KeyCodec(Function<Object, String> write, Function<String, Object> read) {
   private static Object number(String text) {
     try {
       return Long.valueOf(text);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw new MalformedJsonException("invalid JSON: not a number: \"" + text + "\"");
     }
   }

@@ -90,7 +90,7 @@ record TimeCodec(boolean log) implements Codec {
     }
     try {
       return OffsetDateTime.parse(in.getText()).toInstant();
-    } catch (DateTimeException e) {
+    } catch (DateTimeException _) {
       throw new MalformedJsonException(
           "parsing time \"\\\"" + in.getText() + "\\\"\": not a time as in RFC 3339");
     }

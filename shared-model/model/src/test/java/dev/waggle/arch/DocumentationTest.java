@@ -122,7 +122,7 @@ class DocumentationTest {
           SOURCES.put(file, text);
           Matcher type = DECLARED.matcher(text);
           while (type.find()) {
-            TYPES.computeIfAbsent(type.group(1), any -> new ArrayList<>()).add(file);
+            TYPES.computeIfAbsent(type.group(1), _ -> new ArrayList<>()).add(file);
           }
         }
       }

@@ -86,7 +86,7 @@ final class RandomValues {
     for (int tries = 0; tries < 50; tries++) {
       try {
         return draw(type);
-      } catch (MalformedJsonException refused) {
+      } catch (MalformedJsonException _) {
         continue;
       }
     }

@@ -99,7 +99,7 @@ class RecordingsTest {
     try {
       decode(body);
       return false;
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       return true;
     }
   }

@@ -42,7 +42,7 @@ public final class FreePorts {
       try (Socket probe = new Socket()) {
         probe.setReuseAddress(true);
         probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-      } catch (IOException e) {
+      } catch (IOException _) {
         return false;
       }
     }

@@ -82,7 +82,7 @@ public final class NetworkInvariants {
   }
 
   private static Optional<IpamConfig> pool(Network network) {
-    return network.ipamOptions().flatMap(IpamOptions::configs).map(pools -> pools.get(0));
+    return network.ipamOptions().flatMap(IpamOptions::configs).map(pools -> pools.getFirst());
   }
 
   private static List<Network> overlays(List<StoredObject> all) {

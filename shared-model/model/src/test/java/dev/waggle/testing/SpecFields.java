@@ -120,7 +120,7 @@ public final class SpecFields {
       return all;
     }
     return base instanceof List<?> one && more instanceof List<?> other && one.size() == 1
-        ? List.of(merged(one.get(0), other.get(0)))
+        ? List.of(merged(one.getFirst(), other.getFirst()))
         : more;
   }
 }

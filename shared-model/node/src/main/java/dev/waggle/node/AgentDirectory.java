@@ -86,7 +86,7 @@ public final class AgentDirectory {
   public boolean isUnlisted(NodeId self) {
     try {
       return Files.readString(directory.resolve(UNLISTED)).equals(self.value());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -96,7 +96,7 @@ public final class AgentDirectory {
     try (DirectoryStream<Path> tasks =
         Files.newDirectoryStream(directory.resolve(TASKS), "*.json")) {
       return tasks.iterator().hasNext() || Files.exists(directory.resolve(NETWORKS));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // no agent has run here
     }
   }

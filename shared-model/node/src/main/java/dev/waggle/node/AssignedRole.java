@@ -38,7 +38,7 @@ public record AssignedRole(int format, Role role, Optional<String> trust) {
       AssignedRole assigned =
           EngineJson.log().fromJson(Files.readAllBytes(file), AssignedRole.class);
       return Optional.of(new Read(assigned.role(), assigned.trust(), stamp));
-    } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
+    } catch (IOException | MalformedJsonException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }

@@ -20,7 +20,7 @@ public final class CallCounts {
       }
       try {
         TimeUnit.NANOSECONDS.timedWait(this, remaining);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         return false;
       }
@@ -32,8 +32,7 @@ public final class CallCounts {
   public synchronized void leave(Map<Object, Integer> limits) {
     limits
         .keySet()
-        .forEach(
-            key -> active.computeIfPresent(key, (same, count) -> count > 1 ? count - 1 : null));
+        .forEach(key -> active.computeIfPresent(key, (_, count) -> count > 1 ? count - 1 : null));
     notifyAll();
   }
 }

@@ -16,7 +16,7 @@ public record ChecksummedFile<T>(Path file, Class<T> type) {
   public Optional<T> read() {
     try {
       return Optional.of(ChecksummedJson.fromBytes(Files.readAllBytes(file), type));
-    } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
+    } catch (IOException | MalformedJsonException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }

@@ -62,7 +62,7 @@ public final class ClassLoaderLeaks {
               "open",
               MethodType.methodType(AsynchronousSocketChannel.class));
       ((AsynchronousSocketChannel) callFromJdk(open)).close();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (Exception e) {
       LOG.log(Level.DEBUG, "the JDK's threads may keep the classes of this deployment", e);
@@ -129,7 +129,7 @@ public final class ClassLoaderLeaks {
     try {
       return Class.forName(ClassLoaderLeaks.class.getName(), false, loader)
           == ClassLoaderLeaks.class;
-    } catch (ClassNotFoundException | RuntimeException e) {
+    } catch (ClassNotFoundException | RuntimeException _) {
       return false;
     }
   }

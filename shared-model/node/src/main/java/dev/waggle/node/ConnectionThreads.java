@@ -52,12 +52,12 @@ public final class ConnectionThreads implements AutoCloseable {
         permits.acquire();
         try {
           start(server.accept(), handler);
-        } catch (IOException e) {
+        } catch (IOException _) {
           permits.release();
           Thread.sleep(100); // out of file descriptors, or closed
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       LOG.log(Level.DEBUG, "a socket accepts no more connections");
     }
   }
@@ -65,7 +65,7 @@ public final class ConnectionThreads implements AutoCloseable {
   private void start(SocketChannel client, Handler handler) throws IOException {
     try {
       threads.execute(() -> run(client, handler));
-    } catch (RejectedExecutionException closed) {
+    } catch (RejectedExecutionException _) {
       client.close();
       permits.release();
     }

@@ -108,7 +108,7 @@ public final class ContainerdRoot {
   private String read(String file) {
     try {
       return Files.readString(Path.of(fsRoot.toString(), file), StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }

@@ -132,7 +132,7 @@ public final class DiskSpace {
     try (OutputStream full =
         Files.newOutputStream(Path.of("/dev/full"), StandardOpenOption.WRITE)) {
       return failureOf(full);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty(); // no such device
     }
   }

@@ -44,7 +44,7 @@ public final class EngineSocketPlugins {
               "the plugin %s mounts the engine's socket, which has no swarm, so it cannot rotate secrets: %s"
                   .formatted(plugin.name(), REMEDY))
           .toList();
-    } catch (IOException | MalformedJsonException | InvalidPathException e) {
+    } catch (IOException | MalformedJsonException | InvalidPathException _) {
       return List.of();
     }
   }

@@ -17,7 +17,7 @@ public final class FileStamp {
   public static Optional<Instant> modified(Path file) {
     try {
       return Optional.of(Files.getLastModifiedTime(file).toInstant());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

@@ -19,7 +19,7 @@ public final class Hosting {
     try {
       Class<?> hosted = Class.forName("dev.waggle.hosted.Hosted");
       return Optional.of((Properties) hosted.getField("HANDOVER").get(null));
-    } catch (ReflectiveOperationException notInTheEar) {
+    } catch (ReflectiveOperationException _) {
       return Optional.empty();
     }
   }

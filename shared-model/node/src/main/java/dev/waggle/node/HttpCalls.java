@@ -94,11 +94,9 @@ public final class HttpCalls {
    */
   public Identified sendIdentified(HttpRequest request, Duration limit)
       throws IOException, InterruptedException {
-    HttpRequest timed =
-        HttpRequest.newBuilder(request, (name, value) -> true).timeout(limit).build();
+    HttpRequest timed = HttpRequest.newBuilder(request, (_, _) -> true).timeout(limit).build();
     BoundedBody body = new BoundedBody(maxBytes);
-    FutureTask<HttpResponse<byte[]>> call =
-        new FutureTask<>(() -> client.send(timed, head -> body));
+    FutureTask<HttpResponse<byte[]>> call = new FutureTask<>(() -> client.send(timed, _ -> body));
     Threads.daemon("waggle-http", call).start();
     try {
       HttpResponse<byte[]> response = await(call, limit);
@@ -122,7 +120,7 @@ public final class HttpCalls {
     CompletableFuture<?> exchange =
         client
             .sendAsync(request, reader)
-            .whenComplete((done, thrown) -> Optional.ofNullable(thrown).ifPresent(onError));
+            .whenComplete((_, thrown) -> Optional.ofNullable(thrown).ifPresent(onError));
     return () -> exchange.cancel(true);
   }
 
@@ -144,12 +142,11 @@ public final class HttpCalls {
           body.getBody()
               .thenApply(bytes -> new HttpAnswer(head.statusCode(), bytes))
               .thenAccept(answer -> response.complete(new Response(answer, head.headers())))
-              .whenComplete((done, thrown) -> Optional.ofNullable(thrown).ifPresent(onError));
+              .whenComplete((_, thrown) -> Optional.ofNullable(thrown).ifPresent(onError));
           return body;
         };
     Runnable cancel = stream(request, reader, onError);
-    response.whenComplete(
-        (done, thrown) -> Optional.ofNullable(thrown).ifPresent(e -> cancel.run()));
+    response.whenComplete((_, thrown) -> Optional.ofNullable(thrown).ifPresent(_ -> cancel.run()));
     return response;
   }
 
@@ -159,7 +156,7 @@ public final class HttpCalls {
       return result.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw new HttpTimeoutException("request timed out");
     }
   }

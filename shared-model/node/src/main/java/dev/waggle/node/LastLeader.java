@@ -46,7 +46,7 @@ public record LastLeader(
     try {
       return Optional.of(
           Long.valueOf(Files.readString(Path.of("/proc/uptime")).split("\\.", 2)[0]));
-    } catch (IOException | NumberFormatException e) {
+    } catch (IOException | NumberFormatException _) {
       return Optional.empty();
     }
   }

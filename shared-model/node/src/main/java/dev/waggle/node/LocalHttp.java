@@ -28,7 +28,7 @@ public final class LocalHttp {
   public boolean answersPing() {
     try {
       return get("/_ping", PING_TIMEOUT).isSuccess();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -56,7 +56,7 @@ public final class LocalHttpExchange implements AutoCloseable {
   static LocalHttpExchange send(Path socket, byte[] request, Duration limit) throws IOException {
     SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
     LocalHttpExchange exchange =
-        new LocalHttpExchange(Channels.newInputStream(channel), limit, late -> disconnect(channel));
+        new LocalHttpExchange(Channels.newInputStream(channel), limit, _ -> disconnect(channel));
     try {
       channel.connect(UnixDomainSocketAddress.of(socket));
       Channels.newOutputStream(channel).write(request);
@@ -218,7 +218,7 @@ public final class LocalHttpExchange implements AutoCloseable {
       if (number >= 0) {
         return number;
       }
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       // Reported below.
     }
     throw truncated();

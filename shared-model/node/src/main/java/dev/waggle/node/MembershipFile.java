@@ -59,7 +59,7 @@ public record MembershipFile(int format, boolean certain, Map<String, Payload> f
     Path file = node.resolve(NAME);
     try {
       return Optional.of(ChecksummedJson.fromBytes(Files.readAllBytes(file), MembershipFile.class));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Optional.empty();
     } catch (MalformedJsonException | IllegalArgumentException e) {
       throw new IOException(file + " is damaged: " + e.getMessage(), e);

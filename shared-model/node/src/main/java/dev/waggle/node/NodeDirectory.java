@@ -79,7 +79,7 @@ public final class NodeDirectory {
   private Optional<MembershipFile> membership() {
     try {
       return MembershipFile.read(directory);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty(); // the manager WAR reports it, and repairs it at the next start
     }
   }
@@ -145,7 +145,7 @@ public final class NodeDirectory {
   private static String stampOf(Path file) {
     try {
       return FileStamp.of(file);
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return "none";
     } catch (IOException e) {
       throw new UncheckedIOException("cannot inspect " + file, e);
@@ -179,7 +179,7 @@ public final class NodeDirectory {
         throw new IOException(file + " is larger than " + MAX_BYTES + " bytes");
       }
       return Optional.of(Files.readAllBytes(file));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + file, e);

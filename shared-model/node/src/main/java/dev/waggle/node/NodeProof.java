@@ -40,7 +40,7 @@ public final class NodeProof {
         }
       }
       return false;
-    } catch (GeneralSecurityException | IllegalArgumentException malformed) {
+    } catch (GeneralSecurityException | IllegalArgumentException _) {
       return false;
     }
   }

@@ -22,7 +22,7 @@ public final class PoolsLabel {
       return Optional.of(text)
           .filter(json -> json.startsWith("{"))
           .map(json -> EngineJson.log().fromJson(json, OverlayPools.class));
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       return Optional.empty();
     }
   }

@@ -46,7 +46,7 @@ public final class Recheck implements AutoCloseable {
         woken = wakes.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
         woken |= wakes.drainPermits() > 0;
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -63,7 +63,7 @@ public final class ServerStart implements AutoCloseable {
       while (!ready.getAsBoolean()) {
         Thread.sleep(READY_MILLIS);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       return; // closed
     }
     if (tryBegin()) {

@@ -80,7 +80,7 @@ public record SharedSocket(Path data, Path engine) {
   private static Path real(Path path) {
     try {
       return path.toRealPath();
-    } catch (IOException e) {
+    } catch (IOException _) {
       Path parent = path.getParent();
       Path name = path.getFileName();
       return parent == null || name == null ? path : real(parent).resolve(name);
@@ -113,7 +113,7 @@ public record SharedSocket(Path data, Path engine) {
   private Optional<Integer> intAttribute(String attribute) {
     try {
       return Optional.of((Integer) Files.getAttribute(file(), attribute));
-    } catch (IOException | UnsupportedOperationException e) {
+    } catch (IOException | UnsupportedOperationException _) {
       return Optional.empty();
     }
   }

@@ -63,7 +63,7 @@ public final class SocketReserve {
         Files.write(
             part, new byte[(int) missing], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The reserve keeps what was written, and the next start tries again.
     }
   }

@@ -35,7 +35,7 @@ public final class Threads {
       for (Thread thread : threads) {
         thread.join(timeout.toMillis());
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

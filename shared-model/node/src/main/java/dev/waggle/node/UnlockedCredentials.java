@@ -45,7 +45,7 @@ public final class UnlockedCredentials {
   private String name() {
     try {
       return PREFIX + data.toRealPath();
-    } catch (IOException notThere) {
+    } catch (IOException _) {
       return PREFIX + data;
     }
   }

@@ -34,7 +34,7 @@ public final class WorkLimiter {
       if (runPermits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
         return true;
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     admissions.release();

@@ -80,7 +80,7 @@ class CompactTablePropertyTest {
 
   @Test
   void a_message_that_is_cut_off_or_too_large_is_refused() {
-    Step step = compactSteps(10).get(0);
+    Step step = compactSteps(10).getFirst();
     Lean good = (Lean) step.sent();
     Map.of(
             new Lean(good.deflated(), Payload.of(new byte[3])), "fewer ids",
@@ -203,7 +203,7 @@ class CompactTablePropertyTest {
   }
 
   private <T> Stream<T> some(List<T> all) {
-    return all.stream().filter(one -> random.nextInt(3) == 0);
+    return all.stream().filter(_ -> random.nextInt(3) == 0);
   }
 
   private <T> T mostly(T usual, List<T> odd) {

@@ -36,7 +36,7 @@ class ConnectionThreadsTest {
       socket.connect(address);
       socket.getOutputStream().write(1);
       return socket.getInputStream().read() < 0;
-    } catch (SocketException refused) {
+    } catch (SocketException _) {
       return false;
     }
   }

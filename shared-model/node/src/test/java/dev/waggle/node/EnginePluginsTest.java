@@ -55,7 +55,7 @@ class EnginePluginsTest {
   @SuppressWarnings("try")
   private Path socket(String answer, String name, String capability) throws IOException {
     Path engine = Files.createTempDirectory(directory, "").resolve("s");
-    try (FakeNode node = new FakeNode(engine, request -> answer)) {
+    try (FakeNode node = new FakeNode(engine, _ -> answer)) {
       return new EnginePlugins(engine).socket(name, capability);
     }
   }

@@ -26,7 +26,7 @@ class LocalHttpTest {
 
   @Test
   void an_answer_of_known_length_is_complete_before_the_connection_ends() throws IOException {
-    try (FakeNode node = new FakeNode(socket(), request -> FakeNode.json(404, "{\"a\":1}"))) {
+    try (FakeNode node = new FakeNode(socket(), _ -> FakeNode.json(404, "{\"a\":1}"))) {
       HttpAnswer answer = node.client().get("/x", LIMIT);
 
       assertThat(answer.status()).isEqualTo(404);
@@ -39,7 +39,7 @@ class LocalHttpTest {
   void chunks_are_put_together() throws IOException {
     String chunked =
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n2;x=y\r\nde\r\n0\r\n\r\n";
-    try (FakeNode node = new FakeNode(socket(), request -> chunked)) {
+    try (FakeNode node = new FakeNode(socket(), _ -> chunked)) {
       assertThat(node.client().get("/x", LIMIT).body()).asString(UTF_8).isEqualTo("abcde");
     }
   }
@@ -75,7 +75,7 @@ class LocalHttpTest {
   @Test
   void a_length_that_is_no_number_is_an_io_error() {
     String odd = "HTTP/1.1 200 OK\r\nContent-Length: many\r\n\r\nabc";
-    try (FakeNode node = new FakeNode(socket(), request -> odd)) {
+    try (FakeNode node = new FakeNode(socket(), _ -> odd)) {
       LocalHttp http = node.client();
       assertThatThrownBy(() -> http.get("/x", LIMIT)).isInstanceOf(IOException.class);
     }
@@ -83,7 +83,7 @@ class LocalHttpTest {
 
   @Test
   void a_server_that_says_nothing_does_not_hold_the_caller() {
-    try (FakeNode node = new FakeNode(socket(), request -> "")) {
+    try (FakeNode node = new FakeNode(socket(), _ -> "")) {
       LocalHttp http = node.client();
       assertThatThrownBy(() -> http.get("/x", Duration.ofMillis(50)))
           .isInstanceOf(SocketTimeoutException.class);
@@ -92,7 +92,7 @@ class LocalHttpTest {
 
   @Test
   void silence_ends_an_answer_that_may_take_any_time() throws IOException {
-    try (FakeNode node = new FakeNode(socket(), request -> "");
+    try (FakeNode node = new FakeNode(socket(), _ -> "");
         LocalHttpExchange exchange = node.client().send("GET", "/x", "", Duration.ofDays(1))) {
       exchange.limitSilence(Duration.ofMillis(50));
       assertThatThrownBy(exchange::read).isInstanceOf(SocketTimeoutException.class);
@@ -102,7 +102,7 @@ class LocalHttpTest {
   @Test
   void an_answer_that_is_cut_off_is_no_answer() {
     String cut = "HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\nabc";
-    try (FakeNode node = new FakeNode(socket(), request -> cut)) {
+    try (FakeNode node = new FakeNode(socket(), _ -> cut)) {
       LocalHttp http = node.client();
       assertThatThrownBy(() -> http.get("/x", LIMIT)).hasMessage("the answer was cut off");
     }
@@ -130,7 +130,7 @@ class LocalHttpTest {
   void only_a_streamed_answer_may_have_any_size() throws IOException {
     String chunk = "100001\r\n" + "x".repeat(0x100001) + "\r\n";
     String large = CHUNKED + chunk.repeat(16) + "0\r\n\r\n";
-    try (FakeNode node = new FakeNode(socket(), request -> large);
+    try (FakeNode node = new FakeNode(socket(), _ -> large);
         LocalHttpExchange exchange = node.client().send("GET", "/x", "", LIMIT)) {
       long size = 0;
       for (byte[] part = exchange.read(); part.length > 0; part = exchange.read()) {
@@ -145,7 +145,7 @@ class LocalHttpTest {
   void chunks_that_end_anywhere_before_the_last_are_no_answer() throws IOException {
     String whole = CHUNKED + "3\r\nabc\r\n2\r\nde\r\n0\r\n\r\n";
     AtomicReference<String> cut = new AtomicReference<>("");
-    try (FakeNode node = new FakeNode(socket(), request -> cut.get())) {
+    try (FakeNode node = new FakeNode(socket(), _ -> cut.get())) {
       for (int length = 1; length < whole.length(); length++) {
         cut.set(whole.substring(0, length));
         assertThatThrownBy(() -> node.client().get("/x", LIMIT), cut.get())

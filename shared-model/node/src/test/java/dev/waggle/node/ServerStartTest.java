@@ -28,7 +28,7 @@ class ServerStartTest {
   private static void await(CountDownLatch latch) {
     try {
       assertThat(latch.await(GENEROUS_SECONDS, TimeUnit.SECONDS)).isTrue();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

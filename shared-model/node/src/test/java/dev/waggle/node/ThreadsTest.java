@@ -16,7 +16,7 @@ class ThreadsTest {
         new Thread(() -> {
           try {
             never.await();
-          } catch (InterruptedException e) {
+          } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
           }
         });

@@ -62,7 +62,7 @@ public final class FakeNode implements AutoCloseable {
           client.read(ByteBuffer.allocate(1));
         }
         client.write(ByteBuffer.wrap(said.getBytes(UTF_8)));
-      } catch (ClosedChannelException e) {
+      } catch (ClosedChannelException _) {
         return;
       } catch (IOException e) {
         throw new UncheckedIOException(e);

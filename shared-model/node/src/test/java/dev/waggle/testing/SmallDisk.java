@@ -42,7 +42,7 @@ public final class SmallDisk implements AutoCloseable {
       process.getInputStream().readAllBytes();
       assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
       return process.exitValue() == 0;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // no such program
     } catch (InterruptedException e) {
       throw new AssertionError(e);
@@ -94,7 +94,7 @@ public final class SmallDisk implements AutoCloseable {
     while (filling) {
       try {
         Files.write(filler, new byte[4096], StandardOpenOption.APPEND);
-      } catch (IOException full) {
+      } catch (IOException _) {
         LockSupport.parkNanos(200_000);
       }
     }

@@ -65,7 +65,7 @@ public record RefusedRestores(int format, NodeId node, List<Refusal> refusals) {
   public Optional<String> remark(Instant now) {
     return refusals.stream()
         .filter(one -> one.back.isEmpty() && now.isBefore(one.at.plus(WARN_FOR)))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(last ->
             FrozenText.REFUSED_RESTORE.text(last.addr, last.at.truncatedTo(ChronoUnit.SECONDS)));
   }

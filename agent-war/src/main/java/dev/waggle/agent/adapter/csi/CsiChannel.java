@@ -111,7 +111,7 @@ final class CsiChannel implements CsiCalls.Transport, AutoCloseable {
   public void close() {
     try {
       channel.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     loop.shutdownGracefully(100, 5_000, TimeUnit.MILLISECONDS);

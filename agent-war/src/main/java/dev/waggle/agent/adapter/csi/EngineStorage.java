@@ -63,7 +63,7 @@ public final class EngineStorage implements CsiStorage {
               .toList();
       hadNoPlugins = all.isEmpty();
       return Optional.of(all);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

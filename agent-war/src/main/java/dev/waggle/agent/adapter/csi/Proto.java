@@ -21,7 +21,7 @@ record Proto(UnknownFieldSet fields) {
   static Proto parse(ByteString bytes) {
     try {
       return new Proto(UnknownFieldSet.parseFrom(bytes));
-    } catch (InvalidProtocolBufferException e) {
+    } catch (InvalidProtocolBufferException _) {
       throw new CsiFailure("the plugin's answer is no CSI message");
     }
   }
@@ -60,11 +60,11 @@ record Proto(UnknownFieldSet fields) {
   }
 
   long number(int number) {
-    return fields.getField(number).getVarintList().stream().reduce(0L, (earlier, last) -> last);
+    return fields.getField(number).getVarintList().stream().reduce(0L, (_, last) -> last);
   }
 
   String text(int number) {
-    return parts(number).reduce(ByteString.EMPTY, (earlier, last) -> last).toStringUtf8();
+    return parts(number).reduce(ByteString.EMPTY, (_, last) -> last).toStringUtf8();
   }
 
   Proto message(int number) {

@@ -41,7 +41,7 @@ public interface Engine {
   void pull(AssignedTask task, Consumer<Progress> progress);
 
   default void pull(AssignedTask task) {
-    pull(task, progress -> {});
+    pull(task, _ -> {});
   }
 
   /** Creates the task's container, or returns the existing one. */

@@ -44,6 +44,6 @@ public interface TaskOutput extends Closeable {
   default void close() throws IOException {}
 
   static TaskOutput none() {
-    return sink -> ReadResult.ENDED;
+    return _ -> ReadResult.ENDED;
   }
 }

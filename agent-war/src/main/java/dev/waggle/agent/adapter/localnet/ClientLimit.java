@@ -42,7 +42,7 @@ final class ClientLimit {
       return false;
     }
     connections.put(connection, from);
-    byAddress.computeIfAbsent(from, first -> new LinkedHashSet<>()).add(connection);
+    byAddress.computeIfAbsent(from, _ -> new LinkedHashSet<>()).add(connection);
     return true;
   }
 
@@ -59,7 +59,7 @@ final class ClientLimit {
     InetAddress from = connections.remove(client);
     if (from != null) {
       byAddress.computeIfPresent(
-          from, (same, all) -> all.remove(client) && all.isEmpty() ? null : all);
+          from, (_, all) -> all.remove(client) && all.isEmpty() ? null : all);
     }
     flows.remove(client);
   }

@@ -212,13 +212,13 @@ final class Forwarder {
   /** Binds a port despite another's claim, if the claim is old and nothing listens on the port. */
   private void openIfUnserved(Selector ownSelector, ListenPort entrance) throws IOException {
     long now = System.nanoTime();
-    if (now - claimedSince.computeIfAbsent(entrance, first -> now) < CLAIM_GRACE.toNanos()) {
+    if (now - claimedSince.computeIfAbsent(entrance, _ -> now) < CLAIM_GRACE.toNanos()) {
       return;
     }
     try {
       boundPorts.put(entrance, new OpenPort(null, bind(ownSelector, entrance)));
       claimedSince.remove(entrance);
-    } catch (BindException served) {
+    } catch (BindException _) {
       claimedSince.put(entrance, now);
     }
   }

@@ -28,7 +28,7 @@ final class PortClaim {
     try {
       claim.bind(new InetSocketAddress(address(entrance), port));
       return Optional.of(claim);
-    } catch (IOException taken) {
+    } catch (IOException _) {
       claim.close();
       return Optional.empty();
     }

@@ -21,7 +21,7 @@ interface SelectorHandler {
       if (channel != null) {
         channel.close();
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The system frees the socket all the same.
     }
   }

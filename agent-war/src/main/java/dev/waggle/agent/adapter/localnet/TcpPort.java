@@ -37,7 +37,7 @@ final class TcpPort implements SelectorHandler {
       if (client != null) {
         new TcpRelay(key.selector(), client, tasks, limit).begin();
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       acceptKey.interestOps(0); // the process has no socket left: do not spin until the next tick
     }
   }

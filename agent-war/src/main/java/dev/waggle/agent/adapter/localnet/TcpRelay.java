@@ -55,7 +55,7 @@ final class TcpRelay implements SelectorHandler {
       } else {
         close();
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       close();
     }
   }
@@ -67,7 +67,7 @@ final class TcpRelay implements SelectorHandler {
       if (to.finishConnect()) {
         relay(to);
       }
-    } catch (IOException refused) {
+    } catch (IOException _) {
       tryNext();
     }
   }
@@ -90,7 +90,7 @@ final class TcpRelay implements SelectorHandler {
     for (SocketChannel side : task == null ? List.of(client) : List.of(client, task)) {
       try {
         side.setOption(StandardSocketOptions.SO_LINGER, 0);
-      } catch (IOException e) {
+      } catch (IOException _) {
         // It is closed already.
       }
     }
@@ -126,7 +126,7 @@ final class TcpRelay implements SelectorHandler {
       if (to.connect(new InetSocketAddress(target.ip(), target.port()))) {
         relay(to);
       }
-    } catch (IOException refused) {
+    } catch (IOException _) {
       tryNext();
     }
   }
@@ -147,7 +147,7 @@ final class TcpRelay implements SelectorHandler {
         client.register(selector, request.readOps() | response.writeOps(), this);
         to.register(selector, response.readOps() | request.writeOps(), this);
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       close();
     }
   }

@@ -53,7 +53,7 @@ final class UdpPort implements SelectorHandler {
       if (from != null) {
         senderAt(from).ifPresent(sender -> sender.forward(key.selector()));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The datagram is lost, as UDP allows.
     }
   }
@@ -97,7 +97,7 @@ final class UdpPort implements SelectorHandler {
         }
         task.write(datagram.flip());
         touch();
-      } catch (IOException e) {
+      } catch (IOException _) {
         close();
       }
     }
@@ -109,7 +109,7 @@ final class UdpPort implements SelectorHandler {
           channel.send(datagram.flip(), address);
           touch();
         }
-      } catch (IOException nobodyListens) {
+      } catch (IOException _) {
         close(); // the next datagram goes to the next task
       }
     }

@@ -70,7 +70,7 @@ final class HeartbeatStream {
     try {
       current.out().get(waitMillis, TimeUnit.MILLISECONDS).write(current.codec().write(heartbeat));
       return true;
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       return false;
     } catch (IOException | ExecutionException e) {
       LOG.log(Level.DEBUG, "no heartbeat stream; sending requests: {0}", e.toString());

@@ -141,7 +141,7 @@ public final class HttpManagers implements ManagerClient {
             SecretValue.TOTAL_TIMEOUT.plus(leeway));
     try {
       return EngineJson.log().fromJson(answer, SecretValue.class);
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       throw new Unreachable("an answer that cannot be read", null); // the cause may quote the value
     }
   }

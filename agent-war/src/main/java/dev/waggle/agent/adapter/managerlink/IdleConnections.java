@@ -168,7 +168,7 @@ public final class IdleConnections {
           try {
             // Jitter, or all nodes would start TLS handshakes at once when a manager is back.
             Thread.sleep(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));
-          } catch (InterruptedException interrupted) {
+          } catch (InterruptedException _) {
             return;
           }
         }

@@ -127,7 +127,7 @@ public final class ImageDownloads implements ImageRelay.Opener {
       Socket socket = connections.dial(channel.socket(), manager);
       socket.getOutputStream().write(request);
       socket.setSoTimeout((int) readTimeout.toMillis());
-      try (var answer = new LocalHttpExchange(socket.getInputStream(), NO_LIMIT, late -> {})) {
+      try (var answer = new LocalHttpExchange(socket.getInputStream(), NO_LIMIT, _ -> {})) {
         if (answer.status() != (offset == 0 ? 200 : 206)) {
           return Optional.of(
               switch (answer.status()) {

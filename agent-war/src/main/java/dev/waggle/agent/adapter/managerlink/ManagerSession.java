@@ -121,7 +121,7 @@ public final class ManagerSession implements AutoCloseable {
         Session to = current.get();
         try {
           reporter.execute(() -> answers.add(new StopNoticeResult(to, tryReport(to, finalReport))));
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
           return false; // closed meanwhile
         }
         sentIn = current;
@@ -136,7 +136,7 @@ public final class ManagerSession implements AutoCloseable {
           Thread.sleep(SessionStepper.STOP_NOTICE_RETRY_MILLIS);
           sentIn = Optional.empty();
         }
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         return false;
       }
@@ -178,7 +178,7 @@ public final class ManagerSession implements AutoCloseable {
     while (next instanceof SessionAction.Await await) {
       try {
         TimeUnit.MILLISECONDS.timedWait(this, await.millis());
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         LOG.log(Level.DEBUG, "interrupted; checking whether the agent is stopping");
       }
       next = stepper.next(nowMillis());
@@ -341,7 +341,7 @@ public final class ManagerSession implements AutoCloseable {
       managers.heartbeat(
           mayStream() ? session : new Session(session.route(), session.id()),
           events.heartbeat().withTimeout(SessionStepper.timeout(nodes)));
-    } catch (ManagerFailure.NoSession | ManagerFailure.NotLeader e) {
+    } catch (ManagerFailure.NoSession | ManagerFailure.NotLeader _) {
       end(session);
     } catch (Exception | Error e) {
       // Only the stream's timeout ends the session, and the next heartbeat is sent anyway. The
@@ -358,7 +358,7 @@ public final class ManagerSession implements AutoCloseable {
     try {
       managers.report(session, statuses);
       return true;
-    } catch (ManagerFailure.NoSession | ManagerFailure.NotLeader e) {
+    } catch (ManagerFailure.NoSession | ManagerFailure.NotLeader _) {
       end(session);
       return false;
     } catch (Exception | Error e) {

@@ -61,7 +61,7 @@ public final class NodeTls {
       SSLContext context = SSLContext.getInstance(PROTOCOL);
       context.init(
           keys.getKeyManagers(), new TrustManager[] {new ManagersOnly(roots, cluster)}, null);
-      X509Certificate issuer = chain.size() > 1 ? chain.get(1) : roots.get(0);
+      X509Certificate issuer = chain.size() > 1 ? chain.get(1) : roots.getFirst();
       return new NodeTls(context, tlsInfo(credentials.root(), issuer), key);
     } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
       throw new ManagerFailure.Refused("this node's certificate is unusable: " + e.getMessage());
@@ -88,7 +88,7 @@ public final class NodeTls {
   public Optional<String> proof(NodeId node) {
     try {
       return Optional.of(NodeProof.sign(node, key));
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       return Optional.empty();
     }
   }

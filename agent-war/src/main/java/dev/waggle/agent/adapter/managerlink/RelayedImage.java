@@ -44,7 +44,7 @@ final class RelayedImage {
   }
 
   void awaitManifest() throws InterruptedException {
-    download(Paths.MANIFEST, (from, answer) -> accept(answer.answer(MAX_MANIFEST_BYTES).body()));
+    download(Paths.MANIFEST, (_, answer) -> accept(answer.answer(MAX_MANIFEST_BYTES).body()));
   }
 
   /** The name vouches for the config. The engine checks the layers against that. */

@@ -26,7 +26,7 @@ final class AuditFile {
     try {
       return EngineJson.log()
           .fromJson(HostFiles.read(file).getBytes(StandardCharsets.UTF_8), Audit.class);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       return Audit.CLEAN; // the file is missing, or from another version
     }
   }

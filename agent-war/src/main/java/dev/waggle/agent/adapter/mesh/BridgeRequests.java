@@ -121,7 +121,7 @@ final class BridgeRequests {
   void awaitIdle() {
     try {
       thread.submit(() -> {}).get(IDLE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
       LOG.log(Level.DEBUG, "the engine has not answered in time", e);

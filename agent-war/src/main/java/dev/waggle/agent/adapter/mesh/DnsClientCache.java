@@ -33,7 +33,7 @@ final class DnsClientCache {
           Optional.of(HostFiles.read(file))
               .filter(json -> !json.isEmpty())
               .map(json -> EngineJson.log().fromJson(json, DnsClients.class));
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       last = Optional.empty();
     }
   }

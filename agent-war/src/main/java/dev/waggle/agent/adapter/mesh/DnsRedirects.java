@@ -60,7 +60,7 @@ final class DnsRedirects {
     try {
       installed.addAll(
           json.length == 0 ? List.of() : EngineJson.log().listFromJson(json, Installed.class));
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       HostFiles.delete(file); // the wanted DNS redirects are installed again
     }
   }
@@ -112,7 +112,7 @@ final class DnsRedirects {
         namespace(dnsRedirect)
             .flatMap(at -> port(dnsRedirect, "udp").map(udp -> new Installed(dnsRedirect, at, udp)))
             .filter(one -> !installed.contains(one));
-    Optional<Integer> tcp = candidate.flatMap(any -> port(dnsRedirect, "tcp"));
+    Optional<Integer> tcp = candidate.flatMap(_ -> port(dnsRedirect, "tcp"));
     if (candidate.isPresent() && tcp.isPresent()) {
       installed.removeIf(old -> old.dnsRedirect().equals(dnsRedirect));
       installed.add(candidate.get());
@@ -141,7 +141,7 @@ final class DnsRedirects {
       return Optional.of(Files.readSymbolicLink(procFile(dnsRedirect, "ns/net")))
           .filter(other -> !other.equals(own))
           .map(Path::toString);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

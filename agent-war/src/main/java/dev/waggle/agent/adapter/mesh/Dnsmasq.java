@@ -129,7 +129,7 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
         if (all.isEmpty() || all.contains("inotify wd:")) {
           return false;
         }
-      } catch (IOException | UncheckedIOException e) {
+      } catch (IOException | UncheckedIOException _) {
         return false;
       }
       if (System.nanoTime() - begin >= timeout.toNanos()) {

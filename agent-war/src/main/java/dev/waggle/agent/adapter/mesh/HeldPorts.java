@@ -112,7 +112,7 @@ final class HeldPorts {
         if (port.protocol() != PortProtocol.SCTP && !sockets.containsKey(port)) {
           sockets.put(port, bind(port, proxied.contains(port)));
         }
-      } catch (BindException e) {
+      } catch (BindException _) {
         failures.put(
             port,
             "port "

@@ -28,7 +28,7 @@ final class HostFiles {
         text.write(part, 0, count);
       }
       return text.toString(StandardCharsets.UTF_8);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }

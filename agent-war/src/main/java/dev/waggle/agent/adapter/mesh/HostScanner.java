@@ -142,7 +142,7 @@ public final class HostScanner {
           }
         }
       }
-    } catch (SocketException e) {
+    } catch (SocketException _) {
       return; // the device was removed meanwhile
     }
   }

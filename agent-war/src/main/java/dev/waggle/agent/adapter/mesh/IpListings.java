@@ -67,7 +67,7 @@ final class IpListings {
           answers.add(json.readValueAsTree());
         }
       });
-    } catch (NetworkFailure e) {
+    } catch (NetworkFailure _) {
       return new IpListings();
     }
     IpListings all = new IpListings();

@@ -152,7 +152,7 @@ final class KernelIpv6 {
     forwardsForAnyHost =
         found.filter(FirewallLines::forwardsAll).isPresent()
             && new Iptables("iptables")
-                .change(lines -> List.of())
+                .change(_ -> List.of())
                 .filter(FirewallLines::dropsByPolicy)
                 .isPresent();
     if (!forwards) {

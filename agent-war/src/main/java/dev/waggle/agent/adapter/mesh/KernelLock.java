@@ -41,7 +41,7 @@ final class KernelLock {
               Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
               PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
       try {
-        lockChannel = Optional.ofNullable(file.tryLock()).map(lock -> file);
+        lockChannel = Optional.ofNullable(file.tryLock()).map(_ -> file);
       } finally {
         if (lockChannel.isEmpty()) {
           file.close();
@@ -87,7 +87,7 @@ final class KernelLock {
       return Files.readSymbolicLink(Path.of("/proc/self/ns/net"))
           .toString()
           .replaceAll("[^0-9]", "");
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "host"; // a kernel without namespaces
     }
   }

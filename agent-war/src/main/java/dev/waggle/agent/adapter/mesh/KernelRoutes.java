@@ -56,7 +56,7 @@ final class KernelRoutes {
     }
     // On failure, reread the routes and retry: a bridge may have been removed meanwhile.
     Optional<String> fault =
-        change(found, wanted, ip).flatMap(first -> change(readRoutes(wanted, ip), wanted, ip));
+        change(found, wanted, ip).flatMap(_ -> change(readRoutes(wanted, ip), wanted, ip));
     held = fault.isEmpty() ? Optional.of(wanted) : Optional.empty();
     return fault;
   }

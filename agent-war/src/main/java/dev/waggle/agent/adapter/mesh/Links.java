@@ -47,8 +47,7 @@ final class Links {
     // On failure, rescan and retry: the engine may have removed a bridge meanwhile.
     Optional<String> fault =
         rewire(steps, ip)
-            .flatMap(
-                first -> rewire(new DeviceChanges(scan(ip, hasIpv6(wanted)), wanted.full()), ip));
+            .flatMap(_ -> rewire(new DeviceChanges(scan(ip, hasIpv6(wanted)), wanted.full()), ip));
     if (repair && fault.isEmpty() && before.isPresent() && wanted.isLarge()) {
       checkInBackground(wanted, ip);
     }
@@ -115,7 +114,7 @@ final class Links {
    */
   private void checkInBackground(PlannedDevices wanted, IpListings ip) {
     listings
-        .poll(() -> wanted.differences(arp(new IpListings(), hasIpv6(wanted)), fdb(mac -> {})))
+        .poll(() -> wanted.differences(arp(new IpListings(), hasIpv6(wanted)), fdb(_ -> {})))
         .filter(differing -> !differing.arp().isEmpty() || !differing.fdb().isEmpty())
         .flatMap(differing -> rewire(wanted.repairSteps(differing), ip))
         .ifPresent(why -> LOG.log(Level.DEBUG, "restoring neighbours: {0}", why));

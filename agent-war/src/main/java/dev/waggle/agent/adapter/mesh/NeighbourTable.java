@@ -37,7 +37,7 @@ final class NeighbourTable {
           && Files.isWritable(file)) {
         try {
           HostFiles.change(file, current, limit.getValue().toString());
-        } catch (IOException e) {
+        } catch (IOException _) {
           LOG.log(
               Level.WARNING,
               "cannot enlarge the ARP table: sysctl net.ipv4.neigh.default.{0}",

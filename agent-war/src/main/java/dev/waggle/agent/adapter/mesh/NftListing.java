@@ -62,7 +62,7 @@ record NftListing(KernelTable found, Map<String, Long> packets) {
     NftListing table =
         tables.computeIfAbsent(
             fields.getOrDefault("family", ""),
-            none ->
+            _ ->
                 new NftListing(new KernelTable(new HashMap<>(), new HashMap<>()), new HashMap<>()));
     String name = fields.getOrDefault("name", "");
     switch (kind) {

@@ -128,7 +128,7 @@ final class Nftables {
   private boolean seemsIntact(RuleTable table, KernelTable expected) {
     Optional<CheckResult> earlier =
         listings
-            .computeIfAbsent(table.family(), none -> new SlowListings<>(System::nanoTime))
+            .computeIfAbsent(table.family(), _ -> new SlowListings<>(System::nanoTime))
             .poll(() -> {
               NftListing listing = NftListing.of(table.family());
               KernelTable found = listing.found();
@@ -155,7 +155,7 @@ final class Nftables {
       Programs.ExitResult listed = Programs.run("nft -j list ruleset");
       listsRuleset = listed.out().length() <= SHORT_RULESET;
       return listsRuleset ? Optional.of(NftListing.byFamily(listed)) : Optional.empty();
-    } catch (NetworkFailure e) {
+    } catch (NetworkFailure _) {
       listsRuleset = false;
       return Optional.empty();
     }

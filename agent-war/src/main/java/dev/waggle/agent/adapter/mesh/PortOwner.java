@@ -30,7 +30,7 @@ final class PortOwner {
             .collect(Collectors.toSet());
     try (Stream<Path> processes = sockets.isEmpty() ? Stream.empty() : Files.list(PROC)) {
       return processes.flatMap(process -> name(process, sockets).stream()).findFirst();
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | UncheckedIOException _) {
       return Optional.empty();
     }
   }
@@ -40,7 +40,7 @@ final class PortOwner {
       return files.anyMatch(file -> sockets.contains(target(file)))
           ? Optional.of(Printable.line(Files.readString(process.resolve("comm")).strip()))
           : Optional.empty();
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | UncheckedIOException _) {
       return Optional.empty(); // no process, or it has ended
     }
   }
@@ -48,7 +48,7 @@ final class PortOwner {
   private static String target(Path link) {
     try {
       return Files.readSymbolicLink(link).toString();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return ""; // closed meanwhile
     }
   }

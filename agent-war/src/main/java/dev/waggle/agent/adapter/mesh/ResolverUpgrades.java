@@ -56,7 +56,7 @@ final class ResolverUpgrades {
         names.stream()
             .flatMap(name -> Stream.ofNullable(running.get(name)))
             .min(Comparator.comparing(outdated::contains))
-            .orElseGet(() -> running.computeIfAbsent(names.get(0), start));
+            .orElseGet(() -> running.computeIfAbsent(names.getFirst(), start));
     Optional<String> freeName =
         names.stream().filter(name -> !running.containsKey(name)).findFirst();
     if (!outdated.contains(best)

@@ -229,7 +229,7 @@ final class Resolvers {
         Socket tcp = new Socket()) {
       tcp.bind(where);
       return udp.isBound();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

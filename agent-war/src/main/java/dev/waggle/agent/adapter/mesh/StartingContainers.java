@@ -49,8 +49,7 @@ final class StartingContainers {
   /** Records that the container has its own DNS rules. A new pid completes an expected restart. */
   void onDnsRedirectInstalled(String container, long pid) {
     starts.computeIfPresent(
-        container,
-        (id, start) -> start.pidBefore() == 0 || start.pidBefore() == pid ? start : null);
+        container, (_, start) -> start.pidBefore() == 0 || start.pidBefore() == pid ? start : null);
   }
 
   /**

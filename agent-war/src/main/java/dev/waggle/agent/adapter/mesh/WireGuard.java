@@ -135,7 +135,7 @@ final class WireGuard {
             .toList();
     List<String> change = new ArrayList<>();
     String port = String.valueOf(PeerChecks.TUNNEL_PORT);
-    if (!publicKey.equals(Optional.of(dump.get(0)[1])) || !port.equals(dump.get(0)[2])) {
+    if (!publicKey.equals(Optional.of(dump.getFirst()[1])) || !port.equals(dump.getFirst()[2])) {
       // Pass the key on stdin: AppArmor confines wg to its own directory.
       change.addAll(List.of("private-key", "/dev/stdin", "listen-port", port));
     }

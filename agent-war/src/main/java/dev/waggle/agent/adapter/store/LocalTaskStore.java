@@ -274,7 +274,7 @@ public final class LocalTaskStore {
   static <T> Optional<T> read(Path file, Class<T> type) {
     try {
       return Optional.of(ChecksummedJson.fromBytes(Files.readAllBytes(file), type));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Optional.empty();
     } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
       quarantine(file, e);
@@ -287,7 +287,7 @@ public final class LocalTaskStore {
     String kept = "renamed to " + renamed.getFileName();
     try {
       Files.move(file, renamed, StandardCopyOption.REPLACE_EXISTING);
-    } catch (IOException e) {
+    } catch (IOException _) {
       kept = "left in place";
     }
     LOG.log(

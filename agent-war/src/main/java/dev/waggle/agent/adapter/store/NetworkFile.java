@@ -97,7 +97,7 @@ public final class NetworkFile {
         before = changeFile(index);
       }
       return desired;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }
@@ -193,7 +193,7 @@ public final class NetworkFile {
         }
       }
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -248,7 +248,7 @@ public final class NetworkFile {
       return Optional.of(Files.readString(directory.resolve(KEY_OWNER)))
           .filter(Ids::isWellFormed)
           .map(NodeId::new);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

@@ -105,7 +105,7 @@ final class EngineRelay {
       while (engineReads && rest.hasRemaining()) {
         engine.write(rest);
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       engineReads = false; // the engine's response may still be readable
     }
   }
@@ -125,7 +125,7 @@ final class EngineRelay {
         open = receive(buffer.clear());
       }
       manager.write(ExecFrame.END.encodeEmpty());
-    } catch (IOException e) {
+    } catch (IOException _) {
       closeEngine();
     }
   }
@@ -134,7 +134,7 @@ final class EngineRelay {
   private boolean receive(ByteBuffer buffer) {
     try {
       return engine.read(buffer) >= 0;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -145,9 +145,9 @@ final class EngineRelay {
         Thread.sleep(KEEP_ALIVE_MILLIS);
         manager.write(ExecFrame.ALIVE.encodeEmpty());
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-    } catch (IOException e) {
+    } catch (IOException _) {
       closeEngine();
     }
   }

@@ -56,9 +56,9 @@ public final class MoveCalls implements IdleConnections.Callee {
         while (true) {
           manager.write(ExecFrame.READY, session.run(manager.read(ExecFrame.OPEN, MoveStep.class)));
         }
-      } catch (EOFException | SocketTimeoutException managerIsGone) {
+      } catch (EOFException | SocketTimeoutException _) {
         return;
-      } catch (InvalidPathException e) {
+      } catch (InvalidPathException _) {
         refuse(manager, "the node's locale cannot spell the path: start it with LANG=C.UTF-8");
       } catch (FileSystemException e) {
         refuse(manager, e.toString());
@@ -81,7 +81,7 @@ public final class MoveCalls implements IdleConnections.Callee {
         Thread.sleep(1_000);
         manager.write(ExecFrame.ALIVE.encodeEmpty());
       }
-    } catch (IOException | InterruptedException ended) {
+    } catch (IOException | InterruptedException _) {
       session.cancel();
     }
   }

@@ -35,8 +35,7 @@ final class EngineLines implements Closeable {
   boolean read() throws IOException {
     long began = System.nanoTime();
     for (int pause = 1; ; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
-      ReadResult result =
-          output.read((stderr, nanos, details, text) -> lines.add(stderr, nanos, text));
+      ReadResult result = output.read((stderr, nanos, _, text) -> lines.add(stderr, nanos, text));
       if (result == ReadResult.ENDED) {
         lines.flush();
       }

@@ -67,8 +67,7 @@ final class LogCopy implements LineSink {
    */
   void run() throws IOException {
     List<LogPiece> kept = store.of(origin);
-    newestNanos =
-        Math.max(store.expiredNanos(), kept.isEmpty() ? 0 : kept.get(kept.size() - 1).lastNanos());
+    newestNanos = Math.max(store.expiredNanos(), kept.isEmpty() ? 0 : kept.getLast().lastNanos());
     if (!kept.isEmpty() && lastLineNanos() <= newestNanos) {
       return;
     }
@@ -96,8 +95,7 @@ final class LogCopy implements LineSink {
     AtomicLong last = new AtomicLong();
     LogSelection tail = new LogSelection(true, true, false, 0, 1);
     try (EngineLines lines =
-        new EngineLines(
-            engine, task, tail, timeLeft(), (nanos, stderr, bytes, from, to) -> last.set(nanos))) {
+        new EngineLines(engine, task, tail, timeLeft(), (nanos, _, _, _, _) -> last.set(nanos))) {
       lines.readAll();
     }
     return last.get();

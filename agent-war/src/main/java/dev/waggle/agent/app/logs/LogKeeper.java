@@ -226,14 +226,14 @@ public final class LogKeeper implements AutoCloseable {
   }
 
   private Progress progressOf(LocalTask task) {
-    return progress.computeIfAbsent(task.id(), first -> new Progress());
+    return progress.computeIfAbsent(task.id(), _ -> new Progress());
   }
 
   private void inBackground(Runnable work, Runnable afterwards) {
     threads.execute(() -> {
       try {
         work.run();
-      } catch (EngineFailure interrupted) {
+      } catch (EngineFailure _) {
         LOG.log(Level.DEBUG, "the agent stops: its next start goes on with the copy");
       } finally {
         afterwards.run();

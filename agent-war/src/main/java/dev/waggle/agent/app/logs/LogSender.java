@@ -148,7 +148,7 @@ public final class LogSender implements IdleConnections.Callee {
           return false;
         }
         received.position(received.position() + read).flip();
-      } catch (SocketTimeoutException e) {
+      } catch (SocketTimeoutException _) {
         return true;
       }
       while (received.remaining() >= LogQuestion.BYTES) {

@@ -59,7 +59,7 @@ final class NodeSearch implements TaskSearch.Sources {
     long firstNanos() {
       return pieces.isEmpty()
           ? TimeUnit.MILLISECONDS.toNanos(origin.createdMillis() - SKEW_MILLIS)
-          : pieces.get(0).firstNanos();
+          : pieces.getFirst().firstNanos();
     }
   }
 
@@ -146,7 +146,7 @@ final class NodeSearch implements TaskSearch.Sources {
     for (LogPiece piece : pieces) {
       LogOrigin origin = piece.origin();
       if (!inEngine.contains(origin.task()) && TaskSearch.isInRange(piece, search.lines())) {
-        logs.computeIfAbsent(origin.task(), first -> new Log(origin, true, new ArrayList<>(1)))
+        logs.computeIfAbsent(origin.task(), _ -> new Log(origin, true, new ArrayList<>(1)))
             .pieces()
             .add(piece);
       }

@@ -50,7 +50,7 @@ record PendingLine(LogFrame first, Optional<FileChannel> rest) implements Closea
       if (rest.isPresent()) {
         rest.get().close();
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The file has no name, and its descriptor is free either way.
     }
   }

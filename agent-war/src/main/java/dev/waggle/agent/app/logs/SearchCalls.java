@@ -113,7 +113,7 @@ public final class SearchCalls implements IdleConnections.Callee {
             sendNow(Kind.ALIVE);
           }
         }
-      } catch (IOException | InterruptedException e) {
+      } catch (IOException | InterruptedException _) {
         isClosed = true;
       }
     }

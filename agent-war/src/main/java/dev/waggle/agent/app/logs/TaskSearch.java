@@ -110,7 +110,7 @@ final class TaskSearch implements Closeable {
         file = sources.open(pieces.remove());
       }
       more = sources.read(file, sink);
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return; // it has just expired or been dropped
     } catch (IOException e) {
       sources.onFailure(origin, e);

@@ -37,9 +37,9 @@ public record GateRequests(
   public Map<String, Endpoint> endpoints() {
     return Map.of(
         AgentSocket.TABLE,
-        body -> Answer.ok(coordinator.heldTable()),
+        _ -> Answer.ok(coordinator.heldTable()),
         AgentSocket.NETWORKS,
-        body ->
+        _ ->
             Answer.ok(
                 NetworkTable.EMPTY
                     .withNetworks(coordinator.heldTable().networks())
@@ -49,7 +49,7 @@ public record GateRequests(
         AgentSocket.ATTACH,
         body -> attach(EngineJson.log().fromJson(body, Attach.class)),
         AgentSocket.NAMES,
-        body -> Answer.ok(Map.of("ready", coordinator.awaitContainers(START_TIMEOUT))),
+        _ -> Answer.ok(Map.of("ready", coordinator.awaitContainers(START_TIMEOUT))),
         AgentSocket.STARTING,
         body -> onStarting(EngineJson.log().fromJson(body, Starting.class)),
         AgentSocket.STARTED,

@@ -42,7 +42,7 @@ final class HostStatus {
    * @param tables the tables that the node holds or has applied
    */
   void inspect(List<DesiredNetworks> tables) {
-    missingSupport = missingSupport.flatMap(before -> plane.missingSupport());
+    missingSupport = missingSupport.flatMap(_ -> plane.missingSupport());
     try {
       addresses = hostScanner.get();
       // Without a table, this swarm's bridges cannot be told from another swarm's leftovers.
@@ -71,7 +71,7 @@ final class HostStatus {
     }
     return self.map(Self::address)
         .filter(address -> Ipv4.parse(address).isEmpty() && Ipv6.parse(address).isEmpty())
-        .map(address -> NO_ADDRESS);
+        .map(_ -> NO_ADDRESS);
   }
 
   /** The networks that this host cannot have, each with the reason. */

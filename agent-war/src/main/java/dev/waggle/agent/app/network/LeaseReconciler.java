@@ -130,7 +130,7 @@ public final class LeaseReconciler implements AutoCloseable {
             rows.isEmpty() && desired.fromLeader().isPresent() ? POLL : Duration.ofSeconds(1);
         desired = coordinator.awaitChange(Optional.of(desired), pollFast ? FAST_POLL : pause);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       LOG.log(Level.DEBUG, "the thread of leases stops");
     }
   }

@@ -119,7 +119,7 @@ public final class NetworkReconciler implements AutoCloseable {
       }
       saveNetworks();
       savedNetworks.ifPresent(file::compact);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       LOG.log(Level.DEBUG, "the network thread stops");
     } finally {
       plane.close();

@@ -138,7 +138,7 @@ public final class TaskContent {
   private static int parseId(Optional<String> text) {
     try {
       return Integer.parseInt(text.orElse(""));
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw ContentFault.fatal("strconv.Atoi: parsing \"" + text.orElse("") + "\": invalid syntax");
     }
   }

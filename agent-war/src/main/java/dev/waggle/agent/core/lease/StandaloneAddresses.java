@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 public interface StandaloneAddresses {
   /** For a runtime that runs only tasks. */
   StandaloneAddresses NONE =
-      rows -> rows.stream().collect(Collectors.toMap(NetworkRow::id, row -> AddressUse.NONE));
+      rows -> rows.stream().collect(Collectors.toMap(NetworkRow::id, _ -> AddressUse.NONE));
 
   /**
    * Returns the address use of each of these networks.

@@ -39,7 +39,7 @@ public final class LogIndex {
   }
 
   public void add(LogPiece piece) {
-    Share share = shares.computeIfAbsent(key(piece.origin()), first -> new Share());
+    Share share = shares.computeIfAbsent(key(piece.origin()), _ -> new Share());
     share.bytes += share.pieces.add(piece) ? piece.bytes() : 0;
   }
 
@@ -107,7 +107,7 @@ public final class LogIndex {
   private void remove(LogPiece piece) {
     shares.computeIfPresent(
         key(piece.origin()),
-        (key, share) -> {
+        (_, share) -> {
           share.pieces.remove(piece);
           share.bytes -= piece.bytes();
           return share.pieces.isEmpty() ? null : share;

@@ -36,8 +36,8 @@ final class BackendOrder {
     }
     backends.addAll(net.added().subList(reused, net.added().size()));
     for (int i = free.size() - 1; i >= reused; i--) {
-      backends.set(free.get(i), backends.get(backends.size() - 1));
-      backends.remove(backends.size() - 1);
+      backends.set(free.get(i), backends.getLast());
+      backends.removeLast();
     }
     if (backends.size() <= MAX_SORTED || current.size() <= MAX_SORTED) {
       backends.sort(order);

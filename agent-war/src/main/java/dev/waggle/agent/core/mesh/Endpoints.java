@@ -74,7 +74,7 @@ public final class Endpoints {
     }
 
     private static <K, T> List<T> side(Map<K, CollectionDiff<T>> pools, K pool, boolean added) {
-      CollectionDiff<T> change = pools.computeIfAbsent(pool, none -> new CollectionDiff<>());
+      CollectionDiff<T> change = pools.computeIfAbsent(pool, _ -> new CollectionDiff<>());
       return added ? change.added() : change.removed();
     }
   }
@@ -98,7 +98,7 @@ public final class Endpoints {
     this.layout = layout;
     this.members = members;
     Changes changes = new Changes();
-    Predicate<MemberRow> affected = member -> false;
+    Predicate<MemberRow> affected = _ -> false;
     if (!layout.equals(before.layout)) {
       affected = layout.affectedMembers(before.layout);
       changes.neighbours.removed().addAll(before.layout.fixedNeighbours());
@@ -169,7 +169,7 @@ public final class Endpoints {
     Map<NetworkId, Set<String>> all = new HashMap<>();
     senders
         .keySet()
-        .forEach(one -> all.computeIfAbsent(one.network(), none -> new TreeSet<>()).add(one.via()));
+        .forEach(one -> all.computeIfAbsent(one.network(), _ -> new TreeSet<>()).add(one.via()));
     return all;
   }
 

@@ -35,9 +35,7 @@ record FilterTable(List<String> found) {
   /** How many foreign rules stand ahead of any of ours. */
   int aheadOfOurs(String chain) {
     List<String> ours = ours(chain);
-    return ours.isEmpty()
-        ? 0
-        : rules(chain).toList().lastIndexOf(ours.get(ours.size() - 1)) + 1 - ours.size();
+    return ours.isEmpty() ? 0 : rules(chain).toList().lastIndexOf(ours.getLast()) + 1 - ours.size();
   }
 
   /** Returns the index of the first unconditional drop or reject, which acts as the policy. */

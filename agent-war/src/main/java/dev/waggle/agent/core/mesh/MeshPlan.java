@@ -147,7 +147,7 @@ public record MeshPlan(
   }
 
   static String nftSet(List<String> all) {
-    return all.size() == 1 ? all.get(0) : "{ " + String.join(", ", all) + " }";
+    return all.size() == 1 ? all.getFirst() : "{ " + String.join(", ", all) + " }";
   }
 
   /** Returns the virtual IPs and the machine's ingress address, for which the host answers ARP. */

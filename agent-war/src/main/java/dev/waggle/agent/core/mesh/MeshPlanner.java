@@ -78,7 +78,7 @@ final class MeshPlanner {
       MeshPort port,
       Optional<String> loopback,
       Map<HostPort, Published> published) {
-    int dataPath = layout.ingress().get(0).port();
+    int dataPath = layout.ingress().getFirst().port();
 
     if (port.protocol() == PortProtocol.UDP
         && List.of(dataPath, dataPath + 1, PeerChecks.TUNNEL_PORT).contains(port.published())) {

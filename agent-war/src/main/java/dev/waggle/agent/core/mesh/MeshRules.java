@@ -163,7 +163,7 @@ public final class MeshRules {
   }
 
   private void translationHooks(RuleTable table) {
-    timeoutRule.ifPresent(rule -> table.object(TIMEOUT.formatted(table.family())));
+    timeoutRule.ifPresent(_ -> table.object(TIMEOUT.formatted(table.family())));
     table.hook("remember", "type filter hook prerouting priority -150");
     table.hook("pre", "type nat hook prerouting priority -110");
     table.hook("steer", "type filter hook prerouting priority -90");

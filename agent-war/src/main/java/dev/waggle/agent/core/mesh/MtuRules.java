@@ -26,7 +26,7 @@ final class MtuRules {
     Map<Integer, List<String>> bySize = new TreeMap<>();
     for (NetworkRow network : networks) {
       bySize
-          .computeIfAbsent(network.mtu() - headers, none -> new ArrayList<>())
+          .computeIfAbsent(network.mtu() - headers, _ -> new ArrayList<>())
           .add(MeshRules.device(network.id()));
     }
     bySize.forEach((size, devices) ->

@@ -127,7 +127,7 @@ public record PlannedDevices(MeshPlan plan, boolean ownsAddress, Optional<String
   }
 
   private static Map<DeviceAddress, String> blanked(Map<DeviceAddress, String> entries) {
-    return entries.keySet().stream().collect(Collectors.toMap(at -> at, at -> ""));
+    return entries.keySet().stream().collect(Collectors.toMap(at -> at, _ -> ""));
   }
 
   private static Map<DeviceAddress, String> only(

@@ -112,7 +112,7 @@ public final class RuleTable {
   /** Appends to a chain, which need not be declared. */
   void rules(String chain, String... rules) {
     Collections.addAll(
-        chains.computeIfAbsent(chain, none -> new Chain("", new ArrayList<>())).rules(), rules);
+        chains.computeIfAbsent(chain, _ -> new Chain("", new ArrayList<>())).rules(), rules);
   }
 
   /** Returns the counts that a listing of this table shows if nobody has changed it. */

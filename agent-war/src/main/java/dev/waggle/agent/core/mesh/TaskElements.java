@@ -27,7 +27,7 @@ final class TaskElements {
    * @param elementsAt the elements for a position; must depend only on it, its task and the service
    */
   record Tasks(List<?> backends, IntFunction<List<String>> elementsAt) {
-    private static final Tasks NONE = new Tasks(List.of(), position -> List.of());
+    private static final Tasks NONE = new Tasks(List.of(), _ -> List.of());
   }
 
   private TaskElements(Map<String, Tasks> byService, Bag<String> elements, int count, long digest) {

@@ -57,7 +57,7 @@ public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> s
       if (port != null) {
         catalog.zone(view).names().stream()
             .filter(FirstLookups::getsRule)
-            .takeWhile(name -> names.size() < MAX_NAMES)
+            .takeWhile(_ -> names.size() < MAX_NAMES)
             .forEach(name -> names.putIfAbsent(name, port));
       }
     }

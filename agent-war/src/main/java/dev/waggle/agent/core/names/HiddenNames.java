@@ -48,9 +48,7 @@ final class HiddenNames {
       List<String> names = new ArrayList<>(member.names());
       member.addresses().forEach(address -> names.addAll(address.aliases()));
       for (String name : names) {
-        holders
-            .computeIfAbsent(name.toLowerCase(Locale.ROOT), none -> new ArrayList<>())
-            .add(member);
+        holders.computeIfAbsent(name.toLowerCase(Locale.ROOT), _ -> new ArrayList<>()).add(member);
       }
     }
   }
@@ -113,8 +111,8 @@ final class HiddenNames {
                   name,
                   holder,
                   !groups.contains(group),
-                  zone.isOwnStack(winners.get(0)),
-                  winners.get(0).kind().compareTo(NetworkNames.Kind.ALIAS) <= 0));
+                  zone.isOwnStack(winners.getFirst()),
+                  winners.getFirst().kind().compareTo(NetworkNames.Kind.ALIAS) <= 0));
         }
       }
     });

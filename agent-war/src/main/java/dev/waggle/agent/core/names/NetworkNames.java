@@ -105,7 +105,7 @@ final class NetworkNames {
     Map<ServiceId, CollectionDiff<String>> tasks = new HashMap<>();
     rows.items().forEach(row -> tasks.put(row.id(), new CollectionDiff<>()));
     Function<ServiceId, CollectionDiff<String>> of =
-        id -> tasks.computeIfAbsent(id, any -> new CollectionDiff<>());
+        id -> tasks.computeIfAbsent(id, _ -> new CollectionDiff<>());
     members
         .removed()
         .forEach(row -> before.add(row, change.removed(), id -> of.apply(id).removed()));
@@ -172,9 +172,9 @@ final class NetworkNames {
   /** The answer to a reverse lookup: {@code CONTAINER.NETWORK}, as the engine gives it. */
   Optional<String> nameOf(String address) {
     List<Line> all = lines.find(ZoneFiles.part(address), Line::ip, address);
-    return all.isEmpty() || all.get(0).reverse() == Reverse.NO
+    return all.isEmpty() || all.getFirst().reverse() == Reverse.NO
         ? Optional.empty()
-        : Optional.of(all.get(0).name());
+        : Optional.of(all.getFirst().name());
   }
 
   private List<String> serving(ServiceId service) {

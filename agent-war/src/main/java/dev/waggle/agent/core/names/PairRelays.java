@@ -22,7 +22,7 @@ final class PairRelays {
   }
 
   private void add(ServerPair pair, Map<NetworkRow, String> addresses) {
-    pairs.computeIfAbsent(pair.relay(), address -> new HashSet<>()).add(pair);
+    pairs.computeIfAbsent(pair.relay(), _ -> new HashSet<>()).add(pair);
     addresses.forEach((on, ip) -> {
       if (!on.internal()) {
         senders.put(new QuerySource(on.id(), ip, pair.relay()), view(pair));

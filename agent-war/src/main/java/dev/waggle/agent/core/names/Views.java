@@ -271,7 +271,7 @@ public final class Views {
   /** Whether the first nameserver is not a gateway. Unknown, so false, for an unstarted task. */
   private boolean lacksGateway(Client client) {
     return (!client.task() || client.pid() > 0)
-        && (client.dns().isEmpty() || withoutGateways(client).contains(client.dns().get(0)));
+        && (client.dns().isEmpty() || withoutGateways(client).contains(client.dns().getFirst()));
   }
 
   private Optional<DnsRedirect> dnsRedirect(Client client, NameView view) {

@@ -37,12 +37,12 @@ public final class ZoneFiles {
 
   /** Returns all names in the format of {@code /etc/hosts}. */
   public String hosts() {
-    return hosts(ip -> 0, part -> true).getOrDefault(0, "");
+    return hosts(_ -> 0, _ -> true).getOrDefault(0, "");
   }
 
   /** Returns {@link #hosts()} split into numbered parts, so that one task changes only one. */
   public Map<Integer, String> parts() {
-    return parts(part -> true);
+    return parts(_ -> true);
   }
 
   Map<Integer, String> parts(IntPredicate wanted) {
@@ -60,7 +60,7 @@ public final class ZoneFiles {
   /** Returns the addresses of a name with these winning claims. */
   static List<String> addresses(List<Claim> winners) {
     return winners.size() == 1
-        ? winners.get(0).addresses()
+        ? winners.getFirst().addresses()
         : winners.stream()
             .flatMap(claim -> claim.addresses().stream())
             .limit(NetworkNames.MAX_ADDRESSES)
@@ -78,7 +78,7 @@ public final class ZoneFiles {
           // The first name of an address is the answer to a reverse lookup.
           StringBuilder text =
               (reverse.apply(ip).filter(name::equals).isPresent() ? reverseNames : others)
-                  .computeIfAbsent(part, none -> new StringBuilder());
+                  .computeIfAbsent(part, _ -> new StringBuilder());
           text.append(ip).append(' ').append(name).append('\n');
           for (Ipv6Pool pool : ipv6) {
             if (ipv6Left > 0 && pool.maps(ip)) {

@@ -53,8 +53,7 @@ public final class Bag<T> {
     Map<Integer, CollectionDiff<T>> parts = new TreeMap<>();
     Function<T, CollectionDiff<T>> partOf =
         item ->
-            parts.computeIfAbsent(
-                shardNumber(key.applyAsInt(item)), none -> new CollectionDiff<>());
+            parts.computeIfAbsent(shardNumber(key.applyAsInt(item)), _ -> new CollectionDiff<>());
     change.removed().forEach(item -> partOf.apply(item).removed().add(item));
     change.added().forEach(item -> partOf.apply(item).added().add(item));
     SortedMap<Integer, List<T>> next = new TreeMap<>(shards);

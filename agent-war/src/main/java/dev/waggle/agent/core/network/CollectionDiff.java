@@ -51,7 +51,7 @@ public record CollectionDiff<T>(List<T> removed, List<T> added) {
 
   public static <T> CollectionDiff<T> between(
       List<T> before, List<T> after, Comparator<? super T> order) {
-    return between(before, after, order, item -> false);
+    return between(before, after, order, _ -> false);
   }
 
   public boolean isEmpty() {

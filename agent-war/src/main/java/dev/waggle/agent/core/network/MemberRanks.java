@@ -83,7 +83,7 @@ final class MemberRanks {
     Map<Optional<ServiceId>, Set<Group>> unresolved = new HashMap<>();
     best.forEach((group, rank) -> {
       if (rank != Rank.HEALTHY) {
-        unresolved.computeIfAbsent(group.service(), none -> new HashSet<>()).add(group);
+        unresolved.computeIfAbsent(group.service(), _ -> new HashSet<>()).add(group);
       }
     });
     for (int i = 0; i < members.size() && !unresolved.isEmpty(); i++) {

@@ -126,7 +126,7 @@ public final class EpochFollower {
         OptionalLong.of(current),
         epochByManager.entrySet().stream()
             .filter(offer -> refusal(offer.getValue()).isEmpty())
-            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, offer -> restoredEpoch())));
+            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, _ -> restoredEpoch())));
   }
 
   /**

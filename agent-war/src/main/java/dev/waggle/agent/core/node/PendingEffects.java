@@ -78,7 +78,7 @@ public final class PendingEffects {
 
   /** Records that all writes have succeeded. Returns the effects to start now, in order. */
   public List<Effect> onWritten() {
-    List<Effect> toStart = new ArrayList<>(delayedActions(one -> true));
+    List<Effect> toStart = new ArrayList<>(delayedActions(_ -> true));
     toStart.addAll(newEffects);
     delayed.clear();
     newEffects.clear();

@@ -37,7 +37,7 @@ public final class StatusOutbox {
   /** Moves the deadline of the task's queued status forward to {@code dueMillis}. */
   public void advanceDeadline(TaskId task, long dueMillis) {
     newest.computeIfPresent(
-        task, (id, old) -> new Waiting(old.status(), Math.min(old.dueMillis(), dueMillis)));
+        task, (_, old) -> new Waiting(old.status(), Math.min(old.dueMillis(), dueMillis)));
   }
 
   /** Returns the earliest deadline; empty if nothing is queued. */

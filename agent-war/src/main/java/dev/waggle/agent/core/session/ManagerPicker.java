@@ -45,7 +45,7 @@ final class ManagerPicker {
       order.forEach(manager -> queue.add(new LeaderRoute(manager, false)));
       lastGood = Optional.empty();
     }
-    return queue.isEmpty() ? Optional.empty() : Optional.of(queue.remove(0));
+    return queue.isEmpty() ? Optional.empty() : Optional.of(queue.removeFirst());
   }
 
   private void shuffle(List<ManagerAddress> order) {

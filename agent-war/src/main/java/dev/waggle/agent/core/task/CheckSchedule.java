@@ -89,7 +89,7 @@ public record CheckSchedule(
       return verdict;
     }
     if (verdict == Health.UNHEALTHY) {
-      Duration counted = log.get(log.size() - 1).after().minus(startPeriod);
+      Duration counted = log.getLast().after().minus(startPeriod);
       long late = log.stream().filter(check -> check.after().compareTo(startPeriod) >= 0).count();
       return late < Math.min(retries, LOG_LENGTH) || counted.dividedBy(interval) < retries - 1
           ? Health.STARTING

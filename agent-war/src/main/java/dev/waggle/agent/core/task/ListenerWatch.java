@@ -56,7 +56,7 @@ public final class ListenerWatch {
     }
     Schedule last =
         schedules.computeIfAbsent(
-            task.id(), id -> new Schedule(hasSite(task) ? now : NEVER, now, 0));
+            task.id(), _ -> new Schedule(hasSite(task) ? now : NEVER, now, 0));
     if (now < last.dueMillis()) {
       return Optional.empty();
     }
@@ -82,6 +82,6 @@ public final class ListenerWatch {
         ServiceSpec.of("", TaskSpec.EMPTY, ServiceMode.Replicated.ONE)
             .withLabels(task.assigned().serviceLabels());
     return task.assigned().task().jobIteration().isEmpty()
-        && Site.of(labelled, router -> true).stream().anyMatch(Site::checked);
+        && Site.of(labelled, _ -> true).stream().anyMatch(Site::checked);
   }
 }

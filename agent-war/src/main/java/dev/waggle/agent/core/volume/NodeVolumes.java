@@ -147,7 +147,7 @@ public final class NodeVolumes {
             task.assigned()
                 .task()
                 .volumeIds()
-                .forEach(id -> users.computeIfAbsent(id, any -> new ArrayList<>()).add(task)));
+                .forEach(id -> users.computeIfAbsent(id, _ -> new ArrayList<>()).add(task)));
     long freeSlots =
         MAX_CALLS - busySince.values().stream().filter(since -> now - since < 1_000).count();
     List<VolumeCall> calls = new ArrayList<>();

@@ -116,7 +116,7 @@ public abstract class EngineContractTest {
     LogSelection tail = new LogSelection(true, false, false, 0, 2);
     ReadLines last = read(ref, tail);
     assertThat(last.lines).containsExactly("two", "three");
-    assertThat(read(ref, tail.allSince(last.times.get(0) + 1)).lines).containsExactly("three");
+    assertThat(read(ref, tail.allSince(last.times.getFirst() + 1)).lines).containsExactly("three");
     assertThat(read(new TaskRef(new NodeId("z".repeat(25)), ref.task()), all).lines).isEmpty();
   }
 

@@ -37,7 +37,7 @@ class LocalPlaneTest {
   private final int port = FreePorts.inARow(1);
   private final AliasingEngine engine = new AliasingEngine();
   private boolean bridgeIsHere = true;
-  private final LocalPlane plane = new LocalPlane(engine, engine, device -> bridgeIsHere);
+  private final LocalPlane plane = new LocalPlane(engine, engine, _ -> bridgeIsHere);
 
   @AfterEach
   void close() {

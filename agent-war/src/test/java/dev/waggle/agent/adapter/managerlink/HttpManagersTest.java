@@ -64,7 +64,7 @@ class HttpManagersTest {
 
   @Test
   void interrupted_streams_leave_no_thread() throws InterruptedException {
-    awaitEnd(selectorAfterInterrupts((managers, in) -> managers.assignments(in, message -> {})));
+    awaitEnd(selectorAfterInterrupts((managers, in) -> managers.assignments(in, _ -> {})));
   }
 
   @Test
@@ -89,7 +89,7 @@ class HttpManagersTest {
     SplittableRandom random = new SplittableRandom(1);
     for (int i = 0; i < CALLS; i++) {
       Thread caller = new Thread(() -> call.accept(managers, session));
-      caller.setUncaughtExceptionHandler((thread, interrupted) -> {});
+      caller.setUncaughtExceptionHandler((_, _) -> {});
       caller.start();
       LockSupport.parkNanos(random.nextInt(LATEST_INTERRUPT_NANOS));
       caller.interrupt();

@@ -23,7 +23,7 @@ class IdleConnectionsTest {
   @Test
   void it_dials_again_after_each_refusal_and_call_until_the_manager_is_none() throws IOException {
     IdleConnections.Callee echo =
-        (self, call) -> call.getInputStream().transferTo(call.getOutputStream());
+        (_, call) -> call.getInputStream().transferTo(call.getOutputStream());
     IdleConnections standby = new IdleConnections(Map.of((byte) 'e', echo));
     standby.dialAs(NODE, plain -> plain);
     try (ServerSocket manager = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
@@ -53,7 +53,7 @@ class IdleConnectionsTest {
   private static boolean hasEnded(Socket socket) throws IOException {
     try {
       return socket.getInputStream().read() < 0;
-    } catch (SocketException closedWithBytesUnread) {
+    } catch (SocketException _) {
       return true;
     }
   }

@@ -54,7 +54,7 @@ public final class ImageManagers implements AutoCloseable {
 
   public ImageManagers() throws IOException {
     List<ManagerAddress> managers = List.of(start(0), start(1));
-    connections.dialAs(managers.get(0).nodeId(), plain -> plain);
+    connections.dialAs(managers.getFirst().nodeId(), plain -> plain);
     connections.setManagers(managers);
   }
 

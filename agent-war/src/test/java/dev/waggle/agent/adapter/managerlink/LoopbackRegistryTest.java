@@ -170,7 +170,7 @@ class LoopbackRegistryTest {
   private HttpAnswer send(String request) throws IOException {
     try (Socket socket = new Socket("127.0.0.1", port);
         var answer =
-            new LocalHttpExchange(socket.getInputStream(), Duration.ofMinutes(1), late -> {})) {
+            new LocalHttpExchange(socket.getInputStream(), Duration.ofMinutes(1), _ -> {})) {
       socket.setSoTimeout(60_000);
       socket.getOutputStream().write(request.getBytes(ISO_8859_1));
       return answer.answer();

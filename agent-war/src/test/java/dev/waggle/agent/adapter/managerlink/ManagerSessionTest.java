@@ -102,8 +102,8 @@ class ManagerSessionTest {
     manager.send(new ManagerMessage.Complete(set));
     eventually(() -> assertThat(events.told).contains(new ManagerMessage.Complete(set)));
     eventually(() -> assertThat(manager.heartbeats).hasSizeGreaterThan(2));
-    assertThat(manager.hellos.get(0).processId()).isEqualTo("p1");
-    assertThat(manager.heartbeats.get(0)).isEqualTo(events.heartbeat());
+    assertThat(manager.hellos.getFirst().processId()).isEqualTo("p1");
+    assertThat(manager.heartbeats.getFirst()).isEqualTo(events.heartbeat());
   }
 
   @Test
@@ -143,7 +143,7 @@ class ManagerSessionTest {
       throws Exception {
     ManagerMessage.Networks first =
         new ManagerMessage.Networks(fence(1, 2), true, NetworkFixtures.tableOfOneTask(), List.of());
-    MemberRow task = first.put().members().get(0);
+    MemberRow task = first.put().members().getFirst();
     ManagerMessage.Networks serves =
         new ManagerMessage.Networks(
             fence(1, 3),
@@ -518,7 +518,7 @@ class ManagerSessionTest {
       asked = true;
       try {
         Thread.sleep(2 * BUDGET.toMillis());
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt(); // the test is over
       }
       throw new ManagerFailure.Unreachable("no answer", null);

@@ -124,7 +124,7 @@ public final class TestManager implements AutoCloseable {
       }
       String path = exchange.getRequestURI().getPath().substring("/waggle/v1/agent/".length());
       Optional.ofNullable(exchange.getRequestHeaders().getFirst("X-Waggle-Relay"))
-          .ifPresent(relay -> relayed.add(path));
+          .ifPresent(_ -> relayed.add(path));
       if (path.equals("session")) {
         open(exchange);
       } else if (!path.startsWith("session/" + session() + "/")) {
@@ -192,7 +192,7 @@ public final class TestManager implements AutoCloseable {
           out.flush();
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

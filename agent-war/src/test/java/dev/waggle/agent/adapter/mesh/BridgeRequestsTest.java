@@ -30,7 +30,7 @@ class BridgeRequestsTest {
           List.of("docker0"),
           List.of());
 
-  private final FakeBridges engine = new FakeBridges(desired -> Reconciled.NOTHING);
+  private final FakeBridges engine = new FakeBridges(_ -> Reconciled.NOTHING);
   private final Path directory;
   private BridgeRequests orders;
 

@@ -35,12 +35,12 @@ class DnsmasqTest {
         new Programs.ExitResult(
             "dnsmasq", 3, "", "failed to open pidfile a.pid: Permission denied");
     Programs.ExitResult taken = new Programs.ExitResult("dnsmasq", 2, "", "Address already in use");
-    Confinement enforced = new Confinement(file -> "dnsmasq (enforce)\n");
+    Confinement enforced = new Confinement(_ -> "dnsmasq (enforce)\n");
 
     assertThat(Dnsmasq.failureReason(denied, enforced))
         .contains("AppArmor", "local/usr.sbin.dnsmasq");
     assertThat(Dnsmasq.failureReason(taken, enforced)).isEqualTo(taken.errorLine());
-    assertThat(Dnsmasq.failureReason(denied, new Confinement(file -> "")))
+    assertThat(Dnsmasq.failureReason(denied, new Confinement(_ -> "")))
         .isEqualTo(denied.errorLine());
   }
 }

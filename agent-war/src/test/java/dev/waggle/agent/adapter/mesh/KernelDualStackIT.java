@@ -81,7 +81,7 @@ class KernelDualStackIT extends MeshContract {
   }
 
   private static void giveIpv6(MemberRow member) {
-    String task = member.names().get(0);
+    String task = member.names().getFirst();
     for (MemberRow.Address at : member.addresses()) {
       world.sh(
           task,

@@ -243,7 +243,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
   @Test
   void a_port_of_the_host_is_said_and_not_stolen_and_a_published_one_is_not_given_away() {
     ServiceRow greedy =
-        Shop.TABLE.services().get(0).withPorts(List.of(new MeshPort(PortProtocol.TCP, 80, 80)));
+        Shop.TABLE.services().getFirst().withPorts(List.of(new MeshPort(PortProtocol.TCP, 80, 80)));
 
     assertThat(
             machines.apply(

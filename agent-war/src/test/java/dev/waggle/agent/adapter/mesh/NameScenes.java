@@ -248,7 +248,7 @@ final class NameScenes {
         "blogdb",
         row -> {
           List<MemberRow.Address> addresses = new ArrayList<>(row.addresses());
-          MemberRow.Address front = addresses.get(0);
+          MemberRow.Address front = addresses.getFirst();
           List<String> aliases = IntStream.range(0, 1000).mapToObj(i -> prefix + i).toList();
           addresses.set(
               0, new MemberRow.Address(front.network(), front.ip(), front.mac(), aliases));

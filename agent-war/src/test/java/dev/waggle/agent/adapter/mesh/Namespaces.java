@@ -84,7 +84,7 @@ final class Namespaces implements AutoCloseable {
 
   /** Connects a task to its machine's bridges. Its last network has the default route. */
   void plug(MemberRow member, String host) {
-    String task = member.names().get(0);
+    String task = member.names().getFirst();
     if (!made.contains(task)) {
       add(task);
       startPeer(task);

@@ -33,7 +33,7 @@ class ResolverUpgradesTest {
       assertThat(
               upgrades.resolver(
                   "shared",
-                  name -> {
+                  _ -> {
                     throw new NetworkFailure(Resolvers.NO_WATCH);
                   }))
           .isSameAs(shared);

@@ -103,7 +103,7 @@ final class ShopMachines implements AutoCloseable {
     return world.peer(
         task,
         "dig "
-            + Namespaces.gateway(Shop.member(Shop.TABLE, task).addresses().get(0))
+            + Namespaces.gateway(Shop.member(Shop.TABLE, task).addresses().getFirst())
             + " "
             + question);
   }

@@ -25,7 +25,7 @@ class RefuseAllFilterTest {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {HttpServletResponse.class},
-                (proxy, method, args) -> {
+                (_, method, args) -> {
                   if (method.getName().equals("getOutputStream")) {
                     return new Collected(body);
                   }
@@ -37,13 +37,13 @@ class RefuseAllFilterTest {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {ServletRequest.class},
-                (proxy, method, args) -> null);
+                (_, _, _) -> null);
 
     new RefuseAllFilter()
         .doFilter(
             request,
             response,
-            (q, a) -> {
+            (_, _) -> {
               throw new AssertionError("let through");
             });
 

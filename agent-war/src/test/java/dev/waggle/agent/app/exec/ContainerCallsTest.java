@@ -56,14 +56,14 @@ class ContainerCallsTest implements TaskContainers {
   private void answer() {
     try (Socket own = managers.accept()) {
       new ContainerCalls(runtime).answer(OWN.node(), own);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // This is the normal end of a call.
     }
   }
 
   @Override
   public Optional<String> containerOf(TaskRef task) {
-    return Optional.of("own").filter(any -> task.equals(OWN));
+    return Optional.of("own").filter(_ -> task.equals(OWN));
   }
 
   @Override
@@ -204,7 +204,7 @@ class ContainerCallsTest implements TaskContainers {
         manager.write(ExecFrame.DATA.encode(new byte[ExecFrame.MAX_BYTES]));
         sent.incrementAndGet();
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The test has hung up.
     }
   }

@@ -59,7 +59,7 @@ class LogKeeperTest {
     node.restart();
 
     assertThat(node.search()).containsExactly("web.1* one", "web.1* two");
-    Path file = node.files().get(0);
+    Path file = node.files().getFirst();
     try (InputStream text = new GZIPInputStream(Files.newInputStream(file))) {
       assertThat(text)
           .hasContent(
@@ -96,7 +96,7 @@ class LogKeeperTest {
   @Test
   void a_copy_that_broke_off_goes_on_after_its_last_line() throws IOException {
     LocalTask task =
-        node.run(1, "web", FAILED, List.of(TWO.get(0), new Line(2, LoggingNode.DAMAGED)));
+        node.run(1, "web", FAILED, List.of(TWO.getFirst(), new Line(2, LoggingNode.DAMAGED)));
     assertThatThrownBy(() -> node.remove(task)).isInstanceOf(EngineFailure.class);
     Path unfinished = Files.createFile(data.resolve("agent/logs/" + TestTasks.NODE + "/1.part"));
     node.restart();
@@ -110,7 +110,7 @@ class LogKeeperTest {
   @Test
   void a_log_that_stays_unreadable_does_not_keep_its_container_for_ever() throws IOException {
     LocalTask task =
-        node.run(1, "web", FAILED, List.of(TWO.get(0), new Line(2, LoggingNode.DAMAGED)));
+        node.run(1, "web", FAILED, List.of(TWO.getFirst(), new Line(2, LoggingNode.DAMAGED)));
     for (int attempt = 1; attempt < 4; attempt++) {
       assertThatThrownBy(() -> node.remove(task)).isInstanceOf(EngineFailure.class);
     }
@@ -128,9 +128,9 @@ class LogKeeperTest {
             1,
             "web",
             FAILED,
-            List.of(TWO.get(0), new Line(2, LoggingNode.CUT), new Line(3, "crash")));
+            List.of(TWO.getFirst(), new Line(2, LoggingNode.CUT), new Line(3, "crash")));
     assertThatThrownBy(() -> node.remove(task)).isInstanceOf(EngineFailure.class);
-    node.containers.put(task.id(), List.of(TWO.get(0), new Line(3, "crash")));
+    node.containers.put(task.id(), List.of(TWO.getFirst(), new Line(3, "crash")));
     node.remove(task);
     assertThat(node.search()).containsExactly("web.1* one", "web.1* crash");
   }

@@ -43,22 +43,21 @@ class LogSenderTest {
         Socket manager = new Socket(listener.getInetAddress(), listener.getLocalPort());
         Socket call = listener.accept()) {
       TaskOutput loud =
-          sink -> {
+          _ -> {
             if (++loudPolls == POLLS) {
               manager.shutdownOutput();
             }
             return loudPolls % 10 == 0 ? ReadResult.IDLE : ReadResult.DATA;
           };
       TaskOutput quiet =
-          sink -> {
+          _ -> {
             quietPolls++;
             return ReadResult.IDLE;
           };
       manager.getOutputStream().write(new LogQuestion(QUIET, FOLLOW).encoded());
       manager.getOutputStream().write(new LogQuestion(LOUD, FOLLOW).encoded());
 
-      new LogSender(
-              (task, selection) -> Optional.of(task.task().equals(LOUD) ? loud : quiet), scratch)
+      new LogSender((task, _) -> Optional.of(task.task().equals(LOUD) ? loud : quiet), scratch)
           .answer(new NodeId("n".repeat(25)), call);
     }
 
@@ -76,8 +75,7 @@ class LogSenderTest {
         Socket call = listener.accept()) {
       LogSender sender =
           new LogSender(
-              (task, selection) -> Optional.of(threeLines(Integer.parseInt(task.task().value()))),
-              scratch);
+              (task, _) -> Optional.of(threeLines(Integer.parseInt(task.task().value()))), scratch);
       FutureTask<Boolean> answered =
           new FutureTask<>(() -> {
             sender.answer(new NodeId("n".repeat(25)), call);

@@ -64,7 +64,7 @@ final class LoggingNode implements TaskOutput.Source, AutoCloseable {
   }
 
   private LogKeeper start() {
-    DiskPressure disk = new DiskPressure(data, any -> OptionalLong.of(freeBytes));
+    DiskPressure disk = new DiskPressure(data, _ -> OptionalLong.of(freeBytes));
     LogKeeper started = new LogKeeper(data, this, () -> now, disk);
     started.onMember(TestTasks.NODE);
     return started;

@@ -101,7 +101,7 @@ class NodeSearchTest {
   void without_an_engine_and_with_a_damaged_file_it_finds_the_rest_and_says_so()
       throws IOException {
     node.engineIsDown = true;
-    Files.writeString(node.files().get(0), "not gzip");
+    Files.writeString(node.files().getFirst(), "not gzip");
     assertThat(node.search())
         .containsExactlyInAnyOrder(
             "web.1* t1",

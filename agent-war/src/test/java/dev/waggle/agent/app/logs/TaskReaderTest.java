@@ -21,7 +21,7 @@ class TaskReaderTest {
 
   @Test
   void the_silence_of_an_engine_counts_from_the_request_and_not_from_a_clients_pause() {
-    output = Optional.of(sink -> ReadResult.IDLE);
+    output = Optional.of(_ -> ReadResult.IDLE);
     TaskReader reader = reader(false);
     now = Duration.ofMinutes(3);
     assertThat(reader.step()).isEqualTo(ReadResult.DATA);
@@ -45,7 +45,7 @@ class TaskReaderTest {
     return new TaskReader(
         new TaskRef(new NodeId("n".repeat(25)), new TaskId("t".repeat(25))),
         new LogSelection(true, true, follow, 0, LogSelection.ALL),
-        (task, selection) -> output,
+        (_, _) -> output,
         scratch,
         PendingLine::close,
         () -> now.toNanos());

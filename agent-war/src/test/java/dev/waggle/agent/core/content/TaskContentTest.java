@@ -290,7 +290,7 @@ class TaskContentTest {
     Payload empty = new DirectoryArchive("conf", new TreeMap<>()).pack();
     assertThat(
             TaskContent.files(task, taskInputs(empty))
-                .get(0)
+                .getFirst()
                 .directory()
                 .orElseThrow()
                 .entries()

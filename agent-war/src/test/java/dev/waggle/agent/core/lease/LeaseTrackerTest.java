@@ -92,7 +92,7 @@ class LeaseTrackerTest {
 
   private static StandaloneEndpoint at(String ip, State state) {
     return new StandaloneEndpoint(
-        Optional.of(ip), Optional.of(ip).filter(any -> state == State.ACTIVE), state, true);
+        Optional.of(ip), Optional.of(ip).filter(_ -> state == State.ACTIVE), state, true);
   }
 
   private static List<StandaloneEndpoint> fullSlice() {

@@ -62,7 +62,7 @@ class AliasPlanTest {
         desired
             .table()
             .services()
-            .get(0)
+            .getFirst()
             .withNetworks(
                 List.of(
                     new ServiceRow.Presence(

@@ -45,7 +45,7 @@ class LogIndexTest {
       add("shop", "crashing", 80);
     }
     assertThat(index.takeExcess(GB, 0)).doesNotContain(quiet);
-    assertThat(index.all(origin -> true)).hasSizeBetween(49_000, 50_000);
+    assertThat(index.all(_ -> true)).hasSizeBetween(49_000, 50_000);
   }
 
   @Test

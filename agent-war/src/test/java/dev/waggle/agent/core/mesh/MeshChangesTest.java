@@ -26,7 +26,7 @@ class MeshChangesTest {
   }
 
   private static RuleTable rules(NetworkTable table) {
-    return PlainRules.of(plan(table), PlainRules.host(true, true, Audit.CLEAN)).get(0);
+    return PlainRules.of(plan(table), PlainRules.host(true, true, Audit.CLEAN)).getFirst();
   }
 
   private static DeviceChanges changes(NetworkTable after) {
@@ -79,7 +79,7 @@ class MeshChangesTest {
                     plan(Shop.TABLE),
                     new MeshRules.Host(
                         true, true, audit, host, Optional.empty(), false, false, Set.of()))
-                .get(0)
+                .getFirst()
                 .rewriteScript(RuleTable.KernelTable.NOTHING))
         .contains("engine { \"docker0\", \"shop0\" }");
   }
@@ -126,7 +126,7 @@ class MeshChangesTest {
     ServiceRow greedy =
         Shop.TABLE
             .services()
-            .get(0)
+            .getFirst()
             .withPorts(
                 Stream.of(4789, 4790, 51871, 70000, 53)
                     .map(port -> new MeshPort(PortProtocol.UDP, port, 80))
@@ -219,7 +219,7 @@ class MeshChangesTest {
         new TcpFlows(plan(table), plan(table.apply(NetworkTable.EMPTY, List.of(Shop.id("web2")))));
 
     assertThat(List.of("127.0.0.2", "10.71.0.1"))
-        .filteredOn(ip -> flows.isStale(new Flow(ip, 8080, "10.200.0.12"), any -> true))
+        .filteredOn(ip -> flows.isStale(new Flow(ip, 8080, "10.200.0.12"), _ -> true))
         .containsOnly("127.0.0.2");
   }
 
@@ -241,6 +241,6 @@ class MeshChangesTest {
     UdpFlows now = new UdpFlows(plan(Shop.onLoopback(next, "127.0.0.1")));
     assertThat(now.mayHaveStale(before)).isTrue();
     return Stream.of("127.0.0.1", "10.71.0.1")
-        .filter(ip -> now.isStale(new Flow(ip, 8080, "10.200.0.12"), before, any -> true));
+        .filter(ip -> now.isStale(new Flow(ip, 8080, "10.200.0.12"), before, _ -> true));
   }
 }

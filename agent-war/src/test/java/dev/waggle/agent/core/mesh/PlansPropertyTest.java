@@ -132,7 +132,7 @@ class PlansPropertyTest {
   }
 
   private static RuleTable rules(MeshPlan plan, Optional<RuleTable> before) {
-    return MeshRules.of(plan, PlainRules.NO_NAMES, HOST, before.stream().toList()).get(0);
+    return MeshRules.of(plan, PlainRules.NO_NAMES, HOST, before.stream().toList()).getFirst();
   }
 
   private static PlannedDevices meshDevices(MeshPlan plan) {

@@ -47,7 +47,7 @@ class PlayedMeshTest extends MeshContract {
 
   @Override
   protected List<String> resolve(String task, String name) {
-    MemberRow.Address own = Shop.member(table, task).addresses().get(0);
+    MemberRow.Address own = Shop.member(table, task).addresses().getFirst();
     DnsCatalog catalog = DnsCatalog.EMPTY.next(table);
     Views.Host host = new Views.Host(Optional.empty(), List.of(), true, Set.of());
     NameView view =
@@ -86,7 +86,7 @@ class PlayedMeshTest extends MeshContract {
     MeshPlan plan = planOf(task);
     NetworkRow network = networkOf(address);
     Optional<String> own =
-        Shop.member(table, task).addressOn(network.id()).filter(ip -> !network.ingress());
+        Shop.member(table, task).addressOn(network.id()).filter(_ -> !network.ingress());
     Optional<List<String>> targets =
         plan.virtualIps().stream()
             .filter(one -> one.ip().equals(address))
@@ -110,7 +110,7 @@ class PlayedMeshTest extends MeshContract {
             .orElse(from);
     return there.localMembers().stream()
         .filter(member -> member.addressOn(networkOf(ip).id()).equals(Optional.of(ip)))
-        .map(member -> member.names().get(0) + " sees " + source)
+        .map(member -> member.names().getFirst() + " sees " + source)
         .findFirst()
         .orElse(SILENCE);
   }

@@ -50,7 +50,7 @@ class SubnetGapTest {
   @Test
   void a_task_on_ingress_cannot_pass_for_a_machine_of_the_lan() {
     MeshPlan plan = MeshPlan.of(Shop.desired(1, Shop.TABLE.withNetworks(List.of(INGRESS))));
-    RuleTable ip = PlainRules.of(plan, PlainRules.host(true, true, Audit.CLEAN)).get(0);
+    RuleTable ip = PlainRules.of(plan, PlainRules.host(true, true, Audit.CLEAN)).getFirst();
 
     assertThat(
             ip.rewriteScript(RuleTable.KernelTable.NOTHING)

@@ -288,7 +288,7 @@ class ViewsTest {
   void a_standalone_container_without_the_gateway_has_its_short_names_caught_while_it_starts() {
     Views views = views(TABLE, standalone(0, List.of(), at(FRONT, "10.200.1.99")));
     assertThat(views.starting(Set.of("another"))).isEmpty();
-    NameView view = List.copyOf(views.starting(Set.of("guest")).values()).get(0);
+    NameView view = List.copyOf(views.starting(Set.of("guest")).values()).getFirst();
 
     FirstLookups lookups = views.firstLookups(Set.of("guest"), Map.of(view, 61_000));
 

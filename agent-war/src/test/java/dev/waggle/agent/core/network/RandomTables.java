@@ -88,7 +88,7 @@ public final class RandomTables {
         .withOtherAddresses(rarely() ? List.of() : List.of("10.71.0.10" + number))
         .withIngressAddress(
             Optional.of("10.200.0." + (rarely() ? number + 1 : 240 + number))
-                .filter(any -> !rarely()))
+                .filter(_ -> !rarely()))
         .withReachable(!rarely())
         .withSuspect(rarely())
         .withBroken(rarely() ? List.of(any(NETWORKS).id()) : List.of());
@@ -107,14 +107,14 @@ public final class RandomTables {
     return new ServiceRow(
         serviceId(number),
         rarely() ? name() : "service" + number,
-        Optional.of(any(List.of("shop", "blog"))).filter(any -> !rarely()),
+        Optional.of(any(List.of("shop", "blog"))).filter(_ -> !rarely()),
         !rarely(),
         NETWORKS.stream()
-            .filter(any -> !rarely())
+            .filter(_ -> !rarely())
             .map(on ->
                 new ServiceRow.Presence(
                     on.id(),
-                    Optional.of(address(on, 230 + number)).filter(any -> !rarely()),
+                    Optional.of(address(on, 230 + number)).filter(_ -> !rarely()),
                     List.of(name()),
                     rarely() ? List.of(address(on, 10 + number)) : List.of()))
             .toList(),
@@ -126,11 +126,11 @@ public final class RandomTables {
     int service = random.nextBoolean() ? 0 : random.nextInt(SERVICES);
     return new MemberRow(
         memberId(number),
-        Optional.of(serviceId(service)).filter(any -> random.nextInt(12) > 0),
+        Optional.of(serviceId(service)).filter(_ -> random.nextInt(12) > 0),
         Shop.node(1 + random.nextInt(NODES)),
         trafficState(),
         NETWORKS.stream()
-            .filter(any -> !rarely())
+            .filter(_ -> !rarely())
             .map(on ->
                 new MemberRow.Address(
                     on.id(),

@@ -20,7 +20,7 @@ class TableCorrectionsTest {
         .members()
         .stream()
         .filter(member -> member.trafficState() == TrafficState.LEAVING)
-        .map(member -> member.names().get(0))
+        .map(member -> member.names().getFirst())
         .toList();
   }
 
@@ -78,7 +78,7 @@ class TableCorrectionsTest {
         .members()
         .stream()
         .filter(member -> member.addresses().isEmpty())
-        .map(member -> member.names().get(0))
+        .map(member -> member.names().getFirst())
         .toList();
   }
 

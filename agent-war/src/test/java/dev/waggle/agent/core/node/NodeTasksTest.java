@@ -175,7 +175,7 @@ class NodeTasksTest {
   }
 
   private List<String> reportedVolumes() {
-    TaskStatus kept = ReportLimits.status(node.outbox().batch(1).get(0).status(), 0);
+    TaskStatus kept = ReportLimits.status(node.outbox().batch(1).getFirst().status(), 0);
     return assigned(1, TaskState.RUNNING).task().withStatus(kept).anonymousVolumes();
   }
 

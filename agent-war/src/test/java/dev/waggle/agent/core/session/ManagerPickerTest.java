@@ -34,7 +34,7 @@ class ManagerPickerTest {
 
   private static List<ManagerAddress> round(ManagerPicker picker, List<ManagerAddress> known) {
     return known.stream()
-        .flatMap(any -> picker.next(known, SELF).stream())
+        .flatMap(_ -> picker.next(known, SELF).stream())
         .map(LeaderRoute::manager)
         .toList();
   }

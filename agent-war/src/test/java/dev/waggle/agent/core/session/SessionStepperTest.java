@@ -27,7 +27,7 @@ class SessionStepperTest {
   private static final Duration PERIOD = Duration.ofMillis(700);
   private static final Await ANSWER = new Await(Long.MAX_VALUE);
 
-  private final SessionStepper stepper = new SessionStepper((from, to) -> to - 1);
+  private final SessionStepper stepper = new SessionStepper((_, to) -> to - 1);
   private long now = 5_000;
 
   private void connect() {

@@ -22,12 +22,12 @@ class ListenerWatchTest {
   private static final Optional<List<Listener>> NONE = Optional.of(List.of());
 
   private final List<Optional<List<Listener>>> reported = new ArrayList<>();
-  private IntFunction<Optional<List<Listener>>> atSecond = any -> NONE;
+  private IntFunction<Optional<List<Listener>>> atSecond = _ -> NONE;
   private int second;
   private int reads;
   private LocalTask task = running(Map.of(RULE, "Host(`a.test`)"));
   private final ListenerWatch watch =
-      new ListenerWatch(any -> {
+      new ListenerWatch(_ -> {
         reads++;
         return atSecond.apply(second);
       });

@@ -138,7 +138,9 @@ class NodeVolumesTest {
     List<VolumeCall> first = volumes.next(tasks, true, 0);
     assertThat(first).map(call -> call.order().action()).containsExactly(Action.UNMOUNT);
     volumes.onResult(
-        first.get(0), new VolumeCall.Result(VolumeOutcome.failed(first.get(0).order(), "busy")), 0);
+        first.getFirst(),
+        new VolumeCall.Result(VolumeOutcome.failed(first.getFirst().order(), "busy")),
+        0);
     assertThat(volumes.mounts().waitReason(task, new TaskAction.Start()).orElseThrow())
         .endsWith("must be unmounted first: busy");
     assertThat(calls(1_000)).containsExactly(Action.UNMOUNT);

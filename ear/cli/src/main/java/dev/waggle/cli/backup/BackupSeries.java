@@ -32,7 +32,7 @@ record BackupSeries(Path directory, String swarm, int keep) {
       Files.createDirectory(
           directory,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    } catch (FileAlreadyExistsException e) {
+    } catch (FileAlreadyExistsException _) {
       if (!Files.isDirectory(directory)) {
         throw new Failure(directory + " is not a directory: with --keep, name one");
       }

@@ -44,7 +44,7 @@ record Backups(Connection.Local node, Passphrase passphrase, PrintStream out) {
 
   /** Returns the connection for a backup, a restore or a rejoin. */
   static Connection.Local connect(Path socket) {
-    return new Connection.Local(socket, TIMEOUT, Optional.of((path, e) -> failure(socket, e)));
+    return new Connection.Local(socket, TIMEOUT, Optional.of((_, e) -> failure(socket, e)));
   }
 
   private static RuntimeException failure(Path socket, Exception cause) {
@@ -92,7 +92,7 @@ record Backups(Connection.Local node, Passphrase passphrase, PrintStream out) {
     try {
       BackupFile.of(mmap(file));
       return true;
-    } catch (Failure | BadBackup e) {
+    } catch (Failure | BadBackup _) {
       return false;
     }
   }
@@ -137,7 +137,7 @@ record Backups(Connection.Local node, Passphrase passphrase, PrintStream out) {
       return Optional.empty();
     } catch (ErrorResponse e) {
       return e.status() == 404 ? Optional.empty() : Optional.of(e.getMessage());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.of("no node answers on " + node.socket());
     }
   }
@@ -167,7 +167,7 @@ record Backups(Connection.Local node, Passphrase passphrase, PrintStream out) {
     }
     try {
       return BackupFile.of(mmap(part)).header();
-    } catch (BadBackup e) {
+    } catch (BadBackup _) {
       throw incomplete();
     }
   }
@@ -178,7 +178,7 @@ record Backups(Connection.Local node, Passphrase passphrase, PrintStream out) {
         throw failure(node.socket(), ErrorResponse.of(response.answer()));
       }
       return response.read();
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw incomplete();
     }
   }

@@ -19,7 +19,7 @@ record Upload(Optional<String> program) {
       if (status != 0) {
         throw new Failure(result + program.get() + " ended with status " + status);
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new Failure(result + "cannot run " + program.get() + ": name an executable file");
     }
   }

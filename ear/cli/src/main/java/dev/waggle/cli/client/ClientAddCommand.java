@@ -84,7 +84,7 @@ public final class ClientAddCommand extends SwarmCommand {
               .orElseGet(() -> node.post(Paths.CLIENTS, request, ClientGrant.class, advice));
       files.complete(grant);
       String ownAddress = grant.managers().getOrDefault(self, "MANAGER:2377");
-      String address = hosts.isEmpty() ? ownAddress : address(hosts.get(0), ownAddress);
+      String address = hosts.isEmpty() ? ownAddress : address(hosts.getFirst(), ownAddress);
       scoped.ifPresentOrElse(
           found -> printKey(call.terminal().out(), directory, found, address),
           () -> printSteps(call.terminal().out(), directory, grant, address));

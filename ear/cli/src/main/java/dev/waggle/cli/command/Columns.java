@@ -13,7 +13,7 @@ public final class Columns {
   public static List<String> of(String heading, int left, Stream<List<String>> body) {
     List<List<String>> rows = Stream.concat(Stream.of(List.of(heading.split(" "))), body).toList();
     String format =
-        IntStream.range(0, rows.get(0).size())
+        IntStream.range(0, rows.getFirst().size())
             .mapToObj(column -> (column < left ? "%-" : "%") + width(rows, column) + "s")
             .collect(Collectors.joining("  "));
     return rows.size() == 1

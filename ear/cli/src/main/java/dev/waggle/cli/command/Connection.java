@@ -54,7 +54,7 @@ public interface Connection extends AutoCloseable {
   default Optional<HttpAnswer> trySend(String method, String path, Duration limit) {
     try {
       return Optional.of(send(method, path, "", limit));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }
@@ -166,7 +166,7 @@ public interface Connection extends AutoCloseable {
       this(
           socket,
           timeout,
-          Optional.of((path, e) ->
+          Optional.of((_, e) ->
               e instanceof MalformedJsonException malformed
                   ? malformed
                   : new Failure(String.valueOf(e.getMessage()))));

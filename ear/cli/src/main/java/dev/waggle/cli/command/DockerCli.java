@@ -29,7 +29,7 @@ public record DockerCli(Caller caller, Connection connection) {
       Process docker = command.start();
       Runtime.getRuntime().addShutdownHook(new Thread(docker.toHandle()::destroy));
       return docker;
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new Failure("this needs the docker command: install it, or add it to the PATH");
     }
   }

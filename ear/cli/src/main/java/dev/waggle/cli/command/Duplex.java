@@ -60,7 +60,7 @@ public record Duplex(InputStream in, Sender out, Closeable outEnd, Closeable who
 
   private LocalHttpExchange send(String method, String path, String... headers) throws IOException {
     out.send(LocalHttp.request(method, path, "", Stream.of(headers)));
-    return new LocalHttpExchange(in, Duration.ofNanos(Long.MAX_VALUE), late -> {});
+    return new LocalHttpExchange(in, Duration.ofNanos(Long.MAX_VALUE), _ -> {});
   }
 
   /** Reads the next frame of a multiplexed Docker stream; empty at its end. */
@@ -77,7 +77,7 @@ public record Duplex(InputStream in, Sender out, Closeable outEnd, Closeable who
         throw new EOFException();
       }
       return Optional.of(new Frame(kind == 1, bytes));
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new EOFException("the stream broke inside a frame");
     }
   }

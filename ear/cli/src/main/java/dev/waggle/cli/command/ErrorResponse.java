@@ -24,7 +24,7 @@ public final class ErrorResponse extends IOException {
     Optional<String> message;
     try {
       message = Optional.of(EngineJson.api().fromJson(answer.body(), ErrorBody.class).message());
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       message = Optional.empty();
     }
     return new ErrorResponse(answer.status(), message.filter(text -> !text.isBlank()));

@@ -28,7 +28,7 @@ public record Invocation(
       settings.put(parts[0], parts[1]);
     }
     Map<String, String> environment = new HashMap<>(System.getenv());
-    environment.compute("LC_ALL", (name, ours) -> settings.get(name));
+    environment.compute("LC_ALL", (name, _) -> settings.get(name));
 
     // Use the shell's working directory, which keeps symlinks, as Docker's tools do.
     Caller caller =

@@ -29,7 +29,7 @@ public record OwnEngine(DockerCli docker, String platform) {
     String why = "";
     for (String choice : named.map(List::of).orElse(List.of("", "default"))) {
       Caller caller = choosing(user, choice);
-      Connection connection = Target.named(caller, choice, warning -> {});
+      Connection connection = Target.named(caller, choice, _ -> {});
       try {
         Version version =
             EngineJson.api().fromJson(connection.call("GET", "/version", ""), Version.class);

@@ -123,7 +123,7 @@ public final class Target {
   public static Path realPath(Path path) {
     try {
       return path.toRealPath();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return path;
     }
   }
@@ -142,7 +142,7 @@ public final class Target {
                   .currentContext()
               : "";
       return name.isEmpty() ? "default" : name;
-    } catch (IOException | MalformedJsonException e) {
+    } catch (IOException | MalformedJsonException _) {
       return "of " + file; // leave it to docker, as a guess could deploy to the wrong swarm
     }
   }

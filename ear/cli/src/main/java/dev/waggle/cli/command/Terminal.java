@@ -81,7 +81,7 @@ public record Terminal(
     try {
       String answer = new BufferedReader(new InputStreamReader(in, UTF_8)).readLine();
       return answer == null ? "" : answer.strip();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }

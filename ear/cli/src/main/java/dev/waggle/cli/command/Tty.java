@@ -31,7 +31,7 @@ public final class Tty {
     stty.command().addAll(List.of(arguments));
     try (InputStream out = stty.start().getInputStream()) {
       return new String(out.readAllBytes(), UTF_8).strip();
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new Failure("a terminal needs the stty command: install it, or use -T");
     }
   }

@@ -70,7 +70,7 @@ public final class ConsoleCommand extends SwarmCommand {
     try {
       return Files.isRegularFile(descriptor)
           || Files.readSymbolicLink(descriptor).toString().startsWith("socket:");
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -56,7 +56,7 @@ record SshTunnel(Process ssh, UnixDomainSocketAddress socket) {
       if (console.read(ByteBuffer.allocate(1)) < 0) {
         throw new IOException("closed");
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new Failure(
           "ssh cannot forward the console's port: set \"AllowTcpForwarding local\" for the manager's sshd, or start the node with --console");
     }
@@ -108,7 +108,7 @@ record SshTunnel(Process ssh, UnixDomainSocketAddress socket) {
             () -> {
               try {
                 work.run();
-              } catch (IOException closed) {
+              } catch (IOException _) {
                 // The browser or ssh has gone.
               }
             })

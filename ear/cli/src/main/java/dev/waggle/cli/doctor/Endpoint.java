@@ -37,7 +37,7 @@ record Endpoint(String host, int port) {
       return address.isAnyLocalAddress()
           || address.isLoopbackAddress()
           || NetworkInterface.getByInetAddress(address) != null;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -48,12 +48,12 @@ final class EngineContents {
           info.driverStatus()
               .filter(
                   rows -> rows.stream().anyMatch(row -> row.contains(ContainerdRoot.DRIVER_TYPE)))
-              .flatMap(any ->
+              .flatMap(_ ->
                   new ContainerdRoot(machine.root())
                       .find(info.containerd().flatMap(Containerd::address)))
               .filter(root -> !root.startsWith(data));
       return Stream.concat(Stream.of(data), images.stream()).toList();
-    } catch (IOException | MalformedJsonException | InvalidPathException e) {
+    } catch (IOException | MalformedJsonException | InvalidPathException _) {
       return List.of();
     }
   }

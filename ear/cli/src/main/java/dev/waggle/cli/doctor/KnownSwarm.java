@@ -78,7 +78,7 @@ record KnownSwarm(
     try {
       Path file = data.resolve(AgentDirectory.NAME).resolve(AgentDirectory.NETWORKS);
       return ChecksummedJson.fromBytes(Files.readAllBytes(file), KeptSite.class).site().table();
-    } catch (IOException | MalformedJsonException e) {
+    } catch (IOException | MalformedJsonException _) {
       return NetworkTable.EMPTY;
     }
   }
@@ -90,7 +90,7 @@ record KnownSwarm(
                   .post(AgentSocket.TABLE, "{}", Duration.ofSeconds(5)))
           .filter(HttpAnswer::isSuccess)
           .map(answer -> EngineJson.log().fromJson(answer.body(), NetworkTable.class));
-    } catch (IOException | MalformedJsonException e) {
+    } catch (IOException | MalformedJsonException _) {
       return Optional.empty();
     }
   }

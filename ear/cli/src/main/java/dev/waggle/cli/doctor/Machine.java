@@ -37,7 +37,7 @@ record Machine(Path root, List<Path> path) {
     try (var in = Files.newInputStream(root.resolve(file))) {
       // A sysctl file returns data only on the first read, so read it in one call.
       return new String(in.readNBytes(1 << 20), UTF_8).strip();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }
@@ -93,9 +93,9 @@ record Machine(Path root, List<Path> path) {
   }
 
   private Result run(List<String> command, String input) {
-    Optional<Path> program = program(command.get(0));
+    Optional<Path> program = program(command.getFirst());
     if (program.isEmpty()) {
-      return Result.failure(command.get(0) + ": not installed");
+      return Result.failure(command.getFirst() + ": not installed");
     }
     List<String> words = new ArrayList<>(command);
     words.set(0, program.get().toString());
@@ -103,13 +103,13 @@ record Machine(Path root, List<Path> path) {
     builder.environment().put("LC_ALL", "C");
     try {
       return awaitResult(builder.start(), input);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       return Result.failure("no answer in " + LIMIT_SECONDS + " s");
     } catch (IOException | ExecutionException e) {
-      return Result.failure(command.get(0) + ": " + e.getMessage());
-    } catch (InterruptedException e) {
+      return Result.failure(command.getFirst() + ": " + e.getMessage());
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return Result.failure(command.get(0) + ": interrupted");
+      return Result.failure(command.getFirst() + ": interrupted");
     }
   }
 
@@ -136,7 +136,7 @@ record Machine(Path root, List<Path> path) {
   private static void writeStdin(Process process, String input) {
     try (OutputStream in = process.getOutputStream()) {
       in.write(input.getBytes(UTF_8));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return; // the process exited early; its exit status reports the failure
     }
   }

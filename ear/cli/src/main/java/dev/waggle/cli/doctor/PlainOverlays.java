@@ -65,14 +65,14 @@ final class PlainOverlays {
 
   private static Finding finding(List<NetworkRow> rows, String address) {
     List<String> names = rows.stream().map(NetworkRow::name).toList();
-    String stack = labels(rows.get(0)).get(Labels.STACK);
-    String old = ShellWord.argument(names.get(0));
-    String next = ShellWord.argument(names.get(0) + "2");
+    String stack = labels(rows.getFirst()).get(Labels.STACK);
+    String old = ShellWord.argument(names.getFirst());
+    String next = ShellWord.argument(names.getFirst() + "2");
     List<String> remedy = new ArrayList<>();
     if (stack != null) {
-      String unscoped = StackName.shortName(stack, names.get(0));
+      String unscoped = StackName.shortName(stack, names.getFirst());
       // A network with a name of its own does not show its key in the file.
-      String key = unscoped.equals(names.get(0)) ? "KEY" : unscoped;
+      String key = unscoped.equals(names.getFirst()) ? "KEY" : unscoped;
       remedy.add("waggle settings encrypt=on   # all on a manager");
       remedy.add(
           "# In the stack's file, set another name:   networks: {%s: {name: %s}}"

@@ -101,7 +101,7 @@ final class Probes {
     try {
       return Routing.source(to.address().getAddress())
           .map(own -> Ipv6.canonical(own.getHostAddress()));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

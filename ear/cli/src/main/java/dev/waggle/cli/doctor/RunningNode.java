@@ -166,7 +166,7 @@ final class RunningNode {
       return answer.isSuccess()
           ? EngineJson.log().fromJson(answer.body(), AgentSocket.Condition.class).troubles()
           : List.of();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return List.of();
     }
   }
@@ -212,7 +212,7 @@ final class RunningNode {
                   isNone(service.endpoint().flatMap(Ports::virtualIps))
                       && isNone(service.spec().networks())
                       && isNone(service.spec().taskTemplate().flatMap(Template::networks)));
-    } catch (Failure | MalformedJsonException e) {
+    } catch (Failure | MalformedJsonException _) {
       return false;
     }
   }

@@ -32,12 +32,12 @@ final class SilentMachines {
     List<Unanswered> ports = ofOneNode.stream().flatMap(one -> one.unanswered().stream()).toList();
     List<NodeRow> matches =
         swarm.table().nodes().stream()
-            .filter(row -> row.hostname().equals(ofOneNode.get(0).subject()))
+            .filter(row -> row.hostname().equals(ofOneNode.getFirst().subject()))
             .toList();
     if (ports.size() < ofOneNode.size() || matches.size() != 1) {
       return Optional.empty();
     }
-    NodeRow node = matches.get(0);
+    NodeRow node = matches.getFirst();
     if (node.reachable() && ports.stream().noneMatch(Unanswered::noRoute)) {
       return Optional.empty();
     }

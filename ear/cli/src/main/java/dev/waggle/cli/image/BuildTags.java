@@ -117,7 +117,7 @@ final class BuildTags {
   private void send(String method, String path) {
     try {
       connection.send(method, "/images/" + path, "", TIMEOUT);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Harmless, as the class comment says.
     }
   }

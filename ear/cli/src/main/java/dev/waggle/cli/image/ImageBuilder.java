@@ -45,7 +45,7 @@ public final class ImageBuilder implements AutoCloseable {
   public ImageBuilder(Invocation call, Connection connection, boolean quiet) {
     this.call = call;
     this.quiet = quiet;
-    api = new ImageApi(connection, quiet ? line -> {} : call.terminal()::printProgress);
+    api = new ImageApi(connection, quiet ? _ -> {} : call.terminal()::printProgress);
   }
 
   private record Step(Build build, BuildArguments arguments, List<String> services) {
@@ -56,7 +56,7 @@ public final class ImageBuilder implements AutoCloseable {
         if (builder != null && !services.contains(stack + "_" + builder)) {
           throw new Failure(
               "cannot build %s: it needs another service's image. Add to its build: additional_contexts: {\"%s\": \"service:%s\"}"
-                  .formatted(services.get(0), base, builder));
+                  .formatted(services.getFirst(), base, builder));
         }
       }
     }
@@ -75,7 +75,7 @@ public final class ImageBuilder implements AutoCloseable {
                   .allMatch(Map::isEmpty))) {
         throw new Failure(
             "cannot keep the image of %s: that needs one local context, no secrets or ssh, and no build that starts from it. Remove the label %s"
-                .formatted(services.get(0), KeptBuild.LABEL));
+                .formatted(services.getFirst(), KeptBuild.LABEL));
       }
     }
 
@@ -99,7 +99,7 @@ public final class ImageBuilder implements AutoCloseable {
         steps
             .computeIfAbsent(
                 build,
-                any ->
+                _ ->
                     new Step(
                         build,
                         new BuildArguments(service, build, call.caller(), project),
@@ -114,7 +114,7 @@ public final class ImageBuilder implements AutoCloseable {
       String names = Words.names(step.services());
       List<String> inputs = step.inputs(call.caller().environment());
       Optional<String> input = inputs.stream().findFirst();
-      String base = BuiltImages.repository(step.services().get(0));
+      String base = BuiltImages.repository(step.services().getFirst());
       String repository = base + input.map(hex -> "-" + hex).orElse("");
       Optional<String> kept =
           input.isPresent()

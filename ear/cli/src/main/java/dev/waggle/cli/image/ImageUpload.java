@@ -58,7 +58,7 @@ record ImageUpload(ImageApi api, DockerCli engine) {
     Connection manager = api.connection();
     try (Duplex line = manager.open();
         LocalHttpExchange answer =
-            new LocalHttpExchange(line.in(), UPLOAD_TIMEOUT, late -> hangUp(line))) {
+            new LocalHttpExchange(line.in(), UPLOAD_TIMEOUT, _ -> hangUp(line))) {
       byte[] head =
           "POST %s?repository=%s&%s HTTP/1.1\r\nHost: waggle\r\nContent-Type: application/octet-stream\r\nContent-Length: %s\r\n\r\n"
               .formatted(
@@ -82,7 +82,7 @@ record ImageUpload(ImageApi api, DockerCli engine) {
     try {
       line.out().send(head);
       files.sendTo(line.out());
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The answer, or its absence, says why.
     }
   }
@@ -90,7 +90,7 @@ record ImageUpload(ImageApi api, DockerCli engine) {
   private static void hangUp(Duplex line) {
     try {
       line.close();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Nothing more is read or sent.
     }
   }

@@ -67,7 +67,7 @@ final class NewFiles implements AutoCloseable {
       long size = Long.parseLong(octal, 8);
       if (name.equals("manifest.json") && size < MAX_MANIFEST) {
         List<Image> images = EngineJson.api().listFromJson(tar.readNBytes((int) size), Image.class);
-        config = images.isEmpty() ? "" : digestIn(images.get(0).config());
+        config = images.isEmpty() ? "" : digestIn(images.getFirst().config());
       } else if (header[156] != '0' || size == 0 || known.contains(digestIn(name))) {
         tar.skipNBytes(size);
       } else {

@@ -23,7 +23,7 @@ public record DockerIgnore(Path context, List<Rule> rules) {
               .filter(line -> !line.isBlank() && !line.startsWith("#"))
               .map(line -> rule(line.strip()))
               .toList());
-    } catch (IOException | IllegalArgumentException missingOrMalformed) {
+    } catch (IOException | IllegalArgumentException _) {
       return NONE;
     }
   }

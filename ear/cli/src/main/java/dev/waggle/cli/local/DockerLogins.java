@@ -69,7 +69,7 @@ public final class DockerLogins {
       String helper = entry(config.credHelpers(), host).orElse(config.credsStore());
       return (helper.isEmpty() ? entry(config.auths(), host) : ask(helper, server))
           .flatMap(stored -> header(stored, server));
-    } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
+    } catch (IOException | MalformedJsonException | IllegalArgumentException _) {
       throw new Failure(
           "cannot read the logins in " + file + ": check the file, or run \"docker login\" again");
     }
@@ -119,11 +119,11 @@ public final class DockerLogins {
               answer.username().equals("<token>")
                   ? new Stored("", "", "", answer.secret(), "")
                   : new Stored("", answer.username(), answer.secret(), "", ""));
-    } catch (IOException | MalformedJsonException | ExecutionException | TimeoutException e) {
+    } catch (IOException | MalformedJsonException | ExecutionException | TimeoutException _) {
       throw new Failure(
           "the credential helper failed. See why with: echo %s | %s get"
               .formatted(server, program));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("interrupted");
     }

@@ -21,7 +21,7 @@ public record GitCommit(Caller caller, Path directory, Duration limit) {
   public CompletableFuture<String> describe() {
     return CompletableFuture.supplyAsync(this::read, Threads.perTask("waggle-git"))
         .orTimeout(limit.toMillis(), MILLISECONDS)
-        .exceptionally(failure -> "");
+        .exceptionally(_ -> "");
   }
 
   private String read() {

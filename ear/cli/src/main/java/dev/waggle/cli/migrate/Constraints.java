@@ -28,7 +28,7 @@ final class Constraints {
   /** Parses a constraint. Empty unless its key is {@code node.id}. */
   static Optional<Constraint> parseNodeId(String expression) {
     return ConstraintParser.parseAll(List.of(expression))
-        .map(all -> all.get(0))
+        .map(all -> all.getFirst())
         .filter(constraint -> constraint.key().equalsIgnoreCase("node.id"));
   }
 

@@ -63,7 +63,7 @@ public final class ImportCommand extends SwarmCommand {
     } else {
       boolean onlySave = save.size() == 1 && !apply && !withoutTasks && !newSubnets;
       Failure.require(onlySave, "import --save takes only --from");
-      save(Path.of(save.get(0)), report);
+      save(Path.of(save.getFirst()), report);
     }
     return 0;
   }

@@ -38,7 +38,7 @@ record InventoryFile(long waggleImport, Instant savedAt, Inventory inventory) {
       } finally {
         Files.deleteIfExists(part);
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new Failure("cannot write " + file + ": check its directory and the free space");
     }
   }
@@ -50,9 +50,9 @@ record InventoryFile(long waggleImport, Instant savedAt, Inventory inventory) {
         throw new Failure(file + " is larger than 64 MB: it is not from waggle import --save");
       }
       loaded = EngineJson.api().fromJson(in, InventoryFile.class);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new Failure("cannot read " + file + ": --from takes a saved file or unix:///PATH");
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       throw new Failure(file + " is damaged, or not from waggle import --save: save it again");
     }
     if (loaded.waggleImport() > FORMAT) {

@@ -98,7 +98,7 @@ final class NetworkSteps {
     return creation
         .withNotes(List.of("It replaces this swarm's default ingress network."))
         .withWrites(
-            new Write("/networks/" + target.id(), Optional.empty()), creation.writes().get(0));
+            new Write("/networks/" + target.id(), Optional.empty()), creation.writes().getFirst());
   }
 
   private Step compare(NetworkInspect old, NetworkInspect target) {
@@ -200,7 +200,7 @@ final class NetworkSteps {
         && isFromPool(network, swarm)
         && subnet(network)
             .map(Subnet::first)
-            .equals(Subnet.parse(swarm.pools().get(0)).map(Subnet::first));
+            .equals(Subnet.parse(swarm.pools().getFirst()).map(Subnet::first));
   }
 
   private static NetworkCreateRequest request(NetworkInspect network, boolean withSubnets) {

@@ -16,7 +16,8 @@ record NodeMatch(Node old, List<Node> sameName, Optional<Node> match) {
   static NodeMatch of(Node old, Inventory docker, Inventory waggle) {
     List<Node> sameName = waggle.allNamed(old.hostname());
     boolean unique = docker.allNamed(old.hostname()).size() == 1;
-    Optional<Node> only = sameName.size() == 1 ? Optional.of(sameName.get(0)) : Optional.empty();
+    Optional<Node> only =
+        sameName.size() == 1 ? Optional.of(sameName.getFirst()) : Optional.empty();
     return new NodeMatch(
         old,
         sameName,
@@ -46,7 +47,7 @@ record NodeMatch(Node old, List<Node> sameName, Optional<Node> match) {
   /** Returns the only node with this hostname, if the match is not certain. */
   Optional<Node> candidate() {
     return sameName.size() == 1 && match.isEmpty()
-        ? Optional.of(sameName.get(0))
+        ? Optional.of(sameName.getFirst())
         : Optional.empty();
   }
 

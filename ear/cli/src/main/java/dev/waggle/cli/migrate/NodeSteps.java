@@ -33,7 +33,7 @@ final class NodeSteps {
       return Step.of(Kind.NODE, name, Action.DIFFERS, "")
           .withNotes(List.of("Several nodes have this host name: copy their labels yourself."));
     }
-    Node old = docker.nodesNamed(name).get(0);
+    Node old = docker.nodesNamed(name).getFirst();
     NodeMatch machine = NodeMatch.of(old, docker, waggle);
     if (machine.sameName().size() > 1) {
       return Step.ofDiff(Kind.NODE, name, List.of(machine.whyUnmatched()));
@@ -42,7 +42,7 @@ final class NodeSteps {
       String oldState = old.spec().wantedRole().apiName() + ", " + availability(old).apiName();
       return Step.of(Kind.NODE, name, Action.LATER, "has not joined; in Docker: " + oldState);
     }
-    Node node = machine.sameName().get(0);
+    Node node = machine.sameName().getFirst();
     Map<String, String> labels = new TreeMap<>(node.spec().labelsOrEmpty());
     List<String> added = new ArrayList<>();
     List<String> notes = new ArrayList<>();

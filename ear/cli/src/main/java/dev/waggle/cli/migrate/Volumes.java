@@ -90,7 +90,7 @@ final class Volumes {
     List<Node> dataNodes = hosts.stream().map(waggle::allNamed).flatMap(List::stream).toList();
     List<String> pins =
         dataNodes.size() == 1
-            ? List.of("node.id==" + dataNodes.get(0).id())
+            ? List.of("node.id==" + dataNodes.getFirst().id())
             : allowed.stream()
                 .map(waggle::allNamed)
                 .flatMap(List::stream)

@@ -64,7 +64,7 @@ final class Attachment {
         connection.out().send(bytes);
       }
       connection.outEnd().close();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The command need not read all of its input. A lost connection also ends the output.
     }
   }

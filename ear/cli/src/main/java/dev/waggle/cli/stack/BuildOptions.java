@@ -64,7 +64,7 @@ final class BuildOptions {
     for (ServiceSpec spec : loaded.specs().services()) {
       String written = spec.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, "");
       String image = ImageReference.familiar(written);
-      users.computeIfAbsent(image, any -> new ArrayList<>()).add(spec.nameOrEmpty());
+      users.computeIfAbsent(image, _ -> new ArrayList<>()).add(spec.nameOrEmpty());
       if (images.contains(image)
           && (written.matches(HOST_OR_DIGEST)
               || deployed(spec.nameOrEmpty(), loaded.name(), api).isPresent())) {

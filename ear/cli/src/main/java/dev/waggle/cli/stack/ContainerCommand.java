@@ -51,7 +51,7 @@ public abstract class ContainerCommand extends StackCommand {
   }
 
   Service service(Invocation call, StackApi api) {
-    return stack.services(call, api, List.of(service)).get(0);
+    return stack.services(call, api, List.of(service)).getFirst();
   }
 
   boolean readsInput() {

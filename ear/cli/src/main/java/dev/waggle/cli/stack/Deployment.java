@@ -201,7 +201,7 @@ record Deployment(
 
   private int follow(Applied applied) {
     StackDeployed deployed = applied.deployed();
-    Consumer<String> progress = options.quiet ? text -> {} : terminal::print;
+    Consumer<String> progress = options.quiet ? _ -> {} : terminal::print;
     if (deployed.changed()) {
       progress.accept(
           "Revision "

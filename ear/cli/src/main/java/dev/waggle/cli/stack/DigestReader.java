@@ -67,7 +67,7 @@ final class DigestReader {
         .forEach(path -> skipped.add(Target.realPath(project.onDisk(path))));
     compared.forEach((path, binds) ->
         found.computeIfPresent(
-            path, (any, directory) -> directory.withDigests(Optional.of(read(path, binds)))));
+            path, (_, directory) -> directory.withDigests(Optional.of(read(path, binds)))));
     return found;
   }
 
@@ -75,9 +75,9 @@ final class DigestReader {
   private FileDigests read(String path, List<WrittenBind> binds) {
     Path root = Target.realPath(project.onDisk(path));
     DockerIgnore ignore = ignoreFile(binds);
-    Set<String> hidden = new HashSet<>(mountPointsIn(binds.get(0)));
+    Set<String> hidden = new HashSet<>(mountPointsIn(binds.getFirst()));
     binds.forEach(bind -> hidden.retainAll(mountPointsIn(bind)));
-    if (binds.get(0).use().orElseThrow().role() == DirectoryUse.Role.DATA) {
+    if (binds.getFirst().use().orElseThrow().role() == DirectoryUse.Role.DATA) {
       // Settings beside .:/app reach their tasks through their own mounts.
       loaded.binds().stream()
           .filter(bind -> bind.use().map(DirectoryUse::code).equals(Optional.of(Code.NONE)))
@@ -107,7 +107,7 @@ final class DigestReader {
           digest(file).ifPresent(digest -> digests.put(name, digest));
           complete &= digests.containsKey(name);
         }
-      } catch (IOException | UncheckedIOException | InvalidPathException unreadable) {
+      } catch (IOException | UncheckedIOException | InvalidPathException _) {
         complete = false;
       }
     }
@@ -140,8 +140,8 @@ final class DigestReader {
   private DockerIgnore ignoreFile(List<WrittenBind> binds) {
     List<DirectoryUse> uses = binds.stream().flatMap(bind -> bind.use().stream()).toList();
     return uses.stream().allMatch(use -> use.code() != Code.NONE)
-            && uses.get(0).role() == DirectoryUse.Role.DATA
-        ? DockerIgnore.read(Target.realPath(project.onDisk(uses.get(0).context())))
+            && uses.getFirst().role() == DirectoryUse.Role.DATA
+        ? DockerIgnore.read(Target.realPath(project.onDisk(uses.getFirst().context())))
         : DockerIgnore.NONE;
   }
 

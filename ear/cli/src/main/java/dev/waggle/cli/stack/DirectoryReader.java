@@ -90,7 +90,7 @@ final class DirectoryReader {
                     Words.bytes(size.applyAsInt(path)),
                     Words.bytes(DirectoryArchive.MAX_PACKED_BYTES));
         found.computeIfPresent(
-            path, (any, large) -> large.withArchive(Optional.empty()).withProblem(problem));
+            path, (_, large) -> large.withArchive(Optional.empty()).withProblem(problem));
       }
     }
     return found;

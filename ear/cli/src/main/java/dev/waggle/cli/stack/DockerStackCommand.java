@@ -137,7 +137,7 @@ public abstract class DockerStackCommand extends StackCommand {
       service.ifPresent(full -> options.add("--filter=service=" + full));
       // If all tasks have ended, their errors say more than "nothing found in stack".
       if (filters.isEmpty()
-          && service.map(api::tasksOf).orElseGet(() -> tasksOf(api, stacks.get(0))).stream()
+          && service.map(api::tasksOf).orElseGet(() -> tasksOf(api, stacks.getFirst())).stream()
               .anyMatch(task -> CURRENT.contains(task.desiredState()))) {
         CURRENT.forEach(state -> options.add("--filter=desired-state=" + state.apiName()));
       }
@@ -150,7 +150,7 @@ public abstract class DockerStackCommand extends StackCommand {
 
     @Override
     List<String> remarks(StackApi api, List<String> stacks) {
-      String stack = stacks.get(0);
+      String stack = stacks.getFirst();
       if (!isTable() || !filters.isEmpty() || !stack.matches(PATH_SAFE)) {
         return List.of();
       }

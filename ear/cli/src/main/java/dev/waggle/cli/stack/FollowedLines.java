@@ -46,7 +46,7 @@ final class FollowedLines {
     found.clear();
     byte[] text = line.text().getBytes(ISO_8859_1);
     filters
-        .computeIfAbsent(line.task(), first -> new LineFilter(wanted, found::add))
+        .computeIfAbsent(line.task(), _ -> new LineFilter(wanted, found::add))
         .line(LogTime.nanos(Instant.parse(line.time())), false, text, 0, text.length);
     return found.stream()
         .map(it ->

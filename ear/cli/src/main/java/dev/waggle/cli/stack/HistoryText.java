@@ -47,7 +47,7 @@ final class HistoryText {
     }
     List<StackPlan.Change> drift = status.map(StackStatus::drift).orElse(List.of());
     if (!drift.isEmpty()) {
-      lines.addAll(List.of("", "Drift since revision " + revisions.get(0).number() + ":"));
+      lines.addAll(List.of("", "Drift since revision " + revisions.getFirst().number() + ":"));
       PlanAnswer.rows(drift).forEach(text -> lines.add("  " + text));
     }
     return lines;

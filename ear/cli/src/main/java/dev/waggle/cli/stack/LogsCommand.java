@@ -149,7 +149,7 @@ public final class LogsCommand extends StackCommand {
     return showNode
         ? nodeNames.computeIfAbsent(
             id,
-            first ->
+            _ ->
                 api.tryGet("/nodes/" + id)
                     .map(json ->
                         Printable.line(EngineJson.api().fromJson(json, Node.class).hostname()))

@@ -69,8 +69,7 @@ final class PlanOptions extends ComposeOptions {
       keep(project, stack, chosen, call, api);
     }
     project.alsoBuild(service ->
-        builds.isBuilt(
-            service, stack, api, serviceToRun.isEmpty() ? terminal::printErr : line -> {}));
+        builds.isBuilt(service, stack, api, serviceToRun.isEmpty() ? terminal::printErr : _ -> {}));
     int stackRules = rules.map(Integer::valueOf).orElseGet(() -> api.rules(stack));
     LoadedStack loaded = only.load(project, stack, chosen, stackRules);
     String namesake = stack + "_" + stack;
@@ -93,7 +92,7 @@ final class PlanOptions extends ComposeOptions {
     if (build && !loaded.unbuilt().isEmpty()) {
       throw new Failure(
           "cannot build the stored image "
-              + loaded.unbuilt().get(0)
+              + loaded.unbuilt().getFirst()
               + ": remove image from its service, or leave out --build");
     }
     project

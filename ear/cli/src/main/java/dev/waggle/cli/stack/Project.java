@@ -55,7 +55,7 @@ final class Project implements Sources {
 
   Project(ComposeOptions options, Caller caller, InputStream in) {
     this.caller = caller;
-    toBuild = service -> options.build;
+    toBuild = _ -> options.build;
     // Docker takes a list with commas, too.
     List<String> compose =
         options.files.stream()
@@ -229,7 +229,7 @@ final class Project implements Sources {
     try {
       return !piped.containsKey(path)
           && !Target.realPath(onDisk(path)).startsWith(Target.realPath(directory));
-    } catch (InvalidPathException e) {
+    } catch (InvalidPathException _) {
       return false; // it cannot be read either
     }
   }
@@ -264,9 +264,9 @@ final class Project implements Sources {
       try (InputStream in = Files.newInputStream(onDisk(path))) {
         return new Content(Payload.owning(in.readNBytes(bytes)));
       }
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Absent.MISSING;
-    } catch (IOException | InvalidPathException e) {
+    } catch (IOException | InvalidPathException _) {
       return Absent.UNREADABLE;
     }
   }

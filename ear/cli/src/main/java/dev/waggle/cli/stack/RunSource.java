@@ -55,7 +55,7 @@ final class RunSource {
         names.stream()
             .flatMap(name -> all.stream().filter(one -> one.name().equals(name)))
             .findFirst();
-    String service = deployed.map(Service::name).orElse(names.get(0));
+    String service = deployed.map(Service::name).orElse(names.getFirst());
     Project project = choice.project(call);
     Dialect dialect = api.dialect(stack);
     project.choose(profiles);
@@ -87,7 +87,7 @@ final class RunSource {
     options.build = build;
     options.builds.buildOn = buildOn;
     options.resolveImage = resolveImage;
-    project.alsoBuild(any -> build);
+    project.alsoBuild(_ -> build);
     try (ImageBuilder builder = new ImageBuilder(call, api.connection(), false)) {
       return new Chosen(
           stack,

@@ -118,7 +118,7 @@ public final class SearchOptions {
       return DateTimeFormatter.ISO_DATE_TIME
           .withZone(ZoneId.systemDefault())
           .parse(iso.contains("T") ? iso : iso + "T00:00", Instant::from);
-    } catch (DateTimeException e) {
+    } catch (DateTimeException _) {
       throw Failure.usage(option + " needs a duration or a time, like 10m or 2026-01-02T13:23:37Z");
     }
   }

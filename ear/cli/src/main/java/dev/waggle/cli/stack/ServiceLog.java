@@ -60,7 +60,7 @@ final class ServiceLog {
               ? plainLine()
               : Duplex.frame(stream).map(frame -> new String(frame.bytes(), ISO_8859_1)))
           .map(this::parse);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new Failure("lost the connection to " + api.swarm() + ": go on with --since");
     }
   }

@@ -83,7 +83,7 @@ record SiteFollower(StackApi api, Terminal terminal, Consumer<String> progress) 
             .filter(line -> line.startsWith(prefix))
             .map(line -> Printable.cut(line.substring(prefix.length()).strip(), LONGEST_REASON))
             .distinct()
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
             .map(reason -> "; https_certs says: " + reason)
             .orElse(": it is being ordered, see docker service logs https_certs");
   }

@@ -70,7 +70,7 @@ public final class StackChoice {
     try {
       LoadedStack loaded = newProject(call, List.of("*")).load(stack, Dialect.COMPOSE);
       return loaded.isRefused() ? List.of() : loaded.specs().services();
-    } catch (Failure noFile) {
+    } catch (Failure _) {
       return List.of();
     }
   }
@@ -84,7 +84,7 @@ public final class StackChoice {
   public static Optional<String> ofProject(Invocation call) {
     try {
       return nameOf(new StackChoice().load(call), call);
-    } catch (InvalidPathException e) {
+    } catch (InvalidPathException _) {
       return Optional.empty(); // explain runs in the user's locale, and needs no project
     }
   }

@@ -136,7 +136,7 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
     List<String> problems = new ArrayList<>(unknown);
     for (Copy row : doomed) {
       try {
-        RemoveCommand.remove(api.connection(), row.name(), row.nodes().names().get(0));
+        RemoveCommand.remove(api.connection(), row.name(), row.nodes().names().getFirst());
         terminal.print("Removed " + describe(row) + ".");
       } catch (Failure e) {
         problems.add(e.line());

@@ -60,7 +60,7 @@ public final class TopCommand extends SwarmCommand {
           show(connection.get(query.path()), terminal, screen);
         } catch (Failure | MalformedJsonException e) {
           // A watch outlasts an election or a restart, and shows no old figures meanwhile.
-          screen.ifPresent(any -> terminal.out().print(Screen.CLEAR));
+          screen.ifPresent(_ -> terminal.out().print(Screen.CLEAR));
           terminal.printErr("trying again: " + e.getMessage());
         }
       }

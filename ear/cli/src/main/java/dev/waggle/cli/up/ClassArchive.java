@@ -81,7 +81,7 @@ public final class ClassArchive {
     Files.writeString(home.resolve("dump.options"), dump + "=\"" + quoted + "\"");
     nodes.get(0).start(script, options, Map.of(OPTIONS, "@../dump.options"));
     nodes.get(1).start(script, options, Map.of());
-    SwarmSetup setup = new SwarmSetup(nodes, line -> {});
+    SwarmSetup setup = new SwarmSetup(nodes, _ -> {});
     for (UpNode node : nodes) {
       setup.awaitAnswer(node);
     }

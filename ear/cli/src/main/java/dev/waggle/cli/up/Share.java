@@ -23,7 +23,7 @@ final class Share {
   static Capacity of(Connection engine) {
     try {
       return engine.get("/info", Capacity.class);
-    } catch (Failure | MalformedJsonException e) {
+    } catch (Failure | MalformedJsonException _) {
       return ofThisMachine();
     }
   }
@@ -54,7 +54,7 @@ final class Share {
           .mapToLong(kilobytes -> Long.parseLong(kilobytes) * 1024)
           .findFirst()
           .orElse(0);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return 0;
     }
   }

@@ -40,7 +40,7 @@ final class SwarmSetup {
   /** Makes all nodes managers of one swarm. */
   void formSwarm() throws InterruptedException {
     awaitUnlocked();
-    UpNode first = nodes.get(0);
+    UpNode first = nodes.getFirst();
     for (UpNode node : nodes) {
       if (state(node).equals("active")) {
         first = node;
@@ -118,7 +118,7 @@ final class SwarmSetup {
         return "a leader (" + e.getMessage() + ")";
       }
     });
-    return token.get(0);
+    return token.getFirst();
   }
 
   private void awaitActive(UpNode node) throws InterruptedException {
@@ -134,7 +134,7 @@ final class SwarmSetup {
       state.add(readState(node));
       return "";
     });
-    return state.get(0);
+    return state.getFirst();
   }
 
   private static String readState(UpNode node) {
@@ -158,7 +158,7 @@ final class SwarmSetup {
   }
 
   private void run(List<String> command) throws InterruptedException {
-    SwarmApi api = nodes.get(0).api();
+    SwarmApi api = nodes.getFirst().api();
     try {
       await(READY_TIMEOUT, () -> readyNodes(api));
       waiter.until(() -> createService(api, command));
@@ -179,7 +179,7 @@ final class SwarmSetup {
 
   /** Removes the demo service, and waits until its tasks have ended. */
   void removeService() throws InterruptedException {
-    SwarmApi api = nodes.get(0).api();
+    SwarmApi api = nodes.getFirst().api();
     waiter.until(() -> {
       if (api.hasService(SERVICE)) {
         api.removeService(SERVICE);

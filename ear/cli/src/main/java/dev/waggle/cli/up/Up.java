@@ -71,7 +71,7 @@ final class Up {
     start(plan, setup);
     setup.formSwarm();
     setup.runService();
-    printNextSteps(planned.get(0).api(), plan.runtime().equals("docker"));
+    printNextSteps(planned.getFirst().api(), plan.runtime().equals("docker"));
     awaitExits();
   }
 
@@ -129,7 +129,7 @@ final class Up {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress("127.0.0.1", port));
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -158,7 +158,7 @@ final class Up {
       if (!docker.waitFor(15, TimeUnit.SECONDS)) {
         docker.destroyForcibly();
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       terminal.printErr(
           "docker is not on the PATH; try: curl --unix-socket " + socket + " http://x/services");
     }
@@ -199,7 +199,7 @@ final class Up {
   private static boolean lacksOwnService(SwarmApi api) {
     try {
       return !api.hasService(NextSteps.SERVICE);
-    } catch (Failure e) {
+    } catch (Failure _) {
       return false;
     }
   }

@@ -81,7 +81,7 @@ final class UpNode {
   String lastLine() {
     try {
       List<String> lines = Files.readAllLines(logFile(), UTF_8);
-      return lines.isEmpty() ? "it printed nothing" : lines.get(lines.size() - 1);
+      return lines.isEmpty() ? "it printed nothing" : lines.getLast();
     } catch (IOException e) {
       return "cannot read its log: " + e.getMessage();
     }
@@ -114,7 +114,7 @@ final class UpNode {
       for (UpNode node : nodes) {
         node.awaitStop(limit);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -50,7 +50,7 @@ public final class ResetCommand extends DataCommand {
       terminal.requireConsent("Give the data up?");
     }
     List<VolumeReset> done =
-        request(connection, "POST", plan.data().get(0).nodeId(), plan.pins()).data();
+        request(connection, "POST", plan.data().getFirst().nodeId(), plan.pins()).data();
     if (!stopped(done).equals(stopped(plan.data()))) {
       list(terminal, "The services have changed meanwhile. Stopped: ", stopped(done));
     }
@@ -81,8 +81,8 @@ public final class ResetCommand extends DataCommand {
         "Give up %s on %s, which is %s. %s empty, unless \"waggle volume ls\" lists another that is not old."
             .formatted(
                 names(plan),
-                plan.get(0).node(),
-                plan.get(0).nodeIsDown() ? "Down" : "still up",
+                plan.getFirst().node(),
+                plan.getFirst().nodeIsDown() ? "Down" : "still up",
                 plan.size() == 1
                     ? "That copy is not used again. It starts"
                     : "Those copies are not used again. Each starts"));

@@ -78,7 +78,7 @@ final class StartWatch {
         throw new Failure(
             NOT_STARTED,
             "the data has moved, but %s did not start within %s: see \"waggle explain %s\""
-                .formatted(Words.names(down), timeout, down.get(0)));
+                .formatted(Words.names(down), timeout, down.getFirst()));
       }
       LockSupport.parkNanos(waiting.isEmpty() ? 0 : POLL_PAUSE.toNanos());
     }

@@ -18,8 +18,7 @@ class DialStdioTest {
             home.resolve("docker"), "#!/bin/sh\necho 'ssh has exited with exit status 255' >&2")
         .toFile()
         .setExecutable(true);
-    try (Duplex stream =
-        new DialStdio(Typed.caller(home, home, Map.of()), "ssh", any -> {}).open()) {
+    try (Duplex stream = new DialStdio(Typed.caller(home, home, Map.of()), "ssh", _ -> {}).open()) {
       assertThatThrownBy(stream.in()::readAllBytes).isInstanceOf(EOFException.class);
     }
   }

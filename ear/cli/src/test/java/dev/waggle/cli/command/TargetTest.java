@@ -21,7 +21,7 @@ class TargetTest {
 
   private FakeNode node(String socket, String name) {
     return new FakeNode(
-        home.resolve(socket), request -> FakeNode.json(400, "{\"message\":\"" + name + "\"}"));
+        home.resolve(socket), _ -> FakeNode.json(400, "{\"message\":\"" + name + "\"}"));
   }
 
   private Typed withOtherHost(Path data, String line) {

@@ -407,13 +407,13 @@ class DoctorTest {
             new PortFindings("b", probes, Firewall.IPTABLES, "2001:db8::1")
                 .probe(Probes.PortReply.SILENCE)
                 .remedy()
-                .get(0))
+                .getFirst())
         .startsWith("ip6tables -I INPUT");
     assertThat(
             new PortFindings("b", probes, Firewall.FIREWALLD, "2001:db8::1")
                 .probe(Probes.PortReply.SILENCE)
                 .remedy()
-                .get(0))
+                .getFirst())
         .contains("family=ipv6 source address=2001:db8::1");
   }
 }

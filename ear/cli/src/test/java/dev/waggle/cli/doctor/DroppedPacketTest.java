@@ -42,7 +42,7 @@ class DroppedPacketTest {
           """)
   void the_rule_is_named_with_the_one_that_is_missing(
       String packet, String verdict, String text, String remedy) {
-    Finding finding = traced(packet, verdict).get(0).finding();
+    Finding finding = traced(packet, verdict).getFirst().finding();
 
     assertThat(finding.level() + " " + finding.text()).contains(text);
     assertThat(finding.remedy()).anyMatch(line -> line.contains(remedy));

@@ -66,7 +66,8 @@ class PlainOverlaysTest {
   void the_advice_names_the_networks_own_key_and_stack_and_the_outage(String name, String key) {
     String ofStack = ",'Description':{'Labels':{'com.docker.stack.namespace':'shop'}}";
     assertThat(
-            String.join("\n", check("10.0.0.1 203.0.113.2", name, ofStack, true).get(0).remedy()))
+            String.join(
+                "\n", check("10.0.0.1 203.0.113.2", name, ofStack, true).getFirst().remedy()))
         .contains(
             "{%s: {name: %s2}}".formatted(key, name),
             "waggle stack deploy shop",
@@ -82,7 +83,7 @@ class PlainOverlaysTest {
     assertThat(String.join("\n", report.lines()))
         .contains(
             "203.0.113.2 is a public address: shop_default", "encrypt=on", "{name: shop_default2}");
-    assertThat(check("10.0.0.1 203.0.113.2", "", true).get(0).remedy().get(0))
+    assertThat(check("10.0.0.1 203.0.113.2", "", true).getFirst().remedy().getFirst())
         .startsWith("docker network create -d overlay --opt encrypted shop_default2");
   }
 }

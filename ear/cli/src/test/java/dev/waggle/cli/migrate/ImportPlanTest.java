@@ -146,9 +146,9 @@ class ImportPlanTest {
   void a_secret_is_copied_without_a_program_of_the_image_and_a_failure_costs_no_copy(
       @TempDir Path dir) throws Exception {
     Path mounted = Files.createDirectories(dir.resolve("data root/mounts/secrets"));
-    Files.writeString(mounted.resolve(docker.secrets().get(0).key()), "s3\0cret");
+    Files.writeString(mounted.resolve(docker.secrets().getFirst().key()), "s3\0cret");
     String line =
-        PayloadSteps.secretCopySteps(docker).get(0).notes().stream()
+        PayloadSteps.secretCopySteps(docker).getFirst().notes().stream()
             .filter(note -> note.startsWith(" "))
             .findFirst()
             .orElseThrow();
@@ -306,7 +306,7 @@ class ImportPlanTest {
         .containsExactly(
             "  docker secret create -l 'owner=Zoë'\\''s team' --template-driver golang token token.secret");
     assertThat(row(step(plan(without), "shop_db"))).endsWith("for secret token");
-    assertThat(said(PayloadSteps.secretCopySteps(docker).get(0)))
+    assertThat(said(PayloadSteps.secretCopySteps(docker).getFirst()))
         .contains("on host1", " shop_db.1.", " token.secret");
     assertThat(Text.quoted("a\n'$(b)\u001b")).isEqualTo("$'a\\u000a\\'$(b)\\u001b'");
     assertThat(Text.printable("a\u202e\u2028")).isEqualTo("a\\u202e\\u2028");

@@ -117,7 +117,7 @@ class NodePinsTest {
   @Test
   void a_pin_whose_machine_docker_has_forgotten_is_reported_with_its_mend() throws Exception {
     Service waiting = created();
-    String pin = Constraints.of(waiting.spec()).get(0);
+    String pin = Constraints.of(waiting.spec()).getFirst();
     forgetsTheMachine(pin);
 
     Step again = step("pinned", List.of(machine), waiting);
@@ -142,12 +142,12 @@ class NodePinsTest {
     Service stopped =
         waiting.withSpec(StoppedServices.stop(waiting.spec(), waiting.endpoint(), Map.of()));
 
-    Step start = StartPlan.of(here(docker, List.of(machine), stopped), List.of()).get(0);
+    Step start = StartPlan.of(here(docker, List.of(machine), stopped), List.of()).getFirst();
 
     assertThat(said(start)).contains("names no node here", "import again");
 
     Service pinned = stopped.withSpec(written(step("pinned", List.of(machine), stopped)));
-    assertThat(StartPlan.of(here(docker, List.of(machine), pinned), List.of()).get(0).notes())
+    assertThat(StartPlan.of(here(docker, List.of(machine), pinned), List.of()).getFirst().notes())
         .isEmpty();
   }
 
@@ -171,7 +171,7 @@ class NodePinsTest {
 
   private static ServiceSpec written(Step step) {
     assertThat(step.writes()).hasSize(1);
-    return (ServiceSpec) step.writes().get(0).body().orElseThrow();
+    return (ServiceSpec) step.writes().getFirst().body().orElseThrow();
   }
 
   private static String said(Step step) {

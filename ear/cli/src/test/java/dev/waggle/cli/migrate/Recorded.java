@@ -85,7 +85,7 @@ final class Recorded {
   static Node joined(Inventory docker, String hostname, Role role) {
     return docker
         .nodesNamed(hostname)
-        .get(0)
+        .getFirst()
         .withId(new NodeId("0".repeat(25 - hostname.length()) + hostname))
         .withSpec(NodeSpec.of(role, Availability.ACTIVE));
   }

@@ -31,7 +31,7 @@ class AttachmentTest {
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
     Attachment attachment =
         new Attachment(
-            new Duplex(new SequenceInputStream(head, rest), bytes -> {}, onInputEnd, rest),
+            new Duplex(new SequenceInputStream(head, rest), _ -> {}, onInputEnd, rest),
             new Terminal(broken, nowhere, nowhere, false, false),
             RunRequestBuilder.builder()
                 .service("db")

@@ -86,7 +86,7 @@ class ClientBuildTest {
     assertThat(home.resolve("call"))
         .content()
         .contains("--platform=linux/arm64", "@unix://" + engine.socket() + "@");
-    assertThat(user.deploys().get(0).images()).contains(Map.of("shop_web", STORED));
+    assertThat(user.deploys().getFirst().images()).contains(Map.of("shop_web", STORED));
     assertThat(user.targets)
         .noneMatch(target -> target.startsWith("/images"))
         .anyMatch(target -> target.contains("repository=shop_web&config=sha256:44136fa355b3"));

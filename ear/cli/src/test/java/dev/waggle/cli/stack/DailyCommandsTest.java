@@ -216,7 +216,7 @@ class DailyCommandsTest {
             "POST /containers/JOB/attach",
             "POST " + RUN + "start/" + TASK,
             "DELETE /services/JOB");
-    assertThat(user.sent(RUN + "create").get(0))
+    assertThat(user.sent(RUN + "create").getFirst())
         .contains("HOME=" + home, "--rm=x")
         .doesNotContain("UNSET");
   }
@@ -257,7 +257,7 @@ class DailyCommandsTest {
     user.answer("/tasks", task("ready", ""), task("running", ""));
     assertThat(user.type("run -d tool")).as(user.err).isZero();
     assertThat(user.err).contains("mind this");
-    assertThat(user.sent("run").get(0)).contains("shop_tool", "\"Profiles\":[\"own\",\"t\"]");
+    assertThat(user.sent("run").getFirst()).contains("shop_tool", "\"Profiles\":[\"own\",\"t\"]");
 
     assertThat(user.type("run tol")).isEqualTo(1);
     assertThat(user.err).contains("no service tol: use one of db, web");

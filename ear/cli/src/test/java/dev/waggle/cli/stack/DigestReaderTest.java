@@ -37,7 +37,7 @@ class DigestReaderTest {
     Map<String, FileDigests> all = new TreeMap<>();
     session
         .deploys()
-        .get(0)
+        .getFirst()
         .directories()
         .orElseThrow()
         .forEach((path, found) -> found.digests().ifPresent(digests -> all.put(path, digests)));

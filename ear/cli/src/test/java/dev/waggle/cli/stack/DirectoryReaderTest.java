@@ -28,7 +28,7 @@ class DirectoryReaderTest {
   private Map<String, ClientDirectory> deploy(String mounts) throws IOException {
     session.file("compose.yaml", "services: {web: {image: w, volumes: [" + mounts + "]}}");
     assertThat(session.type("deploy")).as(session.err).isZero();
-    return session.deploys().get(0).directories().orElse(Map.of());
+    return session.deploys().getFirst().directories().orElse(Map.of());
   }
 
   private List<String> sent(String mounts) throws IOException {
@@ -93,7 +93,7 @@ class DirectoryReaderTest {
   void an_older_manager_gets_none() throws IOException {
     session.answer("defaults", Session.error(404, "page not found"));
     deploy("./conf:/c:ro");
-    assertThat(session.sent("deploy").get(0)).doesNotContain("Directories");
+    assertThat(session.sent("deploy").getFirst()).doesNotContain("Directories");
   }
 
   @ParameterizedTest
@@ -117,6 +117,6 @@ class DirectoryReaderTest {
         .allMatch(ClientDirectory::file)
         .extracting(ClientDirectory::problem)
         .containsExactlyInAnyOrder("", "is too large for a config");
-    assertThat(session.deploys().get(0).files()).containsOnlyKeys("compose.yaml", "conf/a");
+    assertThat(session.deploys().getFirst().files()).containsOnlyKeys("compose.yaml", "conf/a");
   }
 }

@@ -45,8 +45,9 @@ esac
 
   private Map<String, String> sent() {
     assertThat(user.type(DEPLOY)).as(() -> user.err).isZero();
-    Map<String, String> logins = new TreeMap<>(user.deploys().get(0).registryAuth().orElseThrow());
-    logins.replaceAll((host, login) ->
+    Map<String, String> logins =
+        new TreeMap<>(user.deploys().getFirst().registryAuth().orElseThrow());
+    logins.replaceAll((_, login) ->
         new String(RegistryAuth.decode(login), StandardCharsets.UTF_8).replace("\"", ""));
     return logins;
   }
@@ -63,7 +64,7 @@ esac
                 "r.test",
                 "{identitytoken:t,serveraddress:r.test,username:}"));
     assertThat(user.type("deploy")).isZero();
-    assertThat(user.sent("deploy").get(0)).doesNotContain("RegistryAuth");
+    assertThat(user.sent("deploy").getFirst()).doesNotContain("RegistryAuth");
   }
 
   @ParameterizedTest
@@ -103,7 +104,7 @@ esac
         Session.json(200, "{'Stack':{'Dialect':'compose','Registries':['r.test']}}"));
     user.answer("rollback", Session.stored(2));
     assertThat(user.type("rollback -d --with-registry-auth shop")).isZero();
-    assertThat(user.sent("rollback").get(0)).contains("r.test").doesNotContain("docker.io");
+    assertThat(user.sent("rollback").getFirst()).contains("r.test").doesNotContain("docker.io");
   }
 
   @Test

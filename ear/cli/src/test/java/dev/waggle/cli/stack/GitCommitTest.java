@@ -38,7 +38,7 @@ class GitCommitTest {
 
   private String message(String line) {
     assertThat(user.type(line)).as(user.err).isZero();
-    return user.deploys().get(0).message();
+    return user.deploys().getFirst().message();
   }
 
   private String described(Duration limit) {

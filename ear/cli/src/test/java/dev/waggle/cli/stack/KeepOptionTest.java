@@ -39,7 +39,7 @@ class KeepOptionTest {
 
   private DeployRequest deploy(String options) {
     assertThat(session.type("deploy --keep " + options + "shop")).as(session.err).isZero();
-    return session.deploys().get(0);
+    return session.deploys().getFirst();
   }
 
   @Test

@@ -79,7 +79,7 @@ class KeptBuildTest {
 
   private String deploy(String copies) {
     assertThat(type(copies)).as(user.err).isZero();
-    return user.deploys().get(0).images().orElse(Map.of()).get("shop_db");
+    return user.deploys().getFirst().images().orElse(Map.of()).get("shop_db");
   }
 
   @Test
@@ -152,7 +152,7 @@ class KeptBuildTest {
   @Test
   void of_two_images_with_the_same_input_the_running_one_stays() {
     others = List.of("waggle.invalid/shop_db-e381afc215eac01c" + HASH);
-    for (String running : List.of(kept, others.get(0))) {
+    for (String running : List.of(kept, others.getFirst())) {
       user.answer(
           "/services",
           Session.json(

@@ -44,7 +44,7 @@ class OnlyOptionTest {
     String line = "deploy --only db,backup --dialect " + dialect.name().toLowerCase(Locale.ROOT);
     assertThat(user.type(line)).as(user.err).isZero();
 
-    StackSource sent = user.deploys().get(0).source();
+    StackSource sent = user.deploys().getFirst().source();
     LoadedStack loaded = ComposeLoader.load(Optional.of("shop"), dialect, sent, Sources.of(sent));
     assertThat(loaded.specs().services())
         .map(spec -> spec.name().orElseThrow())
@@ -75,7 +75,7 @@ class OnlyOptionTest {
 
   private List<ServiceSpec> specs(String line) {
     assertThat(user.type(line)).as(user.err).isZero();
-    StackSource sent = user.deploys().get(0).source();
+    StackSource sent = user.deploys().getFirst().source();
     return ComposeLoader.load(Optional.of("shop"), Dialect.COMPOSE, sent, Sources.of(sent))
         .specs()
         .services();

@@ -64,7 +64,7 @@ final class Session {
   }
 
   List<String> sent(String route) {
-    return bodies.computeIfAbsent(route, any -> new CopyOnWriteArrayList<>());
+    return bodies.computeIfAbsent(route, _ -> new CopyOnWriteArrayList<>());
   }
 
   List<DeployRequest> deploys() {

@@ -56,7 +56,7 @@ class StackBuildTest {
         "services: {web: {build: .}, jobs: {build: {context: ./, dockerfile: Dockerfile}}}");
     assertThat(user.type("deploy")).as(user.err).isZero();
     assertThat(builds()).singleElement().asString().endsWith(" " + user.project);
-    assertThat(user.deploys().get(0).images())
+    assertThat(user.deploys().getFirst().images())
         .contains(Map.of("shop_web", STORED, "shop_jobs", STORED));
   }
 
@@ -78,7 +78,7 @@ class StackBuildTest {
     user.type("run --build jobs");
 
     assertThat(builds()).hasSize(2).noneMatch(line -> line.contains("other"));
-    assertThat(user.sent("run").get(0)).contains("\"shop_web\":\"" + STORED, "\"shop_other\":");
+    assertThat(user.sent("run").getFirst()).contains("\"shop_web\":\"" + STORED, "\"shop_other\":");
     assertThat(user.sent("deploy")).isEmpty();
   }
 
@@ -151,15 +151,15 @@ class StackBuildTest {
     user.file(".env", "DOTENV=hunter1\nTOKEN=overridden");
     user.environment.putAll(Map.of("TOKEN", "hunter2", "B", "hunter3"));
     assertThat(user.type("deploy")).as(user.err).isZero();
-    assertThat(builds().get(0))
+    assertThat(builds().getFirst())
         .contains("=TOKEN ", "=DOTENV ", "=DOCKER_HOST=x ", "/key")
         .doesNotContain("hunter", "UNSET");
     assertThat(home.resolve("env"))
         .content()
         .contains("hunter1", "hunter2", "waggle.sock")
         .containsPattern("WAGGLE_SECRET.*hunter3");
-    assertThat(user.deploys().get(0).variables()).isEmpty();
-    assertThat(user.deploys().get(0).files()).doesNotContainKey("key");
+    assertThat(user.deploys().getFirst().variables()).isEmpty();
+    assertThat(user.deploys().getFirst().files()).doesNotContainKey("key");
   }
 
   @ParameterizedTest
@@ -181,7 +181,7 @@ class StackBuildTest {
                 .formatted(runs.replace("stored", STORED))));
     assertThat(user.type(line)).as(user.err).isZero();
     assertThat(builds()).hasSize(count);
-    assertThat(user.sent("deploy").get(0).contains("\"Images\"")).isEqualTo(sent);
+    assertThat(user.sent("deploy").getFirst().contains("\"Images\"")).isEqualTo(sent);
   }
 
   @ParameterizedTest
@@ -260,7 +260,9 @@ class StackBuildTest {
         "compose.yaml",
         "services: {web: {build: {args: [GIT_PAT=pw!, GIT_CREDENTIALS=pw!, SSH_KEY_B64=pw!, DOCKER_PASS=pw!, GOPROXY=pw!, SSH_ASKPASS=x, https_proxy=x]}}}");
     user.type("plan");
-    assertThat(builds().get(0)).doesNotContain("pw!").contains("SSH_ASKPASS=x", "https_proxy=x");
+    assertThat(builds().getFirst())
+        .doesNotContain("pw!")
+        .contains("SSH_ASKPASS=x", "https_proxy=x");
   }
 
   @ParameterizedTest

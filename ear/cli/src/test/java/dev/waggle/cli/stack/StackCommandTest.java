@@ -92,8 +92,8 @@ class StackCommandTest {
     user.answer("status", status(2, "converged"));
 
     assertThat(user.type("deploy")).isZero();
-    assertThat(user.deploys().get(0).files()).containsOnlyKeys("compose.yaml", "link");
-    assertThat(user.deploys().get(0).variables()).containsOnlyKeys("TAG");
+    assertThat(user.deploys().getFirst().files()).containsOnlyKeys("compose.yaml", "link");
+    assertThat(user.deploys().getFirst().variables()).containsOnlyKeys("TAG");
     String said = "waggle: sending from outside the project: " + link.toRealPath();
     assertThat(user.err.lines()).containsOnlyOnce(said);
     user.answer("plan", error(400, "no"));
@@ -107,7 +107,7 @@ class StackCommandTest {
     Files.createSymbolicLink(user.project.resolve("up"), Path.of(".."));
     user.file("compose.yaml", "services: {web: {image: a, volumes: [./up/private:/a]}}");
     assertThat(user.type("deploy")).isZero();
-    assertThat(user.deploys().get(0).files()).containsOnlyKeys("compose.yaml");
+    assertThat(user.deploys().getFirst().files()).containsOnlyKeys("compose.yaml");
 
     user.file("compose.override.yaml", "secrets: {s: {file: up/private}}");
     assertThat(user.type("deploy")).isEqualTo(1);
@@ -134,7 +134,7 @@ class StackCommandTest {
             user.type(
                 "deploy --compose-file=../base.yml,compose.yaml -c - shop --prune --detach=false --resolve-image never"))
         .isZero();
-    DeployRequest sent = user.deploys().get(0);
+    DeployRequest sent = user.deploys().getFirst();
     assertThat(sent.compose()).containsExactly("base.yml", "shop/compose.yaml", "<stdin>");
     assertThat(sent.prune()).isTrue();
     assertThat(sent.resolveImage()).contains(DeployRequest.ResolveImage.NEVER);

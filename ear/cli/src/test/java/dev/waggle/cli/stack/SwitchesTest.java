@@ -291,11 +291,13 @@ class SwitchesTest {
     String check = Paths.SITES + "/check/shop";
     user.answer("progress", both("converged"));
     assertThat(user.type("start")).isZero();
-    assertThat(user.sent(check).get(0)).contains("\"shop_web\"").doesNotContain("\"Changed\":true");
+    assertThat(user.sent(check).getFirst())
+        .contains("\"shop_web\"")
+        .doesNotContain("\"Changed\":true");
 
     user.answer("revisions", json(200, "[{'Number':2,'Origin':'deploy','State':'failed'}]"));
     assertThat(user.type("start")).isZero();
-    assertThat(user.sent(check).get(0)).contains("\"Changed\":true");
+    assertThat(user.sent(check).getFirst()).contains("\"Changed\":true");
 
     // The new tasks run, and end within their monitor period.
     String watched =

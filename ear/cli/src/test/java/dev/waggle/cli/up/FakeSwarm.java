@@ -161,7 +161,7 @@ final class FakeSwarm implements AutoCloseable {
   private List<Map<String, Map<String, String>>> listing() {
     String state = asked > 0 ? "ready" : "unknown";
     asked = asked + 1;
-    return nodes.stream().map(n -> Map.of("Status", Map.of("State", state))).toList();
+    return nodes.stream().map(_ -> Map.of("Status", Map.of("State", state))).toList();
   }
 
   @Override

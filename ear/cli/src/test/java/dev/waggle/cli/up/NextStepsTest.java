@@ -40,7 +40,7 @@ class NextStepsTest {
 
   @Test
   void without_an_engine_the_service_has_a_command_and_no_port() {
-    assertThat(NextSteps.firstService(false, port -> true))
+    assertThat(NextSteps.firstService(false, _ -> true))
         .containsExactly("docker service create --name web alpine sleep 3600");
   }
 
@@ -49,7 +49,7 @@ class NextStepsTest {
     assertThat(NextSteps.firstService(true, port -> port > 8080))
         .containsExactly(
             "docker service create --name web --publish 8081:80 nginx", "curl localhost:8081");
-    assertThat(NextSteps.firstService(true, port -> false)).isEmpty();
+    assertThat(NextSteps.firstService(true, _ -> false)).isEmpty();
   }
 
   @Test

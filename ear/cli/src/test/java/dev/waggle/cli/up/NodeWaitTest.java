@@ -15,20 +15,20 @@ class NodeWaitTest {
 
   @Test
   void it_waits_as_long_as_the_nodes_work() throws Exception {
-    new NodeWait(STILL, checks::get, line -> {}).until(() -> missing(10, "an answer"));
+    new NodeWait(STILL, checks::get, _ -> {}).until(() -> missing(10, "an answer"));
     assertThat(checks).hasValue(10);
   }
 
   @Test
   void it_waits_as_long_as_what_is_missing_changes() throws Exception {
-    NodeWait idle = new NodeWait(STILL, () -> 0, line -> {});
+    NodeWait idle = new NodeWait(STILL, () -> 0, _ -> {});
     idle.until(() -> missing(10, checks + " more"));
     assertThat(checks).hasValue(10);
   }
 
   @Test
   void no_answer_is_waited_for_too() throws Exception {
-    new NodeWait(STILL, () -> 0, line -> {})
+    new NodeWait(STILL, () -> 0, _ -> {})
         .until(() -> {
           if (missing(2, "x").isEmpty()) {
             return "";
@@ -40,7 +40,7 @@ class NodeWaitTest {
 
   @Test
   void it_gives_up_when_nothing_moves_and_says_what_is_missing() {
-    NodeWait idle = new NodeWait(STILL, () -> 0, line -> {});
+    NodeWait idle = new NodeWait(STILL, () -> 0, _ -> {});
     assertThatThrownBy(() -> idle.until(() -> "a leader"))
         .isInstanceOf(Failure.class)
         .hasMessageContaining("a leader");

@@ -19,7 +19,7 @@ class UpPlanTest {
 
   @Test
   void each_node_gets_a_block_of_its_own() {
-    assertThat(EMPTY.grownTo(3, port -> true).ports()).containsExactly(2377L, 2387L, 2397L);
+    assertThat(EMPTY.grownTo(3, _ -> true).ports()).containsExactly(2377L, 2387L, 2397L);
   }
 
   @Test
@@ -34,12 +34,12 @@ class UpPlanTest {
     UpPlan known = new UpPlan("docker", List.of(2397L));
     assertThat(known.grownTo(2, port -> port != 2397))
         .isEqualTo(new UpPlan("docker", List.of(2397L, 2377L)));
-    assertThat(known.grownTo(2, port -> true).ports()).containsExactly(2397L, 2377L);
+    assertThat(known.grownTo(2, _ -> true).ports()).containsExactly(2397L, 2377L);
   }
 
   @Test
   void a_machine_without_free_ports_is_said_to_be_one() {
-    assertThatThrownBy(() -> EMPTY.grownTo(1, port -> false))
+    assertThatThrownBy(() -> EMPTY.grownTo(1, _ -> false))
         .isInstanceOf(Failure.class)
         .hasMessageContaining("no free ports");
   }
@@ -49,7 +49,7 @@ class UpPlanTest {
     Path file = directory.resolve("up/plan.json");
     assertThat(UpPlan.read(file)).isEmpty();
 
-    UpPlan plan = EMPTY.grownTo(3, port -> true);
+    UpPlan plan = EMPTY.grownTo(3, _ -> true);
     plan.write(file);
 
     assertThat(UpPlan.read(file)).contains(plan);

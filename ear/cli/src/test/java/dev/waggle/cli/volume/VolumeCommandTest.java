@@ -59,7 +59,7 @@ class VolumeCommandTest {
     try (FakeNode node =
         new FakeNode(
             home.resolve("waggle.sock"),
-            request -> FakeNode.json(200, listing.formatted(sizes.next())))) {
+            _ -> FakeNode.json(200, listing.formatted(sizes.next())))) {
       assertThat(Typed.run(node.socket().getParent(), "volume ls --size").out())
           .containsSubsequence("SIZE", "FREE", "3 ", "7 ", "timed out", "unknown");
     }
@@ -84,7 +84,7 @@ class VolumeCommandTest {
   private String type(String words, int status) {
 
     try (FakeNode node =
-        new FakeNode(home.resolve("waggle.sock"), request -> FakeNode.json(200, LISTING))) {
+        new FakeNode(home.resolve("waggle.sock"), _ -> FakeNode.json(200, LISTING))) {
       Typed typed = Typed.run(node.socket().getParent(), "volume " + words);
       assertThat(typed.status()).isEqualTo(status);
       return typed.out() + typed.err();

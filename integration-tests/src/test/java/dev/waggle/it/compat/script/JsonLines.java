@@ -52,7 +52,7 @@ final class JsonLines {
         }
         before = token;
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       return output.lines().toList();
     }
     return mountsByDestination(lines).stream().sorted().toList();

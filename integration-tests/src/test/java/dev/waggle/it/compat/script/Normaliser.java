@@ -64,10 +64,10 @@ final class Normaliser {
 
   private List<String> text(String output, Ids ids) {
     List<String> raw = output.lines().toList();
-    if (raw.isEmpty() || !TITLES.matcher(raw.get(0).strip()).matches()) {
+    if (raw.isEmpty() || !TITLES.matcher(raw.getFirst().strip()).matches()) {
       return raw.stream().map(line -> plain(line, ids).replaceAll("(?<=\\S) {2,}", "  ")).toList();
     }
-    List<String> titles = List.of(raw.get(0).strip().split(" {2,}", -1));
+    List<String> titles = List.of(raw.getFirst().strip().split(" {2,}", -1));
     List<String> lines = new ArrayList<>(List.of(String.join(" | ", titles)));
     for (Map<String, String> row : Table.of(output).rows()) {
       lines.add(titles.stream().map(title -> cell(title, row, ids)).collect(joining(" | ")));

@@ -80,7 +80,7 @@ class ScriptTest {
   @Test
   void numbers_can_be_reckoned_with_and_images_have_another() {
     assertThat(words("{n:few:3-3} {n:few+2} {n:few-1} {n:few*2}", 1)).containsExactly("3 5 2 6");
-    assertThat(words("{image:web} {other:web}", 1).get(0).split(" "))
+    assertThat(words("{image:web} {other:web}", 1).getFirst().split(" "))
         .containsExactlyInAnyOrder("alpine", "busybox");
   }
 
@@ -96,7 +96,7 @@ class ScriptTest {
       text.append("{word:w" + i + "} {name:n" + i + "} {port:p" + i + "} ");
     }
 
-    assertThat(words(text.toString(), 3).get(0).split(" ")).doesNotHaveDuplicates();
+    assertThat(words(text.toString(), 3).getFirst().split(" ")).doesNotHaveDuplicates();
   }
 
   @Test

@@ -66,8 +66,8 @@ class ScriptsCompatIT {
   }
 
   private static void compare(Script script, int index) {
-    Answers.Answer docker = PLAYED.get(0).docker(script).answer(index);
-    Answers.Answer waggle = PLAYED.get(0).waggle(script).answer(index);
+    Answers.Answer docker = PLAYED.getFirst().docker(script).answer(index);
+    Answers.Answer waggle = PLAYED.getFirst().waggle(script).answer(index);
     assertThat(DIFFERENCES.between(docker.title(), docker.lines(), waggle.lines()))
         .as(
             "$ %s%nDocker:%n%s%nWaggle:%n%s",
@@ -80,9 +80,9 @@ class ScriptsCompatIT {
     assumeTrue(!RECORD, "Waggle was not asked");
     assumeTrue(ONLY.isEmpty(), "only some scripts were played");
     for (Script script : SCRIPTS) {
-      List<Answers.Answer> waggle = PLAYED.get(0).waggle(script).answers();
+      List<Answers.Answer> waggle = PLAYED.getFirst().waggle(script).answers();
       for (int i = 0; i < waggle.size(); i++) {
-        Answers.Answer docker = PLAYED.get(0).docker(script).answer(i);
+        Answers.Answer docker = PLAYED.getFirst().docker(script).answer(i);
         ALLOWED.between(docker.title(), docker.lines(), waggle.get(i).lines());
       }
     }

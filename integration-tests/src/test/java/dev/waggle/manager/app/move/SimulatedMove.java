@@ -47,7 +47,7 @@ public record SimulatedMove(Operator operator, NodeDisks disks, DataTransport tr
           }
         };
     try {
-      return new MoveDriver(swarm, disks, transport, (id, status, current, total) -> {})
+      return new MoveDriver(swarm, disks, transport, (_, _, _, _) -> {})
           .run(item, to.value(), false);
     } catch (InterruptedException e) {
       throw new AssertionError("nothing interrupts a simulation", e);

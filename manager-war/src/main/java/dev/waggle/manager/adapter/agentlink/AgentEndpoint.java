@@ -152,7 +152,7 @@ public final class AgentEndpoint extends HttpServlet {
   private void submitWrite(Runnable task) {
     try {
       writers.execute(task);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       // The application is shutting down, which closes its connections.
     }
   }

@@ -45,7 +45,7 @@ final class AsyncAnswer implements AsyncListener {
     }
     try {
       body.write((HttpServletResponse) async.getResponse());
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The agent has disconnected and will retry.
     } finally {
       async.complete();

@@ -36,7 +36,7 @@ public final class DriverCalls {
     Optional<DriverRequest> request;
     try {
       request = DriverRequest.of(proposals.stale(), node, key);
-    } catch (RejectedException noManager) {
+    } catch (RejectedException _) {
       request = Optional.empty();
     }
     if (request.isEmpty()) {
@@ -58,7 +58,7 @@ public final class DriverCalls {
       return DriverRequest.of(proposals.read(), node, key)
           .map(request -> drivers.get(request.driver(), request.fields()))
           .orElse(NOT_ASSIGNED);
-    } catch (RejectedException e) {
+    } catch (RejectedException _) {
       return SecretValue.NO_LEADER;
     } finally {
       calls.leave(limits);

@@ -44,18 +44,18 @@ public final class Prober {
     try {
       int port = Integer.parseInt(address.substring(colon + 1));
       socket.connect(new InetSocketAddress(host, port), answer, new ConnectHandler());
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       answer.complete(false);
     }
     return answer
         .completeOnTimeout(false, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-        .whenComplete((answered, error) -> close(socket));
+        .whenComplete((_, _) -> close(socket));
   }
 
   private static void close(AsynchronousSocketChannel socket) {
     try {
       socket.close();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // No data was sent, so none is lost.
     }
   }

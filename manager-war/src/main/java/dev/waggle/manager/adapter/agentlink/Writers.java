@@ -99,7 +99,7 @@ final class Writers implements Executor {
     pool.shutdown();
     try {
       pool.awaitTermination(2, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

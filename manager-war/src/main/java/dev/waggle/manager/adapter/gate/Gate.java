@@ -168,9 +168,9 @@ public final class Gate implements AutoCloseable {
     }
     return serverProbe
         .whenReady(io.next())
-        .thenCombine(enginePing.start(), (ready, pinged) -> pinged)
+        .thenCombine(enginePing.start(), (_, pinged) -> pinged)
         .thenRunAsync(() -> listener.open(group), Threads.perTask("gate-open"))
-        .whenComplete((opened, failure) -> {
+        .whenComplete((_, failure) -> {
           if (failure == null) {
             LOG.log(Level.INFO, "listening on {0}", socket);
           } else {
@@ -266,7 +266,7 @@ public final class Gate implements AutoCloseable {
     }
     return serverProbe
         .whenReady(io.next())
-        .thenApply(ready -> {
+        .thenApply(_ -> {
           listener.startAccepting();
           LOG.log(
               Level.INFO, "listening on {0}", NetUtil.toSocketAddressString(listener.address()));

@@ -69,7 +69,7 @@ final class ArrivalQueue {
     int batchWeight = 0;
     while (!queue.isEmpty()
         && batchWeight < rows
-        && (batch.isEmpty() || batch.get(0).line().equals(queue.getFirst().line()))) {
+        && (batch.isEmpty() || batch.getFirst().line().equals(queue.getFirst().line()))) {
       QueuedEntry next = queue.removeFirst();
       weight -= next.weight();
       batchWeight += next.weight();

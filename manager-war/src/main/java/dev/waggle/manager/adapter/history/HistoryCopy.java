@@ -39,7 +39,7 @@ record HistoryCopy(HistoryDatabase local, HistoryDatabase shared, HistoryLine li
       return false;
     }
     List<EntryRange> copied = copy(em, missing, stored).stream().toList();
-    long last = copied.isEmpty() ? lastIndex : copied.get(0).last();
+    long last = copied.isEmpty() ? lastIndex : copied.getFirst().last();
     insertGaps(em, new EntryRange(missing.first(), last).without(copied), now);
     em.merge(new ProgressEntity(line, last, HistoryEntity.micros(now)));
     return true;

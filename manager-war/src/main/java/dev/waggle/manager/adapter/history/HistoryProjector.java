@@ -198,7 +198,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
       if (history.isHealthy()) {
         queue.awaitSettled(SETTLE_MILLIS);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -231,7 +231,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
   private void run() {
     try {
       writer.run(firstPause);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       shared.ifPresent(SharedHistory::close);
@@ -245,7 +245,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     queue.close();
     try {
       thread.join(CLOSE_MILLIS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

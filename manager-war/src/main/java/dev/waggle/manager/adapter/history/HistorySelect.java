@@ -157,8 +157,6 @@ final class HistorySelect {
             em, "h.key.epoch desc, h.key.nonce desc, h.key.index desc, h.key.position desc", limit);
     return new HistoryPage(
         rows,
-        rows.size() < limit
-            ? Optional.empty()
-            : Optional.of(rows.get(rows.size() - 1).key().cursor().text()));
+        rows.size() < limit ? Optional.empty() : Optional.of(rows.getLast().key().cursor().text()));
   }
 }

@@ -30,7 +30,7 @@ final class OpenHistory {
           left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())) {
         wait(left);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     return database;

@@ -20,7 +20,7 @@ final class Projection {
 
   /** Writes a batch, which must belong to one log. Returns the number of rows written. */
   int write(List<QueuedEntry> batch, Instant now) {
-    HistoryLine line = batch.get(0).line();
+    HistoryLine line = batch.getFirst().line();
     Instant at = now.truncatedTo(ChronoUnit.MICROS);
     long stored = database.lastIndex(line);
     long lastIndex = stored;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.manager.core.rules.text.TaskErrors;
 import dev.waggle.manager.core.reading.history.HistoryFacts;
+import dev.waggle.manager.core.rules.text.TaskErrors;
 import jakarta.persistence.EntityManager;
 import java.util.List;
 import java.util.Optional;

@@ -90,9 +90,9 @@ final class SharedHistory implements AutoCloseable {
         });
     try {
       return answer.get(READ_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       upToDate = false; // so that later readers do not wait as well
     } catch (ExecutionException e) {
       LOG.log(Level.DEBUG, "cannot read " + address, e);
@@ -160,7 +160,7 @@ final class SharedHistory implements AutoCloseable {
     thread.shutdown();
     try {
       thread.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

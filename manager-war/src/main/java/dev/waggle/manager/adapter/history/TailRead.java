@@ -45,7 +45,7 @@ record TailRead(HistoryDatabase database, HistoryLine line) {
         rows,
         page.size() < query.filter().limit()
             ? cursorAfter(lastIndex)
-            : page.get(page.size() - 1).key().cursor(),
+            : page.getLast().key().cursor(),
         true);
   }
 

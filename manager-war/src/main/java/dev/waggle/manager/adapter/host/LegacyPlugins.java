@@ -86,7 +86,7 @@ public record LegacyPlugins(Path root) {
           file.toString().endsWith(".json")
               ? EngineJson.api().fromJson(text, PluginFile.class).addr()
               : text.strip();
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       address = "";
     }
     Matcher unix = UNIX.matcher(address);
@@ -107,7 +107,7 @@ public record LegacyPlugins(Path root) {
           .fromJson(answer.body(), PluginManifest.class)
           .capabilities()
           .orElse(List.of());
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       return List.of();
     } catch (IOException e) {
       throw new IOException("cannot activate plugin " + name + ": " + e.getMessage(), e);

@@ -93,7 +93,7 @@ public final class LocalHost implements HostEngine {
     try {
       HttpAnswer answer = new LocalHttp(engine.get()).get(path, TIMEOUT);
       return answer.status() == 200 ? Optional.of(object(answer.body())) : Optional.empty();
-    } catch (IOException | MalformedJsonException e) {
+    } catch (IOException | MalformedJsonException _) {
       return Optional.empty();
     }
   }

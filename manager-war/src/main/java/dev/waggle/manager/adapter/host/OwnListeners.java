@@ -38,7 +38,7 @@ public final class OwnListeners {
     public boolean isOpen() {
       try {
         return Files.readSymbolicLink(descriptor).toString().equals(socket);
-      } catch (IOException closed) {
+      } catch (IOException _) {
         return false;
       }
     }
@@ -74,7 +74,7 @@ public final class OwnListeners {
       for (Path link : links) {
         try {
           targets.put(Files.readSymbolicLink(link).toString(), link);
-        } catch (IOException closedMeanwhile) {
+        } catch (IOException _) {
           continue;
         }
       }

@@ -56,7 +56,7 @@ public record SecretPlugins(
     EnginePlugins managed = plugins.orElseThrow(() -> EnginePlugins.notFound(driver));
     try {
       return managed.socket(driver, CAPABILITY);
-    } catch (EnginePlugins.MissingException e) {
+    } catch (EnginePlugins.MissingException _) {
       return legacy.socket(driver, CAPABILITY);
     }
   }
@@ -86,7 +86,7 @@ public record SecretPlugins(
     Reply reply;
     try {
       reply = EngineJson.api().fromJson(answer.body(), Reply.class);
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       return unreadable;
     }
     if (!reply.err().orElse("").isEmpty()) {

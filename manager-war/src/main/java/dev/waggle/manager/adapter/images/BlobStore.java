@@ -110,7 +110,7 @@ public final class BlobStore {
       }
       suspects.remove(blob);
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // a fetch replaces it
     }
   }

@@ -123,8 +123,8 @@ public final class ImageArchives {
       throw new IOException(
           "the archive has " + names.size() + " images: build it for one platform");
     }
-    Blob config = names.isEmpty() ? null : files.get(names.get(0));
-    if (config == null || !config.digest().equals(digestIn(names.get(0)))) {
+    Blob config = names.isEmpty() ? null : files.get(names.getFirst());
+    if (config == null || !config.digest().equals(digestIn(names.getFirst()))) {
       throw incomplete("the config");
     }
     return config;

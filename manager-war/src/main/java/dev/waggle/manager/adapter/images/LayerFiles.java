@@ -35,7 +35,7 @@ public record LayerFiles(BlobStore store) implements ImageFiles {
       return ImageArchives.field(config, "Volumes") instanceof Map<?, ?> volumes
           ? volumes.keySet().stream().map(String::valueOf).toList()
           : List.of();
-    } catch (IOException | MalformedJsonException notHere) {
+    } catch (IOException | MalformedJsonException _) {
       return List.of();
     }
   }
@@ -46,7 +46,7 @@ public record LayerFiles(BlobStore store) implements ImageFiles {
     for (Blob layer : layers.stream().filter(one -> one.size() <= MAX_LAYER_BYTES).toList()) {
       try (InputStream in = Files.newInputStream(store.file(layer))) {
         add(new BufferedInputStream(in, BlobStore.BUFFER_BYTES), directories, files);
-      } catch (IOException notHere) {
+      } catch (IOException _) {
         // A new leader may still be fetching the layer. That must not hold up a deploy.
       }
     }

@@ -97,7 +97,7 @@ public final class Addresses {
     if (remoteAddrs.isEmpty()) {
       throw refused("at least 1 RemoteAddr is required to join");
     }
-    String first = remoteAddrs.get(0);
+    String first = remoteAddrs.getFirst();
     if (first.isEmpty()) {
       throw refused("invalid remoteAddr \"\": invalid empty address");
     }
@@ -181,7 +181,7 @@ public final class Addresses {
   private String systemAddressOrRefusal() {
     try {
       return system.unique();
-    } catch (RejectedException e) {
+    } catch (RejectedException _) {
       throw refused(NO_LOCAL);
     }
   }

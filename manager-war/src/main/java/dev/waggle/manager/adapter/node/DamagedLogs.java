@@ -75,7 +75,7 @@ final class DamagedLogs {
     try {
       return Optional.of(
           Files.readAllBytes(dataDirectory.resolve(name).resolve(DataDirectory.RAFT_KEY)));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

@@ -76,7 +76,7 @@ final class DataDirectoryCheck {
             "data directory "
                 + directory
                 + " is not empty and does not belong to a Waggle node (it contains "
-                + foreign.get(0)
+                + foreign.getFirst()
                 + "): choose another one");
       }
     }
@@ -142,7 +142,7 @@ final class DataDirectoryCheck {
       return MembershipFile.read(path.resolve(NodeDirectory.NAME))
           .filter(stored -> stored.format() == MembershipFile.FORMAT)
           .isPresent();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -19,7 +19,7 @@ final class DiskIdentities {
   private static String text(Path file) {
     try {
       return Files.isReadable(file) ? Files.readString(file).strip() : "";
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }

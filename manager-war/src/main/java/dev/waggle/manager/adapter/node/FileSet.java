@@ -253,7 +253,7 @@ final class FileSet {
   private static boolean hasContent(Path file, byte[] bytes) {
     try {
       return Files.exists(file) && Arrays.equals(Files.readAllBytes(file), bytes);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -41,7 +41,7 @@ public final class Greetings {
       return Optional.of(new String(banner, 0, length, US_ASCII))
           .filter(text -> text.startsWith(prefix))
           .map(text -> text.substring(prefix.length()));
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }

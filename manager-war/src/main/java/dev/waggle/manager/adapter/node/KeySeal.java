@@ -38,7 +38,7 @@ final class KeySeal {
           cipher(Cipher.DECRYPT_MODE, unlockKey, sealed)
               .doFinal(sealed, NONCE, sealed.length - NONCE);
       return Optional.of(ChecksummedJson.fromBytes(plain, MembershipFile.class));
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       return Optional.empty();
     }
   }

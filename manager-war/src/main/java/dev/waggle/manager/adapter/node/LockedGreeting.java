@@ -50,7 +50,7 @@ public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
   public static Optional<LockedGreeting> read(NodeId node, String address, Duration timeout) {
     try {
       return Greetings.readAfter(prefix(node), address, timeout).map(LockedGreeting::parse);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }

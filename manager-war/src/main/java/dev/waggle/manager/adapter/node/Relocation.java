@@ -69,7 +69,7 @@ public final class Relocation {
   private Optional<String> resolveLocal(String text) {
     try {
       return Optional.of(machine.resolveHost(text)).filter(machine::has);
-    } catch (RejectedException e) {
+    } catch (RejectedException _) {
       return Optional.empty(); // the interface has no address yet, or several
     }
   }

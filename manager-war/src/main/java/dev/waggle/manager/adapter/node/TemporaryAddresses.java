@@ -24,7 +24,7 @@ record TemporaryAddresses(List<String> table) {
   static TemporaryAddresses read() {
     try {
       return new TemporaryAddresses(Files.readAllLines(Path.of("/proc/net/if_inet6")));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return new TemporaryAddresses(List.of()); // a kernel without IPv6
     }
   }

@@ -111,7 +111,7 @@ final class RaftChannel implements AutoCloseable {
     try {
       Thread.sleep(PAUSE.toMillis());
       return true;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
     }

@@ -189,8 +189,8 @@ public final class RaftGroup implements AutoCloseable {
   private void inBackground(Runnable work, Runnable then) {
     upkeep
         .run(work)
-        .whenComplete((done, e) ->
-            raft.submit((node, now) -> {
+        .whenComplete((_, e) ->
+            raft.submit((_, _) -> {
               if (e != null) {
                 throw new IllegalStateException("cannot create a snapshot: " + e.getMessage(), e);
               }
@@ -227,12 +227,12 @@ public final class RaftGroup implements AutoCloseable {
    * does not lead or no majority confirms it.
    */
   public CompletableFuture<Long> readIndex() {
-    return submitDirect((node, now, done) -> node.read(done));
+    return submitDirect((node, _, done) -> node.read(done));
   }
 
   /** Like {@link #readIndex()}, but fails unless this member leads in exactly this term. */
   public CompletableFuture<Long> readIndex(long term) {
-    return submitDirect((node, now, done) -> node.read(term, done));
+    return submitDirect((node, _, done) -> node.read(term, done));
   }
 
   /**
@@ -253,7 +253,7 @@ public final class RaftGroup implements AutoCloseable {
   private CompletableFuture<Void> change(String raftId, boolean add) {
     CompletableFuture<CommittedEntry> changed =
         submit((node, now, done) -> node.changeVoter(now, raftId, add, done));
-    return changed.thenApply(p -> null);
+    return changed.thenApply(_ -> null);
   }
 
   /** Gives up leadership, if held, so that another member takes it at once. */
@@ -266,7 +266,7 @@ public final class RaftGroup implements AutoCloseable {
 
   /** Makes a snapshot now; done when it is on disk. */
   public CompletableFuture<Void> snapshot() {
-    return submit((node, now, done) -> node.snapshot(() -> done.complete(null)));
+    return submit((node, _, done) -> node.snapshot(() -> done.complete(null)));
   }
 
   /** Re-encrypts the log with a cipher that has one more key. Completes when it is on disk. */
@@ -360,7 +360,7 @@ public final class RaftGroup implements AutoCloseable {
     return task -> {
       try {
         callbackExecutor.execute(task);
-      } catch (RejectedExecutionException e) {
+      } catch (RejectedExecutionException _) {
         task.run();
       }
     };
@@ -393,7 +393,7 @@ public final class RaftGroup implements AutoCloseable {
     executor.shutdown();
     try {
       executor.awaitTermination(10, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

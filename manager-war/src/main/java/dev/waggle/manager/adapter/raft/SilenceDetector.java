@@ -89,7 +89,7 @@ public final class SilenceDetector extends FD_ALL3 {
       return false;
     }
     long now = System.nanoTime();
-    long since = silentSince.computeIfAbsent(member, m -> now);
+    long since = silentSince.computeIfAbsent(member, _ -> now);
     return now - since >= silenceLimit.get().minusMillis(getTimeout()).toNanos();
   }
 

@@ -2,8 +2,8 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.deciders.schedule.PlacementReport;
-import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.membership.cluster.ManagerView;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.lookup.References;

@@ -112,7 +112,7 @@ public class HistoryResource {
   private static ClusterState localState(Proposals proposals) {
     try {
       return proposals.stale();
-    } catch (RejectedException noManager) {
+    } catch (RejectedException _) {
       return ClusterState.empty();
     }
   }
@@ -152,7 +152,7 @@ public class HistoryResource {
         throw invalid(name, text);
       }
       return time;
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return seconds(name, text);
     }
   }

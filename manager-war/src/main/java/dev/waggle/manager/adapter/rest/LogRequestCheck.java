@@ -99,7 +99,7 @@ final class LogRequestCheck {
         throw failed("negative tail values not supported");
       }
       return lines;
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw failed("tail value must be a positive integer or \"all\"");
     }
   }
@@ -117,7 +117,7 @@ final class LogRequestCheck {
   private static long number(String text) {
     try {
       return Long.parseLong(text);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw new RejectedException(
           Rejection.badParameter(
               "could not parse since timestamp: strconv.ParseInt: parsing \""

@@ -43,7 +43,7 @@ public final class VersionParameter {
         throw new NumberFormatException(value);
       }
       return OptionalLong.of(Long.parseUnsignedLong(value));
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return OptionalLong.empty();
     }
   }

@@ -148,7 +148,7 @@ public final class CaOrder {
                 "names",
                 List.of(Map.of("OU", subject.unit(), "O", subject.organization())))),
         CertificateAuthority.verifiedKey(parsed),
-        (signed, now) -> {
+        (signed, _) -> {
           JcaX509CertificateHolder parts = new JcaX509CertificateHolder(signed);
           require(
               subject.matches(parts.getSubject()), "it has another subject: " + parts.getSubject());
@@ -215,7 +215,7 @@ public final class CaOrder {
    */
   String validate(String answer, RootCertificate root, Instant now)
       throws GeneralSecurityException {
-    X509Certificate signed = Pem.certificates(answer).get(0);
+    X509Certificate signed = Pem.certificates(answer).getFirst();
     String pem = Pem.certificate(signed);
     require(isFor(signed.getPublicKey()), "it is for another key");
     require(root.isRootOf(List.of(signed)), "it does not verify against the root " + root.name());

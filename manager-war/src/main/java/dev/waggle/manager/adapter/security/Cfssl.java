@@ -73,7 +73,7 @@ final class Cfssl {
       }
       throw answer.errors().isEmpty()
           ? new IOException(badResponse)
-          : new Refusal(answer.errors().get(0).message());
+          : new Refusal(answer.errors().getFirst().message());
     } catch (MalformedJsonException e) {
       throw new IOException(badResponse, e);
     }
@@ -83,7 +83,7 @@ final class Cfssl {
   boolean isReachable(ExternalRoot root, String url) {
     try {
       return send(root, url, HttpRequest.newBuilder()).status() < 502; // 502 and up: a proxy
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -36,7 +36,7 @@ public final class ClientCertificates {
           KeyFactory.getInstance("EC")
               .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(text)));
       return Optional.of(key).filter(Keys::isP256);
-    } catch (GeneralSecurityException | IllegalArgumentException e) {
+    } catch (GeneralSecurityException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }
@@ -85,7 +85,7 @@ public final class ClientCertificates {
     try {
       certificate.verify(RootCertificate.parse(root.certificate()).certificate().getPublicKey());
       return true;
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       return false;
     }
   }

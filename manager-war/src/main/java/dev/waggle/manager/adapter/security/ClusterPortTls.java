@@ -54,7 +54,7 @@ public record ClusterPortTls(
   }
 
   NodeCertificate withHostNames() throws GeneralSecurityException {
-    X509Certificate leaf = own.chain().get(0);
+    X509Certificate leaf = own.chain().getFirst();
     ClientRules.Root root =
         ClientCertificates.signer(leaf, roots)
             .orElseThrow(() ->

@@ -36,7 +36,7 @@ public record ConsoleTls(SSLContext context, String certificatePem, String finge
   public static ConsoleTls of(String chainPem, String keyPem) throws GeneralSecurityException {
     List<X509Certificate> chain = Pem.certificates(chainPem);
     PrivateKey key = Pem.privateKey(keyPem);
-    requirePair(key, chain.get(0));
+    requirePair(key, chain.getFirst());
     return of(chain, key);
   }
 
@@ -50,7 +50,7 @@ public record ConsoleTls(SSLContext context, String certificatePem, String finge
   public static ConsoleTls of(ClusterPortTls portTls, Optional<String> previousPem)
       throws GeneralSecurityException {
     NodeCertificate fresh = portTls.withHostNames();
-    X509Certificate first = fresh.chain().get(0);
+    X509Certificate first = fresh.chain().getFirst();
     NodeCertificate chosen =
         previousPem
             .flatMap(pem -> ifEquivalent(pem, first, portTls))
@@ -62,7 +62,7 @@ public record ConsoleTls(SSLContext context, String certificatePem, String finge
   private static Optional<X509Certificate> ifEquivalent(
       String pem, X509Certificate fresh, ClusterPortTls portTls) {
     try {
-      X509Certificate previous = Pem.certificates(pem).get(0);
+      X509Certificate previous = Pem.certificates(pem).getFirst();
       boolean same =
           Arrays.equals(previous.getPublicKey().getEncoded(), fresh.getPublicKey().getEncoded())
               && previous.getNotAfter().toInstant().equals(fresh.getNotAfter().toInstant())
@@ -70,7 +70,7 @@ public record ConsoleTls(SSLContext context, String certificatePem, String finge
               && ClientCertificates.signer(previous, portTls.roots())
                   .equals(ClientCertificates.signer(fresh, portTls.roots()));
       return same ? Optional.of(previous) : Optional.empty();
-    } catch (GeneralSecurityException damaged) {
+    } catch (GeneralSecurityException _) {
       return Optional.empty();
     }
   }
@@ -95,7 +95,7 @@ public record ConsoleTls(SSLContext context, String certificatePem, String finge
       Signature checking = Signature.getInstance(algorithm);
       checking.initVerify(certificate.getPublicKey());
       matches = checking.verify(signature);
-    } catch (GeneralSecurityException ofAnotherKind) {
+    } catch (GeneralSecurityException _) {
       matches = false;
     }
     if (!matches) {
@@ -117,10 +117,10 @@ public record ConsoleTls(SSLContext context, String certificatePem, String finge
     keys.init(store, noPassword);
     SSLContext context = SSLContext.getInstance(ReloadableTls.PROTOCOL);
     context.init(keys.getKeyManagers(), new TrustManager[0], null);
-    byte[] digest = Sha256.of(chain.get(0).getEncoded());
+    byte[] digest = Sha256.of(chain.getFirst().getEncoded());
     return new ConsoleTls(
         context,
-        Pem.certificate(chain.get(0)),
+        Pem.certificate(chain.getFirst()),
         HexFormat.ofDelimiter(":").withUpperCase().formatHex(digest));
   }
 }

@@ -5,10 +5,10 @@ import java.security.PublicKey;
 /** Decides which peers are accepted with a certificate that is expired or not yet valid. */
 @FunctionalInterface
 public interface ExpiredCertificateRule {
-  ExpiredCertificateRule NOBODY = (peer, key) -> false;
+  ExpiredCertificateRule NOBODY = (_, _) -> false;
 
   /** Accepts every such certificate. Authorization is left to the caller. */
-  ExpiredCertificateRule ANYBODY = (peer, key) -> true;
+  ExpiredCertificateRule ANYBODY = (_, _) -> true;
 
   /**
    * Whether the peer is accepted. Runs on TLS handshake threads, so it must not block.

@@ -70,7 +70,7 @@ public final class ExternalSigner {
         throw unavailable(
             allFailing ? String.join("; ", faults(root)) : "the external CA is busy: try again");
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw unavailable("the request was cancelled");
     }

@@ -33,7 +33,7 @@ public record IssuedCertificates(String text, List<X509Certificate> all) {
   public static IssuedCertificates of(String text) {
     try {
       return new IssuedCertificates(text, Pem.certificates(text));
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       return new IssuedCertificates(text, List.of());
     }
   }
@@ -48,9 +48,7 @@ public record IssuedCertificates(String text, List<X509Certificate> all) {
     Optional<X509Certificate> base = current.or(this::newest);
     IssuedCertificates next = of(newest);
     boolean isRetry =
-        current
-            .filter(one -> hasPreviousKey() && isSameKey(one, all.get(all.size() - 1)))
-            .isPresent();
+        current.filter(one -> hasPreviousKey() && isSameKey(one, all.getLast())).isPresent();
     Stream<X509Certificate> earlier =
         isRetry ? all.subList(0, all.size() - 1).stream() : Stream.empty();
     return newest

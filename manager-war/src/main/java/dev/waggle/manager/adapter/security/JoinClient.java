@@ -90,7 +90,7 @@ public final class JoinClient {
         return refused(mismatch.get());
       }
       requireManager(root, peer.chain());
-      Optional<String> validityError = validityError(peer.chain().get(0));
+      Optional<String> validityError = validityError(peer.chain().getFirst());
       return validityError.isEmpty()
           ? join(manager, request, key, root)
           : new Unanswered<>(manager + ": " + validityError.get());
@@ -118,7 +118,7 @@ public final class JoinClient {
     JoinOutcome<JoinGrant> outcome =
         checkGrant(grant, expected, key, grant.certificate(), root.pem());
     return outcome instanceof Granted<JoinGrant> granted
-        ? validityError(granted.certificate().chain().get(0))
+        ? validityError(granted.certificate().chain().getFirst())
             .<JoinOutcome<JoinGrant>>map(why -> new Unanswered<>(manager + ": " + why))
             .orElse(outcome)
         : outcome;
@@ -193,7 +193,7 @@ public final class JoinClient {
       return answer.status() == OK
           ? Optional.of(JSON.fromJson(answer.body(), EpochStatus.class))
           : Optional.empty();
-    } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
+    } catch (IOException | MalformedJsonException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }
@@ -235,7 +235,7 @@ public final class JoinClient {
               .get(PING_PATH)
               .status()
           != UNAVAILABLE;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -297,7 +297,7 @@ public final class JoinClient {
     String error = "";
     try {
       error = JSON.fromJson(answer.body(), ErrorAnswer.class).message();
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       // Reported below: a manager would have sent an error message.
     }
     return error.isBlank()

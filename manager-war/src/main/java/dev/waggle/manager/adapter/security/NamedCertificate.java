@@ -62,7 +62,7 @@ public final class NamedCertificate {
         && usable
             .filter(one -> one.plain().equals(own) && one.hosts().containsAll(allHosts))
             .isEmpty()) {
-      ClientCertificates.signer(own.chain().get(0), ClientRules.roots(cluster))
+      ClientCertificates.signer(own.chain().getFirst(), ClientRules.roots(cluster))
           .filter(root -> root.key().isEmpty())
           .ifPresent(root ->
               start(ExternalRoot.of(root.certificate(), cluster), own, List.copyOf(allHosts)));
@@ -77,7 +77,7 @@ public final class NamedCertificate {
       if (thread.isPresent()) {
         thread.get().join(TIMEOUT.toMillis());
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -95,7 +95,7 @@ public final class NamedCertificate {
       Thread thread = Threads.daemon("waggle-named-certificate", () -> fetch(root, own, hosts));
       thread.start();
       fetcher = Optional.of(thread);
-    } catch (OutOfMemoryError noThread) {
+    } catch (OutOfMemoryError _) {
       retryNanos = System.nanoTime() + RETRY_DELAY.toNanos(); // the caller may be the Raft thread
     }
   }
@@ -104,7 +104,7 @@ public final class NamedCertificate {
     try {
       CaOrder order = CaOrder.forOwnKey(NodeKey.of(own), own.identity(), hosts);
       String pem = readCached(root, order).orElseGet(() -> writeCached(signer.sign(root, order)));
-      cached = Optional.of(new Cached(own, own.withLeaf(Pem.certificates(pem).get(0)), hosts));
+      cached = Optional.of(new Cached(own, own.withLeaf(Pem.certificates(pem).getFirst()), hosts));
       lastError = Optional.empty();
     } catch (GeneralSecurityException | RuntimeException e) {
       retryNanos = System.nanoTime() + RETRY_DELAY.toNanos();
@@ -122,7 +122,7 @@ public final class NamedCertificate {
       return Optional.of(
           order.validate(
               Files.readString(file), RootCertificate.parse(root.pem()), clock.instant()));
-    } catch (IOException | GeneralSecurityException missingOrOutdated) {
+    } catch (IOException | GeneralSecurityException _) {
       return Optional.empty();
     }
   }

@@ -39,11 +39,11 @@ public final class NodeCertificate {
     PrivateKey key = Pem.privateKey(keyPem);
     List<X509Certificate> chain = Pem.certificates(chainPem);
     RootCertificate root = RootCertificate.parse(rootPem);
-    if (!Keys.isPair(key, chain.get(0).getPublicKey())) {
+    if (!Keys.isPair(key, chain.getFirst().getPublicKey())) {
       throw new GeneralSecurityException("the node's certificate does not match its key");
     }
     ChainCheck.requireTrusted(root, chain, root.earliestExpiry(chain));
-    return new NodeCertificate(key, chain, root, Identity.of(chain.get(0)));
+    return new NodeCertificate(key, chain, root, Identity.of(chain.getFirst()));
   }
 
   /**
@@ -68,15 +68,15 @@ public final class NodeCertificate {
   }
 
   public Instant validFrom() {
-    return chain.get(0).getNotBefore().toInstant();
+    return chain.getFirst().getNotBefore().toInstant();
   }
 
   public Instant validUntil() {
-    return chain.get(0).getNotAfter().toInstant();
+    return chain.getFirst().getNotAfter().toInstant();
   }
 
   public boolean isValidAt(Instant now) {
-    return isValidAt(chain.get(0), now);
+    return isValidAt(chain.getFirst(), now);
   }
 
   public static boolean isValidAt(X509Certificate certificate, Instant now) {
@@ -100,7 +100,7 @@ public final class NodeCertificate {
 
   /** The certificate itself as PEM text. */
   String pem() {
-    return Pem.certificate(chain.get(0));
+    return Pem.certificate(chain.getFirst());
   }
 
   /** Returns a copy with another leaf certificate of the same key, subject and issuer. */
@@ -124,6 +124,6 @@ public final class NodeCertificate {
 
   /** Whether {@code other} is the leaf certificate of this chain. */
   public boolean isSameAs(X509Certificate other) {
-    return chain().get(0).equals(other);
+    return chain().getFirst().equals(other);
   }
 }

@@ -24,7 +24,7 @@ public record NodeKey(String pem, String request) {
 
   /** Reuses the key of an existing certificate, to request another certificate. */
   public static NodeKey of(NodeCertificate current) {
-    return of(new KeyPair(current.chain().get(0).getPublicKey(), current.key()));
+    return of(new KeyPair(current.chain().getFirst().getPublicKey(), current.key()));
   }
 
   private static NodeKey of(KeyPair pair) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 /** Authorizes a TLS peer whose certificate the swarm's root has signed. */
 @FunctionalInterface
 public interface PeerRule {
-  PeerRule MEMBER = peer -> Optional.empty();
+  PeerRule MEMBER = _ -> Optional.empty();
 
   PeerRule MANAGER =
       peer ->

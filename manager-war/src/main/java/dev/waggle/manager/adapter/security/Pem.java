@@ -82,7 +82,7 @@ final class Pem {
 
   static PKCS10CertificationRequest request(String pem) throws GeneralSecurityException {
     List<Object> parts = parts(pem);
-    if (parts.size() == 1 && parts.get(0) instanceof PKCS10CertificationRequest request) {
+    if (parts.size() == 1 && parts.getFirst() instanceof PKCS10CertificationRequest request) {
       return request;
     }
     throw new GeneralSecurityException("expected exactly one PEM certificate request");

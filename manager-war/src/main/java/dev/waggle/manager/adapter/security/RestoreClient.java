@@ -89,7 +89,7 @@ public final class RestoreClient {
 
   private static NodeId node(Identified peer) throws IOException {
     try {
-      return Identity.of(peer.chain().get(0)).nodeId();
+      return Identity.of(peer.chain().getFirst()).nodeId();
     } catch (CertificateException e) {
       throw new IOException(e.getMessage(), e);
     }

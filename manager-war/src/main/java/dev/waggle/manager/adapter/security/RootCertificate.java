@@ -48,7 +48,7 @@ public final class RootCertificate {
 
   /** The issuing certificate. */
   public X509Certificate certificate() {
-    return certificates.get(0);
+    return certificates.getFirst();
   }
 
   /** SHA-256 of the PEM text, 32 bytes. */
@@ -69,7 +69,7 @@ public final class RootCertificate {
     try {
       ChainCheck.requireTrusted(this, chain, earliestExpiry(chain));
       return true;
-    } catch (CertificateException e) {
+    } catch (CertificateException _) {
       return false;
     }
   }

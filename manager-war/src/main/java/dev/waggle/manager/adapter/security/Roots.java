@@ -214,7 +214,7 @@ public final class Roots implements RootMaker {
       if (found.size() > 1) {
         throw refused("the desired CA certificate cannot contain multiple certificates");
       }
-      return found.get(0);
+      return found.getFirst();
     } catch (GeneralSecurityException e) {
       throw refused(
           "could not parse the desired CA certificate: "

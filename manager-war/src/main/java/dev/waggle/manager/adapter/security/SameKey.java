@@ -15,8 +15,8 @@ public final class SameKey {
     try {
       byte[] requested = Pem.request(requestPem).getSubjectPublicKeyInfo().getEncoded();
       return issued -> Arrays.equals(requested, issued.getPublicKey().getEncoded());
-    } catch (GeneralSecurityException | IOException e) {
-      return issued -> false;
+    } catch (GeneralSecurityException | IOException _) {
+      return _ -> false;
     }
   }
 }

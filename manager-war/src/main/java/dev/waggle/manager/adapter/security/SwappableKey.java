@@ -28,12 +28,12 @@ final class SwappableKey extends X509ExtendedKeyManager {
   }
 
   NodeCertificate current() {
-    return generations.get(0).certificate();
+    return generations.getFirst().certificate();
   }
 
   synchronized void replace(NodeCertificate next) {
     count++;
-    generations = List.of(new Generation(Long.toString(count), next), generations.get(0));
+    generations = List.of(new Generation(Long.toString(count), next), generations.getFirst());
   }
 
   private Optional<NodeCertificate> find(String alias) {
@@ -44,7 +44,7 @@ final class SwappableKey extends X509ExtendedKeyManager {
   }
 
   private @Nullable String choose(String... keyTypes) {
-    Generation newest = generations.get(0);
+    Generation newest = generations.getFirst();
     boolean fits = Arrays.asList(keyTypes).contains(newest.certificate().key().getAlgorithm());
     return fits ? newest.alias() : null;
   }

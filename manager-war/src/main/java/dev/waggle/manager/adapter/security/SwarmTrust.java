@@ -33,7 +33,7 @@ final class SwarmTrust extends X509ExtendedTrustManager {
       PeerRule rule,
       ExpiredCertificateRule expiredRule,
       InstantSource clock) {
-    this(root, rule, expiredRule, clock, peerCert -> false);
+    this(root, rule, expiredRule, clock, _ -> false);
   }
 
   private SwarmTrust(
@@ -56,23 +56,23 @@ final class SwarmTrust extends X509ExtendedTrustManager {
   void check(List<X509Certificate> chain) throws CertificateException {
     Instant now = clock.instant();
     ChainCheck.requireTrusted(root.get(), chain, verificationTime(chain, now));
-    Optional<String> refusal = rule.refusal(Identity.of(chain.get(0)));
+    Optional<String> refusal = rule.refusal(Identity.of(chain.getFirst()));
     if (refusal.isPresent()) {
       throw new CertificateException(refusal.get());
     }
-    if (refused.test(chain.get(0))) {
+    if (refused.test(chain.getFirst())) {
       throw new CertificateException(
-          "this manager does not list that key of node " + Identity.of(chain.get(0)).nodeId());
+          "this manager does not list that key of node " + Identity.of(chain.getFirst()).nodeId());
     }
   }
 
   /** The time to verify the chain at: now, or the nearest valid instant if expiry is waived. */
   private Instant verificationTime(List<X509Certificate> chain, Instant now)
       throws CertificateException {
-    Instant valid = chain.isEmpty() ? now : nearestValid(chain.get(0), now);
+    Instant valid = chain.isEmpty() ? now : nearestValid(chain.getFirst(), now);
     boolean waived =
         !valid.equals(now)
-            && expiredRule.accepts(Identity.of(chain.get(0)), chain.get(0).getPublicKey());
+            && expiredRule.accepts(Identity.of(chain.getFirst()), chain.getFirst().getPublicKey());
     return waived ? valid : now;
   }
 

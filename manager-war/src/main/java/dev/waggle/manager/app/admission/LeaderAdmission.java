@@ -139,7 +139,7 @@ public final class LeaderAdmission implements Admission {
         admitted
             .raftId()
             .map(raftId -> new RaftMembership(raftId, leaderVoters.currentVoters(managerList))),
-        admitted.raftId().map(raftId -> LockSetting.of(cluster)));
+        admitted.raftId().map(_ -> LockSetting.of(cluster)));
   }
 
   /** Rejects an unreachable manager, which would stay listed but never become a voter. */
@@ -199,7 +199,7 @@ public final class LeaderAdmission implements Admission {
         node.bookkeeping()
             .raftId()
             .map(raftId -> new RaftMembership(raftId, leaderVoters.currentVoters(managerList))),
-        node.bookkeeping().raftId().map(raftId -> LockSetting.of(cluster)),
+        node.bookkeeping().raftId().map(_ -> LockSetting.of(cluster)),
         OptionalLong.of(node.bookkeeping().demotedEpoch().orElse(0)));
   }
 
@@ -271,7 +271,7 @@ public final class LeaderAdmission implements Admission {
     try {
       return new JoinClient(runtime.clock(), TIMEOUT)
           .whyUnreachable(runtime.currentTls(), manager, address);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return Optional.of("interrupted");
     }

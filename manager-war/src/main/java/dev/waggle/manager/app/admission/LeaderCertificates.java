@@ -91,8 +91,7 @@ final class LeaderCertificates {
     }
     if (state.cluster().flatMap(ExternalRoot::ofNodes).isPresent() && !external.isUnavailable()) {
       // Apply the node's write rate limit first, or it could make the CA sign without limit.
-      current.submitFor(
-          node.id(), WriteBudget.Cost.RENEWAL, (draft, context) -> Verdict.accepted(node.id()));
+      current.submitFor(node.id(), WriteBudget.Cost.RENEWAL, (_, _) -> Verdict.accepted(node.id()));
     }
     String next =
         sign(state.cluster().orElseThrow(), request.certificateRequest(), node.id(), node.role());

@@ -170,7 +170,7 @@ public final class ListedCertificates {
   private static Optional<NodeId> subject(X509Certificate peerCert) {
     try {
       return Optional.of(Identity.of(peerCert).nodeId());
-    } catch (CertificateException e) {
+    } catch (CertificateException _) {
       return Optional.empty();
     }
   }
@@ -179,7 +179,7 @@ public final class ListedCertificates {
     String text = node.bookkeeping().certificatePem().orElse("");
     return parsed.compute(
         node.id(),
-        (id, cached) ->
+        (_, cached) ->
             cached != null && cached.text().equals(text) ? cached : IssuedCertificates.of(text));
   }
 }

@@ -87,7 +87,7 @@ public final class RemoteClients implements Clients, ClientIssuer {
     }
     ClusterState before = proposals.read();
     ClientRules.Root root =
-        ClientRules.roots(before.cluster().orElseThrow(RemoteClients::caChanged)).get(0);
+        ClientRules.roots(before.cluster().orElseThrow(RemoteClients::caChanged)).getFirst();
     // Sign before storing the client, so that a CA failure leaves no client behind.
     Optional<String> signed =
         root.key().isEmpty()
@@ -238,7 +238,7 @@ public final class RemoteClients implements Clients, ClientIssuer {
    */
   public Optional<ClusterPortTls> tlsWithHosts(List<String> extraHosts) {
     // Await a fetch that this call starts: the login link must describe the final certificate.
-    currentTls(extraHosts).ifPresent(any -> serverCert.await());
+    currentTls(extraHosts).ifPresent(_ -> serverCert.await());
     return currentTls(extraHosts);
   }
 

@@ -141,7 +141,7 @@ public final class Backups implements BackupService, AutoCloseable {
       return new RestoredState(state, file.header().takenAt());
     } catch (BadBackup e) {
       throw new RejectedException(Rejection.badParameter(e.why()));
-    } catch (EntryCodec.UnreadableEntryException e) {
+    } catch (EntryCodec.UnreadableEntryException _) {
       throw new RejectedException(
           Rejection.badParameter(
               "this version of Waggle cannot read the state in the backup: install the version that took it, or a newer one"));

@@ -64,7 +64,7 @@ final class Queries {
   private static <V> Result<V> result(Future<V> query) throws InterruptedException {
     try {
       return new Result<>(Optional.of(query.get()), Optional.empty());
-    } catch (CancellationException e) {
+    } catch (CancellationException _) {
       return new Result<>(Optional.empty(), Optional.of("no answer in time"));
     } catch (ExecutionException e) {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);

@@ -119,7 +119,7 @@ public final class Rejoin implements AutoCloseable {
     String addr = manager.addr();
     try {
       return OldSwarmSigns.ofAnswer(addr, client.manager(addr).status(), epochFilter);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return LockedGreeting.read(manager.nodeId(), addr, GREETING_TIMEOUT)
           .map(greeting -> OldSwarmSigns.ofLocked(addr, greeting.epoch(), epochFilter))
           .orElse(OldSwarmSigns.NONE);

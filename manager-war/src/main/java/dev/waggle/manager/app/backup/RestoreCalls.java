@@ -95,7 +95,7 @@ public final class RestoreCalls implements AutoCloseable {
   /** Returns the call list of the current restore (epoch), and drops those of earlier ones. */
   private CallList list(NodeIdentity node) {
     lists.keySet().retainAll(Set.of(node.epoch()));
-    return lists.computeIfAbsent(node.epoch(), any -> new CallList());
+    return lists.computeIfAbsent(node.epoch(), _ -> new CallList());
   }
 
   private void runRound(NodeIdentity node, List<Node> absent) {

@@ -27,7 +27,7 @@ final class ConsoleCacheFile {
   Optional<String> read() {
     try {
       return unsaved.isPresent() ? unsaved : Optional.of(Files.readString(file));
-    } catch (IOException missingOrDamaged) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

@@ -199,7 +199,7 @@ public final class ConsolePort implements AutoCloseable {
     try {
       return Optional.of(
           gate.get().openConsole(new InetSocketAddress(LOOPBACK, port), Optional.empty()));
-    } catch (GateException taken) {
+    } catch (GateException _) {
       return Optional.empty();
     }
   }

@@ -21,7 +21,7 @@ public final class LeaderStore implements Consumer<SessionChange> {
 
   @Override
   public void accept(SessionChange change) {
-    leader.submit(new SessionChange.RequestBody(change), () -> commit(change), answer -> true);
+    leader.submit(new SessionChange.RequestBody(change), () -> commit(change), _ -> true);
   }
 
   private boolean commit(SessionChange change) {

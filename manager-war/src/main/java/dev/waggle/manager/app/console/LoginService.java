@@ -88,7 +88,7 @@ public final class LoginService implements ConsoleLogins {
       String code = secrets.code();
       ConsoleSessionId id = secrets.id();
       parts.leader().accept(new SessionChange.Link(id, terms, Secrets.hash(code), caller));
-      return grant(awaitApplied(id, link -> true), code, Optional.empty());
+      return grant(awaitApplied(id, _ -> true), code, Optional.empty());
     } catch (RejectedException e) {
       String why = fallbackReason(e.rejection()).orElseThrow(() -> e);
       if (caller.session().isPresent()) {

@@ -89,7 +89,7 @@ final class SessionEnding {
   }
 
   void endAll() {
-    sessions.endLocal(any -> true);
+    sessions.endLocal(_ -> true);
     ClusterState before = parts.state().get();
     // A swarm of an older format has no sessions, and its leader may not know the request.
     if (Features.isEnabled(before, Feature.CONSOLE_SESSIONS)) {

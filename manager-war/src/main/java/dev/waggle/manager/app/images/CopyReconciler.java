@@ -140,7 +140,7 @@ final class CopyReconciler implements AutoCloseable {
                 ? FIRST_RETRY_MILLIS
                 : Math.min(2 * pause, errors.isEmpty() ? IDLE_MILLIS : MAX_RETRY_MILLIS);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -250,7 +250,7 @@ final class CopyReconciler implements AutoCloseable {
             copied.merge(image.key(), bytes, Long::sum);
             pace.onBytes(bytes, ImageStore.nowMillis());
           };
-      try (Socket socket = peers.connect(sources.get(0))) {
+      try (Socket socket = peers.connect(sources.getFirst())) {
         store.fetch(
             blob,
             offset -> {
@@ -262,7 +262,7 @@ final class CopyReconciler implements AutoCloseable {
         if (e instanceof BlobStore.NoRoomException) {
           lacksRoom.set(true); // a wake-up would retry without a pause
         }
-        why.add("cannot copy from " + sources.get(0).displayName() + ": " + e.getMessage());
+        why.add("cannot copy from " + sources.getFirst().displayName() + ": " + e.getMessage());
         Collections.rotate(sources, -1);
       }
     }

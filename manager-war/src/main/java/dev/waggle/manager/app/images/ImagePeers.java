@@ -56,7 +56,7 @@ final class ImagePeers {
             answer.isSuccess()
                 ? EngineJson.api().fromJson(answer.body(), Images.CopyStatus.class)
                 : UNREACHABLE)
-        .exceptionally(failure -> UNREACHABLE);
+        .exceptionally(_ -> UNREACHABLE);
   }
 
   Socket connect(Node holder) throws IOException {
@@ -72,6 +72,6 @@ final class ImagePeers {
     holder
         .getOutputStream()
         .write(LocalHttp.request("GET", path, "", Stream.of("Range: bytes=" + offset + "-")));
-    return new LocalHttpExchange(holder.getInputStream(), TRANSFER_TIMEOUT, late -> {});
+    return new LocalHttpExchange(holder.getInputStream(), TRANSFER_TIMEOUT, _ -> {});
   }
 }

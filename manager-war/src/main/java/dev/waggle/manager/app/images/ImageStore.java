@@ -201,7 +201,7 @@ public final class ImageStore implements Images, AutoCloseable {
     long index;
     try {
       index = reconciler.makeRoom(self);
-    } catch (RejectedException olderOrNoLeader) {
+    } catch (RejectedException _) {
       return false;
     }
     for (long end = nowMillis() + SWEEP_MILLIS; nowMillis() < end; Thread.sleep(CHECK_MILLIS)) {
@@ -335,7 +335,7 @@ public final class ImageStore implements Images, AutoCloseable {
           // Files that were just copied back are served before they count.
           return !names.isEmpty()
               && names.stream().allMatch(image -> ImageCopies.isLost(state, image.key()))
-              && !names.get(0).content().blobs().stream().allMatch(store::isReadable);
+              && !names.getFirst().content().blobs().stream().allMatch(store::isReadable);
         })
         .isPresent();
   }

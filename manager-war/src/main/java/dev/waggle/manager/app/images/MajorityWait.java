@@ -66,7 +66,7 @@ final class MajorityWait {
 
   private void poll(Node manager, StoredImage image) {
     CompletableFuture<CopyStatus> poll =
-        polls.computeIfAbsent(manager.id(), id -> ask.apply(manager, image));
+        polls.computeIfAbsent(manager.id(), _ -> ask.apply(manager, image));
     if (!poll.isDone()) {
       return;
     }

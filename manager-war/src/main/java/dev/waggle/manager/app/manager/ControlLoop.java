@@ -268,7 +268,7 @@ final class ControlLoop implements AutoCloseable {
         runEvents();
         leader.setFullDisks(peers.fullDisks());
         carryOut(leader.turn(LeaderContext.now(clock.millis(), self), this::propose));
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         return;
       } catch (RuntimeException | Error fault) {
         // Catch errors too: a leader without this thread would stay leader and decide nothing.

@@ -222,9 +222,9 @@ public final class CurrentManager
   private static <T> T await(Future<T> answer) {
     try {
       return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw new RejectedException(LeaderErrors.DEADLINE);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new RejectedException(LeaderErrors.DEADLINE);
     } catch (ExecutionException e) {

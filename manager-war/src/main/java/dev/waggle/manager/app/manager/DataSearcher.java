@@ -72,7 +72,7 @@ public final class DataSearcher implements AutoCloseable {
       CurrentManager manager, NodeDisks disks, Consumer<Inventory> marker) {
     Supplier<Optional<ClusterState>> leaderState =
         () -> manager.thisNodeLeads() ? manager.localState() : Optional.empty();
-    Consumer<Inventory> nothing = inventory -> {};
+    Consumer<Inventory> nothing = _ -> {};
     List<DataSearcher> all =
         Stream.of(
                 new Kind(DataSearch::ofWaiting, Duration.ofSeconds(3), nothing),
@@ -83,7 +83,7 @@ public final class DataSearcher implements AutoCloseable {
                 new Kind(DataSearch::ofUnusedPins, Duration.ofSeconds(30), nothing))
             .map(kind -> new DataSearcher(leaderState, manager::submit, disks, kind))
             .toList();
-    manager.onStateChanged(all.get(0)::wake); // tasks wait for the first
+    manager.onStateChanged(all.getFirst()::wake); // tasks wait for the first
     return all;
   }
 
@@ -110,7 +110,7 @@ public final class DataSearcher implements AutoCloseable {
         Thread.sleep(PAUSE_MILLIS);
         changes.poll(dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

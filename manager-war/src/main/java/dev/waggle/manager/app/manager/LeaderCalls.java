@@ -76,9 +76,9 @@ public final class LeaderCalls {
                   TIMEOUT,
                   HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.ofByteArray(body)))
               .orElseThrow(() -> new RejectedException(LeaderErrors.NO_LEADER));
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new RejectedException(LeaderErrors.DEADLINE);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new RejectedException(LeaderErrors.DEADLINE);
     }
@@ -101,7 +101,7 @@ public final class LeaderCalls {
     String message;
     try {
       message = EngineJson.api().fromJson(body, Failure.class).message();
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       message = "the leader answered with status " + status;
     }
     String prefix = Rejection.failedPrecondition("").message();

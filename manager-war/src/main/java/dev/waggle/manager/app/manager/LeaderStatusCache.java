@@ -72,9 +72,9 @@ final class LeaderStatusCache {
             .filter(answer -> answer.status() == 200)
             .map(
                 answer -> EngineJson.api().fromJson(answer.body(), LiveStatusAnswer.class).nodes());
-      } catch (IOException | MalformedJsonException e) {
+      } catch (IOException | MalformedJsonException _) {
         return Optional.empty();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         return Optional.empty();
       }
@@ -87,9 +87,9 @@ final class LeaderStatusCache {
     if (started.isPresent() && freshEntry(leader).isEmpty()) {
       try {
         started.get().get(FIRST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
-      } catch (ExecutionException | TimeoutException e) {
+      } catch (ExecutionException | TimeoutException _) {
         // Show the stored statuses until the leader answers.
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }

@@ -94,7 +94,7 @@ public final class MachineProbes implements AutoCloseable {
   private void probeLocally(NodeId self, ProbeRequest request, Consumer<ProbeResult> result) {
     if (connects.tryAcquire()) {
       Prober.probe(request.address())
-          .whenComplete((answered, notSent) -> connects.release())
+          .whenComplete((_, _) -> connects.release())
           .thenApply(
               answered -> new ProbeResult(request.node(), self, answered, request.sentAtMillis()))
           .thenAccept(outcome -> report(outcome, request, result));
@@ -141,7 +141,7 @@ public final class MachineProbes implements AutoCloseable {
     if (requests.enter(limit, Duration.ZERO)) {
       CompletableFuture.completedFuture(manager.addr())
           .thenCompose(address -> peers.get(address, path, TIMEOUT))
-          .whenComplete((answer, failure) -> requests.leave(limit))
+          .whenComplete((_, _) -> requests.leave(limit))
           .thenAccept(answer -> {
             if (answer.status() == 200) {
               ProbeAnswer reply = EngineJson.api().fromJson(answer.body(), ProbeAnswer.class);

@@ -87,8 +87,7 @@ public final class ManagerRuntime implements AutoCloseable {
   /**
    * Opens the log and connects to the other managers; blocks up to some ten seconds.
    *
-   * @throws dev.waggle.manager.core.raft.RaftStartException with one line that says what
-   *     to do
+   * @throws dev.waggle.manager.core.raft.RaftStartException with one line that says what to do
    */
   public static ManagerRuntime open(
       NodeId self, RaftConfig config, LogCipher cipher, Watcher watcher) {
@@ -100,8 +99,7 @@ public final class ManagerRuntime implements AutoCloseable {
    * Opens the log as the only voter of a new group, dropping all other voters; returns when this
    * manager leads it.
    *
-   * @throws dev.waggle.manager.core.raft.RaftStartException with one line that says what
-   *     to do
+   * @throws dev.waggle.manager.core.raft.RaftStartException with one line that says what to do
    */
   public static ManagerRuntime force(
       NodeId self, RaftConfig config, LogCipher cipher, Watcher watcher) {

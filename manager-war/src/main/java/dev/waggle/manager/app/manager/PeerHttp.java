@@ -80,7 +80,7 @@ public final class PeerHttp {
     Optional<SSLContext> current = tls.get();
     if (!current.equals(clientTls)) {
       clientTls = current;
-      client = current.map(context -> new HttpCalls(current, CONNECT_TIMEOUT, HttpCalls.MAX_BYTES));
+      client = current.map(_ -> new HttpCalls(current, CONNECT_TIMEOUT, HttpCalls.MAX_BYTES));
     }
     return client;
   }

@@ -64,7 +64,7 @@ public final class RegistryWatch implements AutoCloseable {
       try {
         TimeUnit.SECONDS.sleep(TICK_SECONDS);
         tick();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         return;
       } catch (RuntimeException e) {
         LOG.log(Level.WARNING, "cannot check the registry secrets: retrying", e);

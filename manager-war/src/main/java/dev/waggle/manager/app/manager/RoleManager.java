@@ -83,7 +83,7 @@ final class RoleManager implements AutoCloseable {
         margin.notice(group.log(), self).ifPresent(line -> LOG.log(Level.WARNING, line));
         return !group.leads() || RoleStep.unclaimed(group.state(), group.log()).isEmpty();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
       LOG.log(Level.INFO, "cannot change the set of managers, retrying: " + e);

@@ -72,7 +72,7 @@ final class JoinRequests implements AutoCloseable {
         resolved.listen().toString(),
         resolved.advertise().map(Object::toString),
         resolved.dataPath(),
-        request.availability().map(any -> NodeAvailability.parse(request.availability())));
+        request.availability().map(_ -> NodeAvailability.parse(request.availability())));
   }
 
   /** Answers the managers' reachability check on both ports until {@link #close}. */

@@ -32,7 +32,7 @@ final class KeyFetches {
 
   /** Called on a clean shutdown, which local clients survive, so they will print their keys. */
   void markAllDelivered() {
-    dueNanos.replaceAll((key, due) -> System.nanoTime());
+    dueNanos.replaceAll((_, _) -> System.nanoTime());
   }
 
   /** Passes on each delivered key and removes it. If the consumer throws, the key is kept. */

@@ -98,10 +98,7 @@ final class ManagerPoll implements AutoCloseable {
             .filter(manager -> !manager.nodeId().equals(self.nodeId()))
             .collect(
                 Collectors.toMap(
-                    ManagerAddress::nodeId,
-                    manager -> manager,
-                    (first, later) -> first,
-                    TreeMap::new))
+                    ManagerAddress::nodeId, manager -> manager, (first, _) -> first, TreeMap::new))
             .values()
             .stream()
             .toList();

@@ -173,7 +173,7 @@ final class NodeLifecycle implements SwarmMembership {
     try {
       await(request, timeout, () -> LeaderErrors.DEADLINE);
       return true;
-    } catch (RejectedException e) {
+    } catch (RejectedException _) {
       return false;
     }
   }
@@ -181,9 +181,9 @@ final class NodeLifecycle implements SwarmMembership {
   private void await(NodeRequest request, Duration timeout, Supplier<Rejection> onTimeout) {
     try {
       loop.request(request).get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw new RejectedException(onTimeout.get());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new RejectedException(onTimeout.get());
     } catch (ExecutionException e) {
@@ -194,7 +194,7 @@ final class NodeLifecycle implements SwarmMembership {
   private static <T> T prepare(Callable<T> preparation) {
     try {
       return preparation.call();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new RejectedException(LeaderErrors.DEADLINE);
     } catch (Exception e) {

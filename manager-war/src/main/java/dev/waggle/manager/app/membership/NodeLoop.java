@@ -88,7 +88,7 @@ final class NodeLoop implements AutoCloseable {
   private void onThread(Runnable work) {
     try {
       thread.execute(work);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       LOG.log(Level.DEBUG, "dropping an event: the node has stopped");
     }
   }
@@ -198,7 +198,7 @@ final class NodeLoop implements AutoCloseable {
     refuseAll();
     try {
       actions.awaitTermination(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

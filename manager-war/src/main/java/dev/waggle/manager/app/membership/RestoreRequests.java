@@ -221,7 +221,8 @@ final class RestoreRequests {
         Stage.ISSUED,
         epoch,
         managerList.managers(),
-        Optional.of(new RaftMembership(managerList.voters().get(0).raftId(), managerList.voters())),
+        Optional.of(
+            new RaftMembership(managerList.voters().getFirst().raftId(), managerList.voters())),
         listeners,
         NodeIdentity.DiskIdentity.NONE);
   }

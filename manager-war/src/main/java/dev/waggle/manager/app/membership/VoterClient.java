@@ -101,7 +101,7 @@ final class VoterClient {
   private Optional<byte[]> postToAny(
       NodeIdentity self, String path, HttpRequest.BodyPublisher body) {
     return self.otherManagers().stream()
-        .takeWhile(any -> !Thread.currentThread().isInterrupted())
+        .takeWhile(_ -> !Thread.currentThread().isInterrupted())
         .flatMap(manager -> post(manager, path, body).stream())
         .findFirst();
   }
@@ -123,7 +123,7 @@ final class VoterClient {
     } catch (IOException e) {
       LOG.log(Level.DEBUG, "{0}{1}: {2}", manager.addr(), path, e);
       return Optional.empty();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return Optional.empty();
     }

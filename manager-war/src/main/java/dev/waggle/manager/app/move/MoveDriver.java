@@ -91,7 +91,7 @@ final class MoveDriver {
         // A task may have created the missing data before it stopped.
         estimate = estimate.missing().isEmpty() ? estimate : measure(plan);
         copy(plan, estimate);
-        submit(new MoveChange.Commit(id, plan.items().get(0), plan.to().id()));
+        submit(new MoveChange.Commit(id, plan.items().getFirst(), plan.to().id()));
       } catch (RejectedException e) {
         recover(plan, e.rejection());
       } catch (InterruptedException | RuntimeException e) {
@@ -242,7 +242,7 @@ final class MoveDriver {
           plan.from(),
           plan.to(),
           plan.outerFirst().stream().filter(data -> !missing.contains(data.source())).toList());
-    } catch (RejectedException e) {
+    } catch (RejectedException _) {
       show("Cannot mark the old copy: remove it, or take a new backup of the swarm");
     }
   }

@@ -17,7 +17,7 @@ public final class Locations {
       // URI resolves a bare query by an older rule than browsers do.
       String whole = location.startsWith("?") ? base.getRawPath() + location : location;
       to = URI.create(base.resolve(whole).toASCIIString());
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
     boolean secure = "https".equalsIgnoreCase(to.getScheme());

@@ -94,13 +94,13 @@ final class SiteRequest {
       Socket socket = page.secure() ? handshake(plain) : plain;
       ifLate = Kind.TIMEOUT;
       return exchange(socket);
-    } catch (SocketTimeoutException e) {
+    } catch (SocketTimeoutException _) {
       return answer(ifLate, 0);
     } catch (SSLException e) {
       return answer(e.getCause() instanceof IOException ? Kind.NO_PROXY : Kind.TLS_FAILED, 0);
-    } catch (IOException | RuntimeException e) { // a site without an answer is never asked again
+    } catch (IOException | RuntimeException _) { // a site without an answer is never asked again
       return answer(Kind.NO_PROXY, 0);
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       return answer(Kind.TLS_FAILED, 0);
     }
   }
@@ -154,7 +154,7 @@ final class SiteRequest {
         lines.add(line.toLowerCase(Locale.ROOT));
         String[] parts = line.split(":", 2);
         headers
-            .computeIfAbsent(parts[0].toLowerCase(Locale.ROOT), name -> new ArrayList<>())
+            .computeIfAbsent(parts[0].toLowerCase(Locale.ROOT), _ -> new ArrayList<>())
             .add(parts[parts.length - 1].strip());
       }
       int status = Integer.parseInt(first.group(1));

@@ -70,7 +70,7 @@ public final class SiteWatch implements SiteSource, AutoCloseable {
       try {
         TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);
         tick();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         return;
       } catch (RuntimeException e) {
         LOG.log(Level.WARNING, "cannot check the sites: retrying", e);
@@ -145,7 +145,7 @@ public final class SiteWatch implements SiteSource, AutoCloseable {
     long left = endMillis - now();
     try {
       TimeUnit.MILLISECONDS.timedWait(this, left);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
     }

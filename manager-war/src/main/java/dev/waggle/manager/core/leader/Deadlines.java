@@ -87,7 +87,7 @@ public final class Deadlines {
     Optional.ofNullable(at.length == 0 ? instants.remove(subject) : instants.put(subject, at))
         .ifPresent(old -> remove(subject, old));
     for (long millis : at) {
-      byTime.computeIfAbsent(millis, m -> new HashSet<>()).add(subject);
+      byTime.computeIfAbsent(millis, _ -> new HashSet<>()).add(subject);
     }
   }
 

@@ -85,7 +85,7 @@ final class DryRun {
                 new RollingUpdater(),
                 new Allocator(),
                 this::isAvailable,
-                any -> true)
+                _ -> true)
                 .stream())
         .toList();
   }
@@ -253,7 +253,7 @@ final class DryRun {
       } else if (task.serviceId().filter(trace::isTracked).isPresent()) {
         events.add(event);
         deadlines.onApplied(List.of(event));
-        event.after().ifPresent(exists -> agents.onAssigned(state, task, now));
+        event.after().ifPresent(_ -> agents.onAssigned(state, task, now));
       }
     }
   }

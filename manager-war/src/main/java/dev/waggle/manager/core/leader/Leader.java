@@ -239,9 +239,7 @@ public final class Leader {
         dispatcher.report(node, session, statuses, () -> postponed[0] = true),
         verdict ->
             answer.accept(
-                postponed[0]
-                    ? verdict.then(count -> Verdict.refused(WriteBudget.EXHAUSTED))
-                    : verdict),
+                postponed[0] ? verdict.then(_ -> Verdict.refused(WriteBudget.EXHAUSTED)) : verdict),
         Optional.empty(),
         nowMillis);
   }
@@ -286,7 +284,7 @@ public final class Leader {
           node,
           WriteBudget.Cost.CHANGE,
           VolumeOutcomes.store(node, outcomes),
-          verdict -> storingOutcomes.remove(node),
+          _ -> storingOutcomes.remove(node),
           nowMillis);
     }
   }
@@ -299,7 +297,7 @@ public final class Leader {
           node,
           WriteBudget.Cost.CHANGE,
           ImageCleanup.store(node, question.removed()),
-          verdict -> {},
+          _ -> {},
           nowMillis);
     }
   }

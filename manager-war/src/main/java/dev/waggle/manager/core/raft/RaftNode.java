@@ -168,7 +168,7 @@ public final class RaftNode {
   /** Stops leading, and fails all waiting requests. */
   public void close() {
     raftRole.stopLeading();
-    proposals.failDrafts(term -> true, raftRole::notLeading);
+    proposals.failDrafts(_ -> true, raftRole::notLeading);
     proposals.close();
     announce();
   }

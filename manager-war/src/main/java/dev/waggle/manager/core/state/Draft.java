@@ -118,7 +118,7 @@ public final class Draft {
     next.change(before, Optional.of(after));
     changes.compute(
         ObjectRef.of(after),
-        (ref, existing) -> {
+        (_, existing) -> {
           Optional<Change> earlier = Optional.ofNullable(existing);
           long version =
               earlier.map(Change::priorVersion).orElseGet(() -> Change.versionOf(before));
@@ -303,7 +303,7 @@ public final class Draft {
 
   /** Returns the tasks in the service's dirty slots, cached until the service is marked again. */
   public List<Task> inDirtySlots(ServiceId service, Supplier<List<Task>> loader) {
-    return marks.taskCache.computeIfAbsent(service, id -> loader.get());
+    return marks.taskCache.computeIfAbsent(service, _ -> loader.get());
   }
 
   /** Ids of services that changed since the last round or in this one, also removed ones. */

@@ -31,7 +31,7 @@ final class FakeExchange {
   private final HttpServletResponse response =
       fake(
           HttpServletResponse.class,
-          (proxy, method, args) ->
+          (_, method, args) ->
               switch (method.getName()) {
                 case "getOutputStream" -> out;
                 case "setStatus" -> {
@@ -43,7 +43,7 @@ final class FakeExchange {
   private final AsyncContext async =
       fake(
           AsyncContext.class,
-          (proxy, method, args) ->
+          (_, method, args) ->
               switch (method.getName()) {
                 case "getResponse" -> response;
                 case "addListener" -> {
@@ -73,7 +73,7 @@ final class FakeExchange {
             new In(body),
             "startAsync",
             async);
-    return fake(HttpServletRequest.class, (proxy, method, args) -> said.get(method.getName()));
+    return fake(HttpServletRequest.class, (_, method, _) -> said.get(method.getName()));
   }
 
   HttpServletResponse response() {

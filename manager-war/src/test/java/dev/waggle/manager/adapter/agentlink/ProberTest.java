@@ -52,7 +52,7 @@ class ProberTest {
     try {
       socket.connect(server.getLocalSocketAddress(), 500);
       return true;
-    } catch (SocketTimeoutException e) {
+    } catch (SocketTimeoutException _) {
       return false;
     }
   }

@@ -31,7 +31,7 @@ class WritersTest {
         stuck.incrementAndGet();
         try {
           never.await();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
           Thread.currentThread().interrupt();
         }
       });

@@ -27,7 +27,7 @@ class PageFileTest {
     assertThat(index.type()).isEqualTo("text/html;charset=utf-8");
     assertThat(index.matchesEtag("\"x\", W/" + read("/index.html").orElseThrow().tag())).isTrue();
     assertThat(index.matchesEtag(read("/app.js").orElseThrow().tag())).isFalse();
-    assertThat(PageFile.read("/app.js", name -> null)).isEmpty();
+    assertThat(PageFile.read("/app.js", _ -> null)).isEmpty();
   }
 
   @ParameterizedTest

@@ -19,17 +19,17 @@ public final class FakeClients implements Clients {
 
   @Override
   public Optional<String> refusal(String name, String key) {
-    return Optional.of(name + " was revoked").filter(why -> revoked.contains(name));
+    return Optional.of(name + " was revoked").filter(_ -> revoked.contains(name));
   }
 
   @Override
   public Optional<String> stackOf(String name) {
-    return Optional.of("shop").filter(any -> name.equals("ci"));
+    return Optional.of("shop").filter(_ -> name.equals("ci"));
   }
 
   @Override
   public Optional<String> expiryWarning(String name) {
-    return stackOf(name).map(any -> "it expires");
+    return stackOf(name).map(_ -> "it expires");
   }
 
   @Override

@@ -25,7 +25,7 @@ public final class FakeEngine implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Set<SocketChannel> open = ConcurrentHashMap.newKeySet();
   private volatile Script script = FakeEngine::describe;
-  private volatile Script ping = (head, wire) -> answerPing(wire);
+  private volatile Script ping = (_, wire) -> answerPing(wire);
   private volatile String apiVersion = "1.41";
   public final List<String> seen = new CopyOnWriteArrayList<>();
 
@@ -72,7 +72,7 @@ public final class FakeEngine implements AutoCloseable {
         open.add(channel);
         threads.execute(() -> serve(channel));
       }
-    } catch (IOException closed) {
+    } catch (IOException _) {
       // The test is over.
     }
   }
@@ -90,7 +90,7 @@ public final class FakeEngine implements AutoCloseable {
         seen.add(head.lines().findFirst().orElse(""));
         more = script.serve(head, wire);
       }
-    } catch (IOException gone) {
+    } catch (IOException _) {
       // The gate closed its end.
     } finally {
       open.remove(channel);

@@ -54,14 +54,14 @@ class GateFilterTest {
     ServletContext context =
         fake(
             ServletContext.class,
-            (proxy, method, args) ->
+            (_, method, args) ->
                 method.getName().equals("getAttribute") && args[0].equals(GateFilter.SECRET)
                     ? attribute.orElse(null)
                     : null);
     HttpServletRequest request =
         fake(
             HttpServletRequest.class,
-            (proxy, method, args) ->
+            (_, method, args) ->
                 switch (method.getName()) {
                   case "getServletContext" -> context;
                   case "getContextPath" -> "";
@@ -72,7 +72,7 @@ class GateFilterTest {
     HttpServletResponse response =
         fake(
             HttpServletResponse.class,
-            (proxy, method, args) -> {
+            (_, method, args) -> {
               if (method.getName().equals("getOutputStream")) {
                 return new Collected(body);
               }
@@ -83,7 +83,7 @@ class GateFilterTest {
     filter.doFilter(
         request,
         response,
-        (q, a) -> {
+        (q, _) -> {
           passed[0] = q;
           application.run();
         });

@@ -35,10 +35,10 @@ public final class TestHandlers {
   public static String route(Upstreams upstreams, String method, String target, String body) {
     HandlerTable table =
         Handlers.of(
-            new EventSources(new EventJournal(InstantSource.system()), (wanted, answer) -> {}),
+            new EventSources(new EventJournal(InstantSource.system()), (_, _) -> {}),
             new ViewStreams(),
-            (node, session, heartbeat, answer) -> {},
-            new AssignmentStreams((node, session, stream, answer) -> {}),
+            (_, _, _, _) -> {},
+            new AssignmentStreams((_, _, _, _) -> {}),
             GateLimits.DEFAULTS,
             new NodeCalls(1),
             new KnownNetworks(),

@@ -70,7 +70,7 @@ public final class TestNode implements AutoCloseable {
   public static final Instant NOW = EntryLog.START.plusSeconds(3_600);
 
   public final EventJournal journal = new EventJournal(InstantSource.fixed(NOW));
-  public volatile HistoryTail history = (wanted, answer) -> {};
+  public volatile HistoryTail history = (_, _) -> {};
   public final Path dir;
   final GateSecret secret = GateSecret.random();
   public final FakeServer server;
@@ -83,9 +83,8 @@ public final class TestNode implements AutoCloseable {
   public final FakeClients clients = new FakeClients();
   public final Gate gate;
   public volatile Optional<String> swarm = Optional.empty();
-  public volatile HeartbeatReceiver heartbeats =
-      (node, session, heartbeat, answer) -> answer.accept(NO_SESSION);
-  public volatile Assignments assignments = (node, session, stream, answer) -> answer.accept(false);
+  public volatile HeartbeatReceiver heartbeats = (_, _, _, answer) -> answer.accept(NO_SESSION);
+  public volatile Assignments assignments = (_, _, _, answer) -> answer.accept(false);
   public volatile Optional<Path> engineSocket;
   public volatile Optional<SSLContext> tls = Optional.empty();
   public volatile Certificates.CertificateStatus worth = Certificates.CertificateStatus.VALID;

@@ -66,6 +66,6 @@ class FullHistoryIT {
     return projector.read(
         open ->
             open.read(em -> ((Number) em.createNativeQuery(count).getSingleResult()).longValue()),
-        unreadable -> -1L);
+        _ -> -1L);
   }
 }

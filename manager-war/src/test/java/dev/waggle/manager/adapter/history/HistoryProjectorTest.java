@@ -347,7 +347,7 @@ class HistoryProjectorTest {
     assertThat(rows).extracting(HistoryRow::action).containsExactly("update", "gap");
     assertThat(second.failures()).isZero();
     assertThat(setAside()).hasSize(1);
-    assertThat(Files.readAllBytes(setAside().get(0))).isEqualTo(garbage);
+    assertThat(Files.readAllBytes(setAside().getFirst())).isEqualTo(garbage);
   }
 
   /** A disk that was full when the file was created leaves it truncated. */
@@ -364,7 +364,7 @@ class HistoryProjectorTest {
     second.feed(LINE).onApplied(log.put(web(2)));
     awaitRows(second, 2);
     assertThat(setAside()).hasSize(1);
-    assertThat(setAside().get(0)).hasSize(size);
+    assertThat(setAside().getFirst()).hasSize(size);
   }
 
   /** Counts the log entries that the rows cover, including gaps. Assumes one row per entry. */
@@ -439,7 +439,7 @@ class HistoryProjectorTest {
                   feed.onApplied(log.put(web(100 + log.state().appliedIndex())));
                   return found(projector);
                 },
-                found -> !found.isEmpty() && found.get(0).key().index() > last);
+                found -> !found.isEmpty() && found.getFirst().key().index() > last);
     assertThat(rows).filteredOn(row -> row.action().equals("gap")).isNotEmpty();
     assertThat(recorded(rows)).isEqualTo(rows.get(0).key().index());
     assertThat(rows).extracting(HistoryRow::key).doesNotHaveDuplicates();
@@ -547,7 +547,7 @@ class HistoryProjectorTest {
 
     HistoryProjector projector = projector();
 
-    assertThat(awaitRows(projector, 1).get(0).facts().message()).contains(cleaned);
+    assertThat(awaitRows(projector, 1).getFirst().facts().message()).contains(cleaned);
     projector.close();
     assertThat(Files.readString(file(), StandardCharsets.ISO_8859_1)).doesNotContain("HIDDEN");
   }

@@ -168,7 +168,7 @@ class SharedHistoryIT {
     try {
       feed.onApplied(entry("b"));
       eventually(() -> assertThat(answer(0)).containsExactly("b", "a"));
-      assertThat(managers.get(0).isCopying()).isFalse();
+      assertThat(managers.getFirst().isCopying()).isFalse();
     } finally {
       postgres.launch();
     }

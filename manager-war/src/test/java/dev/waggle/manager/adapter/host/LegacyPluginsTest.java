@@ -30,7 +30,7 @@ class LegacyPluginsTest {
 
   @SuppressWarnings("try")
   private SecretValue asked(String name, String socket, String capability) throws IOException {
-    try (FakeNode engine = new FakeNode(place("engine"), request -> FakeNode.json(404, "{}"));
+    try (FakeNode engine = new FakeNode(place("engine"), _ -> FakeNode.json(404, "{}"));
         FakeNode plugin =
             new FakeNode(
                 place(socket),

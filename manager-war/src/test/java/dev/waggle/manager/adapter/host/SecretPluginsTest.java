@@ -31,7 +31,7 @@ class SecretPluginsTest {
 
   private SecretValue asked(Duration timeout) {
     try (FakeNode engine =
-        new FakeNode(directory.resolve("engine"), request -> "HTTP/1.1 200 OK\r\n\r\n" + PLUGIN)) {
+        new FakeNode(directory.resolve("engine"), _ -> "HTTP/1.1 200 OK\r\n\r\n" + PLUGIN)) {
       return new SecretPlugins(
               Optional.of(new EnginePlugins(engine.socket(), directory)),
               new LegacyPlugins(directory),
@@ -45,7 +45,7 @@ class SecretPluginsTest {
   private SecretValue answered(int status, String body) {
     try (FakeNode plugin =
         new FakeNode(
-            directory.resolve("plugin"), request -> "HTTP/1.1 " + status + " X\r\n\r\n" + body)) {
+            directory.resolve("plugin"), _ -> "HTTP/1.1 " + status + " X\r\n\r\n" + body)) {
       return asked(Duration.ofMinutes(1));
     }
   }

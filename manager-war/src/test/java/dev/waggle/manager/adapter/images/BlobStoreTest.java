@@ -64,8 +64,7 @@ class BlobStoreTest {
 
   @Test
   void a_wrong_copy_is_dropped() {
-    assertThatThrownBy(() -> store.fetch(BLOB, offset -> source(1)))
-        .hasMessageContaining("damaged");
+    assertThatThrownBy(() -> store.fetch(BLOB, _ -> source(1))).hasMessageContaining("damaged");
     assertThat(dir).isEmptyDirectory();
   }
 

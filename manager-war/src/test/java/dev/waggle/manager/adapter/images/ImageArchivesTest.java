@@ -112,7 +112,7 @@ class ImageArchivesTest {
   @Test
   void an_archive_cannot_claim_a_stored_layer_that_it_lacks() throws IOException {
     read(image.tar());
-    image.files.remove(image.layerNames.get(0));
+    image.files.remove(image.layerNames.getFirst());
     assertThatThrownBy(() -> read(image.tar()))
         .hasMessageContainingAll("layer 1 is missing", "package docker-buildx");
   }

@@ -30,7 +30,7 @@ class LayerFilesTest {
 
   private Blob stored(byte[] bytes) throws IOException {
     Blob blob = SavedImage.blob(bytes);
-    store.fetch(blob, offset -> new ByteArrayInputStream(bytes));
+    store.fetch(blob, _ -> new ByteArrayInputStream(bytes));
     return blob;
   }
 

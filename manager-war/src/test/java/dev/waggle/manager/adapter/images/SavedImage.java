@@ -104,7 +104,7 @@ public final class SavedImage {
     try (TarArchiveOutputStream tar = new TarArchiveOutputStream(packed)) {
       tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
       TarArchiveEntry link = new TarArchiveEntry("again/layer.tar", TarArchiveEntry.LF_SYMLINK);
-      link.setLinkName("../" + layerNames.get(0));
+      link.setLinkName("../" + layerNames.getFirst());
       paxHeaders.forEach(link::addPaxHeader);
       put(tar, link, new byte[0]);
       for (Map.Entry<String, byte[]> file : files.entrySet()) {

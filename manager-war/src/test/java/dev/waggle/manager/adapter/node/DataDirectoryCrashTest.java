@@ -62,10 +62,7 @@ class DataDirectoryCrashTest {
   @Test
   void a_join_is_kept_or_not() throws IOException {
     killEverywhere(
-        dataDirectory -> {},
-        dataDirectory -> dataDirectory.save(DataDirectories.JOIN),
-        NOTHING,
-        JOINING);
+        _ -> {}, dataDirectory -> dataDirectory.save(DataDirectories.JOIN), NOTHING, JOINING);
   }
 
   @Test
@@ -146,10 +143,10 @@ class DataDirectoryCrashTest {
         assertThat(dataDirectory.raftDirectory()).isEmptyDirectory();
         List<Path> kept = aside(directory);
         assertThat(kept).as("killed at step %d", step).hasSize(1);
-        assertThat(kept.get(0).resolve("old/log.0")).hasContent("entries");
+        assertThat(kept.getFirst().resolve("old/log.0")).hasContent("entries");
         byte[] theirs =
-            Files.exists(kept.get(0).resolve("raft.key"))
-                ? Files.readAllBytes(kept.get(0).resolve("raft.key"))
+            Files.exists(kept.getFirst().resolve("raft.key"))
+                ? Files.readAllBytes(kept.getFirst().resolve("raft.key"))
                 : dataDirectory.raftKey();
         assertThat(theirs).isEqualTo(key);
         dataDirectory.wipe();
@@ -183,7 +180,7 @@ class DataDirectoryCrashTest {
 
   @Test
   void only_the_newest_logs_stay_aside() throws IOException {
-    Path directory = prepared(dataDirectory -> {});
+    Path directory = prepared(_ -> {});
     try (DataDirectory dataDirectory = open(directory, new QuickDisk())) {
       assertThat(dataDirectory.setRaftAside(Instant.EPOCH)).as("there is no log").isEmpty();
       Files.createFile(dataDirectory.raftDirectory().resolve("lock"));
@@ -224,7 +221,7 @@ class DataDirectoryCrashTest {
         assertThat(Found.in(dataDirectory)).isEqualTo(NOTHING);
         assertThat(step).as("steps of a first start").isGreaterThan(1);
         return;
-      } catch (CrashingDisk.Crash e) {
+      } catch (CrashingDisk.Crash _) {
         try (DataDirectory dataDirectory =
             DataDirectory.open(directory, false, new QuickDisk(), "m")) {
           assertThat(Found.in(dataDirectory)).isEqualTo(NOTHING);
@@ -242,7 +239,7 @@ class DataDirectoryCrashTest {
       Path directory = Files.createDirectories(temp.resolve("older" + step));
       Files.createDirectory(directory.resolve("node"));
       Path format = Files.writeString(directory.resolve("format"), "waggle 1\n");
-      boolean killed = killed(directory, step, dataDirectory -> {});
+      boolean killed = killed(directory, step, _ -> {});
       boolean ended = new NodeDirectory(directory).hasEnded(Optional.empty());
       if (!killed) {
         assertThat(ended).isTrue();
@@ -276,7 +273,7 @@ class DataDirectoryCrashTest {
       for (int later = 0; later < MORE_THAN_ANY_CHANGE_HAS; later++) {
         Path directory = prepared(before);
         boolean killed = killed(directory, step, change);
-        boolean killedAgain = killed(directory, later, dataDirectory -> {});
+        boolean killedAgain = killed(directory, later, _ -> {});
         try (DataDirectory dataDirectory = open(directory, new QuickDisk())) {
           assertThat(Found.in(dataDirectory))
               .as("killed at step %d, then at step %d of the next start", step, later)
@@ -312,7 +309,7 @@ class DataDirectoryCrashTest {
     try (DataDirectory dataDirectory = open(directory, new CrashingDisk(step))) {
       change.accept(dataDirectory);
       return false;
-    } catch (CrashingDisk.Crash e) {
+    } catch (CrashingDisk.Crash _) {
       return true;
     }
   }

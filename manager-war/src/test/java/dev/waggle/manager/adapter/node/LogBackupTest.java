@@ -80,7 +80,7 @@ class LogBackupTest {
     try {
       new LogBackup(log, new CrashingDisk(step)).restore();
       return false;
-    } catch (CrashingDisk.Crash e) {
+    } catch (CrashingDisk.Crash _) {
       return true;
     }
   }

@@ -82,7 +82,7 @@ class SealedDataDirectoryTest {
         dataDirectory.applyLockSetting(change.equals("off") ? OFF : on(SECOND));
         killed = false;
         assertThat(keysInFiles(data)).isEqualTo(change.equals("off") ? 3 : 0);
-      } catch (CrashingDisk.Crash expected) {
+      } catch (CrashingDisk.Crash _) {
         // The next start recovers.
       }
       try (DataDirectory dataDirectory = open(data, new Disk())) {
@@ -114,7 +114,7 @@ class SealedDataDirectoryTest {
         dataDirectory.applyLockSetting(unfetched);
         dataDirectory.replace(DataDirectories.IDENTITY, OWN);
         killed = false;
-      } catch (CrashingDisk.Crash expected) {
+      } catch (CrashingDisk.Crash _) {
         // The next start recovers.
       }
 

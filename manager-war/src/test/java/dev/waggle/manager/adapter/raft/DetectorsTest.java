@@ -44,7 +44,7 @@ class DetectorsTest {
 
   private int searches() {
     sent.clear();
-    IntStream.range(0, SplitDetector.SEARCH_TICKS).forEach(i -> splits.tick());
+    IntStream.range(0, SplitDetector.SEARCH_TICKS).forEach(_ -> splits.tick());
     return sent.size();
   }
 
@@ -54,7 +54,7 @@ class DetectorsTest {
     splits.addInfo(B, new ViewId(A, 1), null, null);
 
     assertThat(searches()).isOne();
-    assertThat(sent.get(0).getHeaders()).containsOnlyKeys(new MERGE3().getId());
+    assertThat(sent.getFirst().getHeaders()).containsOnlyKeys(new MERGE3().getId());
   }
 
   @Test

@@ -42,10 +42,10 @@ class NewerFormatTest {
             new RaftMember("a.1", VOTERS, RaftTuning.DEFAULT),
             ChecksummedLog.open(disk, SimulatedDisk.CIPHER),
             machine,
-            (work, then) -> {
+            (_, _) -> {
               throw new AssertionError("unreachable: no snapshot is due");
             });
-    RaftNode node = Nodes.of(replica, (to, message) -> sent.add(message));
+    RaftNode node = Nodes.of(replica, (_, message) -> sent.add(message));
     node.start(0);
     return node;
   }

@@ -137,7 +137,7 @@ class OneMemberRaftIT {
   void a_transaction_without_effects_is_confirmed_and_not_written() throws Exception {
     RecordingMachine machine = new RecordingMachine();
     try (RaftGroup group = RaftGroup.open(config(), CIPHER, machine)) {
-      JGroupsRaftLog log = new JGroupsRaftLog(group, new OwnEntries(), index -> false);
+      JGroupsRaftLog log = new JGroupsRaftLog(group, new OwnEntries(), _ -> false);
       long term = term(machine);
       long last = group.status().lastIndex();
       assertThat(outcome(log, term)).isEqualTo(new Outcome.Committed(last));

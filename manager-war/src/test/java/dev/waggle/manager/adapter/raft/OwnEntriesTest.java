@@ -78,7 +78,7 @@ class OwnEntriesTest {
     swarm.create(publishing(on("web", 50, "net"), 80, 80));
     List<Change> tasks =
         swarm.tasks("web").stream().<Change>map(task -> new Change.Put(task, 1)).toList();
-    long fit = ControlLimits.DEFAULT.entryTargetBytes() / EntryCodec.size(tasks.get(0));
+    long fit = ControlLimits.DEFAULT.entryTargetBytes() / EntryCodec.size(tasks.getFirst());
     long each = own.encode(new Transaction(1, 1, List.of(), tasks)).length / tasks.size();
 
     assertThat(fit).isGreaterThan(200);

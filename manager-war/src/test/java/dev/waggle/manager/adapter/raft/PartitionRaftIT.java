@@ -76,7 +76,7 @@ class PartitionRaftIT {
         AtomicReference<Throwable> failure = new AtomicReference<>();
         for (String id : THREE) {
           Thread thread = new Thread(() -> group.start(id, THREE), "starting " + id);
-          thread.setUncaughtExceptionHandler((t, e) -> failure.set(e));
+          thread.setUncaughtExceptionHandler((_, e) -> failure.set(e));
           thread.start();
           starting.add(thread);
         }

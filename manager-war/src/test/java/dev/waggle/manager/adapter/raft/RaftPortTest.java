@@ -60,7 +60,7 @@ class RaftPortTest {
               RaftTls.sockets(tls),
               timer,
               limit,
-              unauthenticated -> false);
+              _ -> false);
       port.receiver(
           new ReceiverAdapter() {
             @Override

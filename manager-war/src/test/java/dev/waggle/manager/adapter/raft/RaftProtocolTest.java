@@ -58,8 +58,8 @@ class RaftProtocolTest {
   void start() {
     log.append(1, List.of(VoterHistory.entry(1, THREE)));
     RaftMember member = new RaftMember("a.1", THREE, RaftTuning.DEFAULT);
-    Replica replica = new Replica(member, log, machine, (work, then) -> {}, rules);
-    running = new RunningRaft(replica, (to, message) -> {}, false, why -> {});
+    Replica replica = new Replica(member, log, machine, (_, _) -> {}, rules);
+    running = new RunningRaft(replica, (_, _) -> {}, false, _ -> {});
     raft = new RaftProtocol(running, new LowDiskMembers("a.1", () -> false));
     election = new ElectionProtocol(running, raft);
     raft.setElection(election);
@@ -154,6 +154,6 @@ class RaftProtocolTest {
   }
 
   private void settle() {
-    assertThat(running.await((node, now) -> {}, Duration.ofSeconds(30))).isTrue();
+    assertThat(running.await((_, _) -> {}, Duration.ofSeconds(30))).isTrue();
   }
 }

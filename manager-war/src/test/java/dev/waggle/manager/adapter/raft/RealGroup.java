@@ -213,7 +213,7 @@ final class RealGroup implements AutoCloseable {
                   .map(m -> m.machine.applied())
                   .distinct()
                   .toList();
-          List<String> known = new ArrayList<>(states.get(0));
+          List<String> known = new ArrayList<>(states.getFirst());
           known.retainAll(acknowledged);
           return states.size() == 1 && known.equals(acknowledged);
         });

@@ -227,7 +227,7 @@ class ThreeMembersRaftIT {
       for (String name : List.of("meta", "entries", "commit")) {
         disk.put(name, Files.readAllBytes(leader.config.dir().resolve(name)));
       }
-      leader.disk = path -> disk;
+      leader.disk = _ -> disk;
       RealGroup.Member victim = group.start(id, List.of("a.1", "b.1", "c.1"));
       group.write(10);
       group.awaitAgreement();

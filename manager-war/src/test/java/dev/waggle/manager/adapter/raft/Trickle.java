@@ -28,9 +28,9 @@ final class Trickle implements AutoCloseable {
           said.incrementAndGet();
           Thread.sleep(100);
         }
-      } catch (IOException e) {
+      } catch (IOException _) {
         cutOff.incrementAndGet();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         return;
       }
     }

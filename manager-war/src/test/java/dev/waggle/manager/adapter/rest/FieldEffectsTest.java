@@ -51,7 +51,7 @@ class FieldEffectsTest {
   }
 
   private static List<Object> decisionsWithout(Row row) {
-    return PLAYED.computeIfAbsent(row.without(), json -> without(row).decisions());
+    return PLAYED.computeIfAbsent(row.without(), _ -> without(row).decisions());
   }
 
   @ParameterizedTest

@@ -83,10 +83,8 @@ final class FieldTrial {
     swarm.with("n2", "n3");
     equip();
     createNetwork(root == NetworkCreateRequest.class ? json : "{\"Name\":\"net\"}");
-    String secret =
-        swarm.done(PayloadWrite.SECRETS.create(sent(payload()), driver -> {})).toString();
-    String config =
-        swarm.done(PayloadWrite.CONFIGS.create(sent(payload()), driver -> {})).toString();
+    String secret = swarm.done(PayloadWrite.SECRETS.create(sent(payload()), _ -> {})).toString();
+    String config = swarm.done(PayloadWrite.CONFIGS.create(sent(payload()), _ -> {})).toString();
     if (root == ServiceSpec.class) {
       createService(json.replace("1".repeat(25), json.contains("Secrets") ? secret : config));
       return;
@@ -97,7 +95,7 @@ final class FieldTrial {
       updateSwarm(json);
     } else if (root != NetworkCreateRequest.class) {
       PayloadWrite<?> kind = root == SecretSpec.class ? PayloadWrite.SECRETS : PayloadWrite.CONFIGS;
-      swarm.done(kind.create(sent(json), driver -> {}));
+      swarm.done(kind.create(sent(json), _ -> {}));
       warnings.addAll(kind.warnings(bytes(json)));
     }
   }

@@ -38,14 +38,14 @@ class HistoryResourceTest {
     log.rows().replaceAll(row -> row.withFacts(row.facts().withMessage(Optional.of(stored))));
     HistoryResource resource = new HistoryResource(log, log::state);
     Function<String, Optional<String>> search =
-        name -> Optional.of("hush").filter(any -> name.equals("text"));
+        name -> Optional.of("hush").filter(_ -> name.equals("text"));
 
     assertThat(((HistoryPage) resource.answer(search, true)).rows()).hasSize(1);
     assertThat(((HistoryPage) resource.answer(search, false)).rows()).isEmpty();
     assertThat(
-            ((HistoryPage) resource.answer(name -> Optional.empty(), false))
+            ((HistoryPage) resource.answer(_ -> Optional.empty(), false))
                 .rows()
-                .get(0)
+                .getFirst()
                 .facts()
                 .message())
         .contains(shown);
@@ -56,7 +56,7 @@ class HistoryResourceTest {
     Recording log = new Recording();
     HistoryResource resource = new HistoryResource(log, log::state);
     Function<String, Optional<String>> said =
-        name -> Optional.of("web").filter(any -> name.equals("text"));
+        name -> Optional.of("web").filter(_ -> name.equals("text"));
     resource.answer(said, true);
     resource.answer(said, true);
     assertThat(log.reads()).isEqualTo(1);

@@ -24,7 +24,7 @@ class PinnedSpecTest {
             PinnedSpec.of(
                 spec(image),
                 "",
-                asked -> Optional.of("sha256:1").filter(any -> asked.equals(tagged))))
+                asked -> Optional.of("sha256:1").filter(_ -> asked.equals(tagged))))
         .isEqualTo(new PinnedSpec(spec(tagged + "@sha256:1"), null));
   }
 
@@ -37,7 +37,7 @@ class PinnedSpecTest {
 
   @Test
   void without_a_registry_the_client_is_warned() {
-    PinnedSpec pinned = PinnedSpec.of(spec("web"), "", asked -> Optional.empty());
+    PinnedSpec pinned = PinnedSpec.of(spec("web"), "", _ -> Optional.empty());
     assertThat(pinned.spec()).isEqualTo(spec("web"));
     assertThat(String.valueOf(pinned.warnings())).contains("image web could not be accessed");
   }
@@ -45,7 +45,7 @@ class PinnedSpecTest {
   @Test
   void an_update_that_names_no_other_image_keeps_the_stored_one() {
     assertThat(PinnedSpec.of(spec("web:1"), "web:1", Optional::of).spec()).isEqualTo(spec("web:1"));
-    assertThat(PinnedSpec.of(spec("web:1"), "web:1@sha256:1", asked -> Optional.empty()).spec())
+    assertThat(PinnedSpec.of(spec("web:1"), "web:1@sha256:1", _ -> Optional.empty()).spec())
         .isEqualTo(spec("web:1@sha256:1"));
   }
 }

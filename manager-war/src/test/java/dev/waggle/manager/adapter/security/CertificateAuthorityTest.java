@@ -34,7 +34,7 @@ class CertificateAuthorityTest {
 
   @Test
   void a_node_certificate_names_node_role_and_cluster() throws GeneralSecurityException {
-    X509Certificate certificate = swarm.certificate(Role.MANAGER).chain().get(0);
+    X509Certificate certificate = swarm.certificate(Role.MANAGER).chain().getFirst();
     assertThat(Identity.of(certificate)).isEqualTo(manager);
     assertThat(certificate.getSubjectX500Principal().getName(X500Principal.RFC1779))
         .isEqualTo("CN=" + Swarm.NODE + ", OU=swarm-manager, O=" + Swarm.CLUSTER);
@@ -48,7 +48,7 @@ class CertificateAuthorityTest {
 
   @Test
   void a_worker_certificate_is_not_the_ca() throws GeneralSecurityException {
-    X509Certificate certificate = swarm.certificate(Role.WORKER).chain().get(0);
+    X509Certificate certificate = swarm.certificate(Role.WORKER).chain().getFirst();
     assertThat(certificate.getSubjectAlternativeNames())
         .containsExactly(List.of(2, "swarm-worker"), List.of(2, Swarm.NODE.value()));
   }
@@ -145,11 +145,11 @@ class CertificateAuthorityTest {
     NodeKey key = NodeKey.generate();
     String forged =
         CertificateAuthority.of(
-                Pem.certificate(node.chain().get(0)),
+                Pem.certificate(node.chain().getFirst()),
                 Pem.privateKey(node.key()),
                 InstantSource.offset(Swarm.CLOCK, Duration.ZERO))
             .sign(key.request(), manager, Duration.ofDays(1));
-    String chain = forged + Pem.certificate(node.chain().get(0));
+    String chain = forged + Pem.certificate(node.chain().getFirst());
     assertThatThrownBy(() -> NodeCertificate.of(key.pem(), chain, swarm.authority.root().pem()))
         .hasMessageContaining("this swarm does not trust the certificate");
   }

@@ -179,7 +179,7 @@ class ExternalRootsTest {
                       named
                           .of(swarm.cluster(), own, List.of("m1.test", "::1"))
                           .chain()
-                          .get(0)
+                          .getFirst()
                           .getSubjectAlternativeNames())
                   .contains(List.of(2, "m1.test")));
       ca.twist = draft -> draft.instead = "away";

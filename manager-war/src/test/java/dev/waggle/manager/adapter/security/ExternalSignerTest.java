@@ -103,7 +103,7 @@ class ExternalSignerTest {
     refused("CA certificate", draft -> draft.isCa = true);
     signer.probe(ca.root(), Swarm.CLUSTER);
     assertThat(signer.isUnavailable(ca.root())).isTrue();
-    ca.twist = draft -> {};
+    ca.twist = _ -> {};
     signer.probe(ca.root(), Swarm.CLUSTER);
     assertThat(signer.isUnavailable(ca.root())).isFalse();
   }
@@ -112,7 +112,7 @@ class ExternalSignerTest {
   void one_request_waits_for_a_ca_that_fails_and_none_for_ever() throws Exception {
     refused("CA certificate", draft -> draft.isCa = true);
     CountDownLatch back = new CountDownLatch(1);
-    ca.twist = draft -> back.await();
+    ca.twist = _ -> back.await();
     FutureTask<String> waiting = new FutureTask<>(() -> sign(ca.root()));
     try {
       new Thread(waiting).start();

@@ -29,7 +29,7 @@ import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 final class FakeCfssl implements AutoCloseable {
   final CertificateAuthority authority = CertificateAuthority.create(Swarm.CLOCK);
   final AtomicInteger asked = new AtomicInteger();
-  volatile Twist twist = draft -> {};
+  volatile Twist twist = _ -> {};
   private final HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
 
   interface Twist {

@@ -27,7 +27,7 @@ class IssuedCertificatesTest {
   }
 
   private static boolean includes(String known, NodeCertificate certificate) {
-    return IssuedCertificates.of(known).containsKey(certificate.chain().get(0).getPublicKey());
+    return IssuedCertificates.of(known).containsKey(certificate.chain().getFirst().getPublicKey());
   }
 
   @Test

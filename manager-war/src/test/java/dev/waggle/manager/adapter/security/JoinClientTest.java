@@ -74,7 +74,7 @@ class JoinClientTest {
   void serve() throws Exception {
     status = 200;
     server = serve(swarm.certificate(Role.MANAGER));
-    answer("/waggle/v1/ca", exchange -> json(new RootAnswer(swarm.authority.root().pem())));
+    answer("/waggle/v1/ca", _ -> json(new RootAnswer(swarm.authority.root().pem())));
     answer("/waggle/v1/join", this::admit);
     answer("/waggle/v1/renew", this::renew);
   }
@@ -192,7 +192,7 @@ class JoinClientTest {
     for (Duration off : List.of(Duration.ofDays(-2), Duration.ofDays(100))) {
       server.stop(0);
       server = serve(shown);
-      answer("/waggle/v1/ca", exchange -> json(new RootAnswer(swarm.authority.root().pem())));
+      answer("/waggle/v1/ca", _ -> json(new RootAnswer(swarm.authority.root().pem())));
       answer("/waggle/v1/join", this::admit);
       JoinClient elsewhen = new JoinClient(InstantSource.offset(Swarm.CLOCK, off), BUDGET);
       assertThat(elsewhen.join(address(), request(tokens.worker()), key))
@@ -205,7 +205,7 @@ class JoinClientTest {
   private void refusedAsUntrusted(NodeCertificate shown) throws Exception {
     server.stop(0);
     server = serve(shown);
-    answer("/waggle/v1/ca", exchange -> json(new RootAnswer(swarm.authority.root().pem())));
+    answer("/waggle/v1/ca", _ -> json(new RootAnswer(swarm.authority.root().pem())));
     answer("/waggle/v1/join", this::admit);
     assertThat(client.join(address(), request(tokens.worker()), key)).isInstanceOf(Refused.class);
     assertThat(asked).containsExactly("/waggle/v1/ca");
@@ -277,7 +277,7 @@ class JoinClientTest {
     server.removeContext("/waggle/v1/join");
     answer(
         "/waggle/v1/join",
-        exchange -> {
+        _ -> {
           status = code;
           return ("{\"message\":\"" + message + "\"}").getBytes(UTF_8);
         });
@@ -313,7 +313,7 @@ class JoinClientTest {
       server.removeContext("/waggle/v1/ca");
       answer(
           "/waggle/v1/ca",
-          exchange -> {
+          _ -> {
             status = 404;
             return body.getBytes(UTF_8);
           });
@@ -327,7 +327,7 @@ class JoinClientTest {
   @Test
   void an_answer_that_is_none_is_no_refusal() throws Exception {
     server.removeContext("/waggle/v1/ca");
-    answer("/waggle/v1/ca", exchange -> "<html>".getBytes(UTF_8));
+    answer("/waggle/v1/ca", _ -> "<html>".getBytes(UTF_8));
     assertThat(client.join(address(), request(tokens.worker()), key))
         .isInstanceOf(Unanswered.class);
   }

@@ -101,7 +101,7 @@ class ReloadableTlsTest {
     NodeCertificate known = swarm.certificate(other, Duration.ofHours(1));
     NodeCertificate stolen = swarm.certificate(other, Duration.ofHours(1));
     InstantSource later = InstantSource.offset(Swarm.CLOCK, Duration.ofHours(2));
-    ExpiredCertificateRule rule = (peer, key) -> key.equals(known.chain().get(0).getPublicKey());
+    ExpiredCertificateRule rule = (_, key) -> key.equals(known.chain().getFirst().getPublicKey());
     SSLContext server =
         new ReloadableTls(swarm.certificate(Role.MANAGER), later, rule).context(PeerRule.MANAGER);
 
@@ -120,7 +120,7 @@ class ReloadableTlsTest {
         new ReloadableTls(
                 swarm.certificate(Role.MANAGER),
                 InstantSource.offset(Swarm.CLOCK, Duration.ofDays(200)),
-                (peer, key) -> true)
+                (_, _) -> true)
             .context(PeerRule.MEMBER),
         trustingAll(new Swarm().certificate(Role.MANAGER)),
         "Path does not chain with any of the trust anchors");
@@ -179,7 +179,7 @@ class ReloadableTlsTest {
     SwappableKey key = new SwappableKey(first);
     String alias = key.chooseEngineServerAlias("EC", null, null);
     key.replace(swarm.certificate(Role.MANAGER));
-    assertThat(key.getCertificateChain(alias)).containsExactly(first.chain().get(0));
+    assertThat(key.getCertificateChain(alias)).containsExactly(first.chain().getFirst());
     assertThat(key.getPrivateKey(alias)).isEqualTo(first.key());
     assertThat(key.chooseEngineServerAlias("EC", null, null)).isNotEqualTo(alias);
   }

@@ -48,7 +48,7 @@ class RootRotationPropertyTest {
     Random random = new Random(seed);
     members.add(new Member(RotatingSwarm.FOUNDER));
     join(() -> {});
-    NodeCertificate first = members.get(0).shown;
+    NodeCertificate first = members.getFirst().shown;
     for (int i = 0; i < 200; i++) {
       happen(random);
       lead();
@@ -129,7 +129,7 @@ class RootRotationPropertyTest {
               signer, ClusterCommands.admit(RotatingSwarm.joining(fresh.id))));
       members.add(fresh);
       fresh.meetAll();
-    } catch (RejectedException e) {
+    } catch (RejectedException _) {
       assertThat(swarm.cluster()).isNotEqualTo(signer);
     }
   }

@@ -119,7 +119,8 @@ class RootsTest {
     Cluster.Bookkeeping kept = swarm.cluster().bookkeeping();
     String key = kept.caKeyPem();
     KeyPair same =
-        new KeyPair(Pem.certificates(kept.caCertPem()).get(0).getPublicKey(), Pem.privateKey(key));
+        new KeyPair(
+            Pem.certificates(kept.caCertPem()).getFirst().getPublicKey(), Pem.privateKey(key));
 
     assertThat(refused(swarm.bringing("hello", key))).contains("could not parse", "with a subject");
     assertThat(refused(swarm.bringing(other + other, key))).contains("multiple certificates");
@@ -150,7 +151,7 @@ class RootsTest {
     assertThat(RootRotator.warning(swarm.runner.state(), swarm.cluster().updatedAt()).orElseThrow())
         .contains("waits for " + away.value() + ".");
 
-    swarm.runner.done((draft, context) -> {
+    swarm.runner.done((draft, _) -> {
       draft.remove(draft.state().nodes().get(away).orElseThrow());
       return Verdict.accepted(away);
     });

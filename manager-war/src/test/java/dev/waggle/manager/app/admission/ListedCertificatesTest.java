@@ -71,7 +71,7 @@ class ListedCertificatesTest {
       throws GeneralSecurityException {
     String pem = signed(to);
     write(draft ->
-        LeaderCertificates.recordRenewal(to, pem, held, own -> false, Optional.empty())
+        LeaderCertificates.recordRenewal(to, pem, held, _ -> false, Optional.empty())
             .decide(draft, at(1))
             .orThrow());
     return IssuedCertificates.of(pem).newest().orElseThrow();

@@ -116,10 +116,10 @@ class ConsoleCertificateTest {
 
   @Test
   void wrong_files_or_settings_stop_the_start() throws IOException {
-    assertThatThrownBy(() -> new ConsoleCertificate(options(1), dir, names -> Optional.empty()))
+    assertThatThrownBy(() -> new ConsoleCertificate(options(1), dir, _ -> Optional.empty()))
         .hasMessageContaining("cannot read " + dir);
     install(selfSigned(), selfSigned());
-    assertThatThrownBy(() -> new ConsoleCertificate(options(1), dir, names -> Optional.empty()))
+    assertThatThrownBy(() -> new ConsoleCertificate(options(1), dir, _ -> Optional.empty()))
         .hasMessageContaining("the key does not belong");
     assertThatThrownBy(() -> options(70_000)).hasMessageContaining("must look like ADDR:PORT");
     assertThatThrownBy(

@@ -54,8 +54,7 @@ final class ConsoleManager implements AutoCloseable {
       throws IOException {
     this.state = state;
     sessions =
-        new KnownSessions(
-            () -> Optional.of(this.state).filter(any -> isManager), "host1", () -> now);
+        new KnownSessions(() -> Optional.of(this.state).filter(_ -> isManager), "host1", () -> now);
     node = new TestNode("one", limits, sessions);
     node.leaders.thisNode();
     port =
@@ -64,7 +63,7 @@ final class ConsoleManager implements AutoCloseable {
             directory,
             () -> node.gate,
             sessions,
-            new ConsoleCertificate(options, directory, names -> Optional.empty()));
+            new ConsoleCertificate(options, directory, _ -> Optional.empty()));
   }
 
   ConsoleLogins logins(Requester requester) {

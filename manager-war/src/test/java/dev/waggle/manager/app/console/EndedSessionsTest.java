@@ -210,8 +210,7 @@ class EndedSessionsTest {
   void a_write_that_waited_while_its_session_ended_is_refused() {
     session("bob", as("anna"));
     Command<Boolean> write =
-        SessionCommands.inSession(
-            ids.get("bob"), "bob @ host1", (draft, context) -> Verdict.accepted(true));
+        SessionCommands.inSession(ids.get("bob"), "bob @ host1", (_, _) -> Verdict.accepted(true));
     assertThat(write.decide(new Draft(manager.state), Clusters.at(0)).orThrow()).isTrue();
 
     end("anna", ROOT);

@@ -75,7 +75,7 @@ class LoginServiceTest {
   private static boolean isBound(int port) {
     try (ServerSocket free = new ServerSocket(port, 1, HERE)) {
       return !free.isBound();
-    } catch (IOException taken) {
+    } catch (IOException _) {
       return true;
     }
   }
@@ -87,13 +87,13 @@ class LoginServiceTest {
 
     assertThat(manager.link(ConsoleRole.VIEWER).link())
         .matches("http://\\w+\\.localhost:" + (cluster + 5) + "/ui/#[A-Z2-7]{4}(-[A-Z2-7]{4}){7}");
-    IntStream.range(0, 2 * ConsolePort.POLLS_TO_CLOSE).forEach(i -> manager.port.poll());
+    IntStream.range(0, 2 * ConsolePort.POLLS_TO_CLOSE).forEach(_ -> manager.port.poll());
     assertThat(isBound(cluster + 5)).isTrue();
 
     manager.logins(ROOT).endAll();
     manager.port.poll();
     assertThat(isBound(cluster + 5)).as("the page still gets its 401").isTrue();
-    IntStream.range(0, ConsolePort.POLLS_TO_CLOSE).forEach(i -> manager.port.poll());
+    IntStream.range(0, ConsolePort.POLLS_TO_CLOSE).forEach(_ -> manager.port.poll());
     Eventually.holds(() -> !isBound(cluster + 5));
   }
 

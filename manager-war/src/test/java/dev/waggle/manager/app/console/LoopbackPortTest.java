@@ -99,11 +99,10 @@ class LoopbackPortTest {
   void a_port_that_is_taken_on_one_address_is_passed_over_and_left_free_on_the_other()
       throws IOException {
     List<InetAddress> addresses = loopbacks();
-    try (ServerSocket taken =
-        new ServerSocket(cluster + 5, 1, addresses.get(addresses.size() - 1))) {
+    try (ServerSocket taken = new ServerSocket(cluster + 5, 1, addresses.getLast())) {
       assertThat(URI.create(manager.link(VIEWER).link())).hasPort(taken.getLocalPort() + 1);
     }
-    new ServerSocket(cluster + 5, 1, addresses.get(0)).close();
+    new ServerSocket(cluster + 5, 1, addresses.getFirst()).close();
   }
 
   @Test

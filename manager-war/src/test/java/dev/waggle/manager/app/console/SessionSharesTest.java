@@ -168,7 +168,7 @@ class SessionSharesTest {
   private void assertShare(String target, int share) throws IOException {
     ConsoleManager.Browser vera = manager.signIn(VIEWER);
     assertThat(streams(vera, target)).isEqualTo(share);
-    held.get(0).close();
+    held.getFirst().close();
     Eventually.holds(() -> streams(vera, target) == 1);
 
     assertThat(streams(manager.signIn(VIEWER), target)).isEqualTo(share);
@@ -208,7 +208,7 @@ class SessionSharesTest {
   void administrators_together_leave_streams_of_the_history_to_the_socket() throws IOException {
     HistoryTail.Rows none =
         new HistoryTail.Rows(List.of(), HistoryCursor.parse("1-abc.7.2").orElseThrow(), true);
-    manager.node.history = (wanted, answer) -> answer.accept(none);
+    manager.node.history = (_, answer) -> answer.accept(none);
     String history = "/waggle/v1/events";
     List<Integer> got = new ArrayList<>();
     for (int i = 0; i < 5; i++) {

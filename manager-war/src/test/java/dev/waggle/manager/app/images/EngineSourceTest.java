@@ -11,8 +11,7 @@ class EngineSourceTest {
   @Test
   void a_full_disk_is_refused_before_the_engine_is_asked(@TempDir Path dir) {
     EngineSource source = new EngineSource(dir.resolve("none"), new BlobStore(dir, () -> 1));
-    assertThatThrownBy(
-            () -> source.read("unbuilt", MajorityWaitTest.STATE, (id, text, at, total) -> {}))
+    assertThatThrownBy(() -> source.read("unbuilt", MajorityWaitTest.STATE, (_, _, _, _) -> {}))
         .hasMessageContaining("2 GB");
   }
 }

@@ -41,7 +41,7 @@ class MajorityWaitTest {
   private long now;
   private final MajorityWait wait =
       new MajorityWait(
-          (node, image) ->
+          (node, _) ->
               node.displayName().equals("b")
                   ? CompletableFuture.completedFuture(ofB)
                   : new CompletableFuture<>(),

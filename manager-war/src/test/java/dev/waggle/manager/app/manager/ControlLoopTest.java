@@ -84,7 +84,7 @@ class ControlLoopTest {
       for (long sequence : List.of(1L, 1L, 1L, 2L)) {
         Heartbeat heartbeat =
             new Heartbeat(sequence, Optional.empty(), Optional.empty(), List.of());
-        leader.control().heartbeat(W1, session, heartbeat, heard -> {});
+        leader.control().heartbeat(W1, session, heartbeat, _ -> {});
       }
     });
 
@@ -101,8 +101,8 @@ class ControlLoopTest {
 
     whileBusy(() ->
         Stream.of(sampled, plain)
-            .forEach(heartbeat -> leader.control().heartbeat(W1, session, heartbeat, heard -> {})));
-    leader.run((draft, context) -> Verdict.accepted("a turn later"));
+            .forEach(heartbeat -> leader.control().heartbeat(W1, session, heartbeat, _ -> {})));
+    leader.run((_, _) -> Verdict.accepted("a turn later"));
 
     assertThat(leader.control().usage().samples().contains(W1)).isTrue();
   }
@@ -122,13 +122,13 @@ class ControlLoopTest {
   }
 
   private void growLarge() {
-    leader.run((draft, context) -> {
+    leader.run((draft, _) -> {
       Node model = draft.state().nodes().get(LeadingControl.W2).orElseThrow();
       IntStream.range(0, SwarmThrottle.SMALL_SWARM)
           .forEach(i -> draft.put(model.withId(Clusters.nodeId("x" + i + "x"))));
       return Verdict.accepted("");
     });
-    leader.run((draft, context) -> Verdict.accepted("a turn later"));
+    leader.run((_, _) -> Verdict.accepted("a turn later"));
   }
 
   private void whileBusy(Runnable action) {
@@ -152,7 +152,7 @@ class ControlLoopTest {
             Optional.empty()));
     AssignmentChange change = told.next(Incremental.class).change();
     assertThat(change.tasks()).hasSize(1);
-    return change.tasks().get(0).id();
+    return change.tasks().getFirst().id();
   }
 
   private CompletableFuture<Verdict<Integer>> reports(SessionId session, TaskId task) {
@@ -293,7 +293,7 @@ class ControlLoopTest {
   void an_agent_learns_of_managers_that_came_after_it() {
     RecordingStream told = leader.stream(W1, leader.session(W1));
     assertThat(told.next()).isInstanceOf(Complete.class);
-    leader.run((draft, context) -> {
+    leader.run((draft, _) -> {
       draft.put(manager(draft.state().nodes().get(W2).orElseThrow()));
       return Verdict.accepted(W2);
     });

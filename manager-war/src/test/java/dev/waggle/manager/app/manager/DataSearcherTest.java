@@ -41,13 +41,12 @@ class DataSearcherTest {
   }
 
   private DataSearcher searcher(Duration period, Runnable whileAsking) {
-    return searcher(
-        new DataSearcher.Kind(DataSearch::ofUnusedPins, period, answer -> {}), whileAsking);
+    return searcher(new DataSearcher.Kind(DataSearch::ofUnusedPins, period, _ -> {}), whileAsking);
   }
 
   private DataSearcher searcher(DataSearcher.Kind kind, Runnable whileAsking) {
     NodeDisks disks =
-        (nodes, query) -> {
+        (_, _) -> {
           asked.incrementAndGet();
           whileAsking.run();
           return new Inventory(Map.of(Clusters.nodeId("n"), NOTHING), Map.of());
@@ -86,7 +85,7 @@ class DataSearcherTest {
   @Test
   void the_next_step_gets_the_answer_after_its_result_is_stored() {
     List<Integer> stored = new CopyOnWriteArrayList<>();
-    Consumer<Inventory> followUp = answer -> stored.add(submitted.size());
+    Consumer<Inventory> followUp = _ -> stored.add(submitted.size());
     searcher(new DataSearcher.Kind(DataSearch::ofUnusedPins, NEVER, followUp), () -> {}).search();
     assertThat(stored).containsExactly(1);
   }

@@ -30,8 +30,7 @@ class LeaderStatusCacheTest {
     CompletableFuture<Optional<Map<NodeId, LiveStatus>>> never = new CompletableFuture<>();
     LeaderStatusCache remarks =
         new LeaderStatusCache(
-            leader -> asked.incrementAndGet() == 1 ? Optional.of(NO_ENGINE) : never.join(),
-            nanos::get);
+            _ -> asked.incrementAndGet() == 1 ? Optional.of(NO_ENGINE) : never.join(), nanos::get);
     try {
       await().pollInSameThread().until(() -> remarks.of(LEADER).equals(NO_ENGINE));
       assertThat(remarks.of(new ManagerAddress(Clusters.nodeId("n3"), "n3:1"))).isEmpty();

@@ -62,7 +62,7 @@ class MachineProbesTest {
   private HttpsServer other;
 
   /** Maps queries to responses. The default fakes a manager that probes one machine per request. */
-  private volatile UnaryOperator<String> answers = query -> "{\"Answered\":true}";
+  private volatile UnaryOperator<String> answers = _ -> "{\"Answered\":true}";
 
   MachineProbesTest() throws GeneralSecurityException {
     authority = CertificateAuthority.create(InstantSource.system());
@@ -134,7 +134,8 @@ class MachineProbesTest {
           queries.add(query);
           List<Boolean> odd =
               Stream.of(query.split("&")).map(one -> one.matches(".*[13579]")).toList();
-          return EngineJson.api().toJson(new ProbeAnswer(odd.get(0), odd.subList(1, odd.size())));
+          return EngineJson.api()
+              .toJson(new ProbeAnswer(odd.getFirst(), odd.subList(1, odd.size())));
         };
 
     assertThat(opinionsOn(300)).allMatch(said -> said.answered() == (said.sentAtMillis() % 2 == 1));

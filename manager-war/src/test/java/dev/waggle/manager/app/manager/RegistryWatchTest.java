@@ -21,7 +21,7 @@ class RegistryWatchTest {
   private final RegistryWatch watch =
       new RegistryWatch(
           () -> Optional.of(runner.state()),
-          (prefix, account) -> {
+          (_, _) -> {
             checks++;
             return answer;
           });
@@ -35,8 +35,8 @@ class RegistryWatchTest {
   }
 
   private double afterNextCheck() {
-    IntStream.range(0, RegistryWatch.TICKS_BETWEEN_CHECKS).forEach(any -> watch.tick());
-    return watch.metric().samples().get(0).value();
+    IntStream.range(0, RegistryWatch.TICKS_BETWEEN_CHECKS).forEach(_ -> watch.tick());
+    return watch.metric().samples().getFirst().value();
   }
 
   @Test

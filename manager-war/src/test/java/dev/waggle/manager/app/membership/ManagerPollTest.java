@@ -51,7 +51,7 @@ class ManagerPollTest {
   }
 
   private static Optional<String> forbidForce(List<ManagerAddress> others) {
-    try (ManagerPoll poll = new ManagerPoll(manager -> Optional.empty())) {
+    try (ManagerPoll poll = new ManagerPoll(_ -> Optional.empty())) {
       return EpochRule.lockedRefusal(poll.findLocked(others, true).keySet());
     } catch (InterruptedException e) {
       throw new AssertionError(e);

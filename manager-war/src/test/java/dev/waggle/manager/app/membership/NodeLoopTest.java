@@ -49,7 +49,7 @@ class NodeLoopTest {
           before.accept(query);
           return node.answer(query);
         };
-    return new NodeLoop(node, new NodeLoop.Adapters(status -> {}, perform, answers));
+    return new NodeLoop(node, new NodeLoop.Adapters(_ -> {}, perform, answers));
   }
 
   private static void error() {
@@ -60,7 +60,7 @@ class NodeLoopTest {
     hanging.complete(true);
     try {
       new CountDownLatch(1).await();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       interrupted.complete(true);
       Thread.currentThread().interrupt();
     }

@@ -109,7 +109,7 @@ class MoveDriverTest {
     try {
       swarm.move("data", "n2");
       assertRunsOn("n2");
-    } catch (RejectedException | IllegalStateException | Death e) {
+    } catch (RejectedException | IllegalStateException | Death _) {
       assertThat(fault).isNotEqualTo(Fault.NEW_LEADER);
     }
     Thread.interrupted();
@@ -253,7 +253,7 @@ class MoveDriverTest {
           assertThat(world.waits("once")).singleElement().asString().contains("which moves");
         });
     swarm.move("data", "n2");
-    world.submit(OneOffCommands.start("once", world.tasks("once").get(0).id().value()));
+    world.submit(OneOffCommands.start("once", world.tasks("once").getFirst().id().value()));
     assertRunsOn("n2");
     assertThat(world.nodesOf("once")).containsExactly("n2");
   }

@@ -97,7 +97,7 @@ class MovePlanTest {
     String kept = AnonymousVolumes.name("db", 1, "/data");
     swarm.run(spec(service("db"), "volumes.anonymous=keep"));
     swarm.disks.fill(kept, "n1");
-    Disks.report(world, "db", task -> kept);
+    Disks.report(world, "db", _ -> kept);
     swarm.move(kept, "n2");
     assertThat(world.nodesOf("db")).containsExactly("n2");
   }
@@ -211,7 +211,7 @@ class MovePlanTest {
   @Test
   void anonymous_volumes_are_emptied_only_with_consent() {
     pinned(service("db"), "data");
-    Disks.report(world, "db", task -> "0a1b");
+    Disks.report(world, "db", _ -> "0a1b");
     swarm.obey(assertRefused("data", "db has anonymous volumes"));
     assertThat(swarm.move("data", "n2").notes()).isEmpty();
   }

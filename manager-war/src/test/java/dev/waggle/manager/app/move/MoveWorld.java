@@ -57,7 +57,7 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport, Proposals {
 
   final Set<String> missingImages = new HashSet<>();
   PullReport.State pullState = PullReport.State.PRESENT;
-  private final ImagePulls pulls = new ImagePulls(any -> true, any -> true);
+  private final ImagePulls pulls = new ImagePulls(_ -> true, _ -> true);
 
   MoveWorld() {
     Disks.upgrade(world);
@@ -69,7 +69,7 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport, Proposals {
   }
 
   Map<NodeId, List<PullOrder>> orders() {
-    return pulls.orders(state(), any -> List.of());
+    return pulls.orders(state(), _ -> List.of());
   }
 
   private PullReport report(PullOrder order) {
@@ -125,7 +125,7 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport, Proposals {
 
   private VolumeMovePlan drive(String name, String node, boolean planOnly) {
     try {
-      return new MoveDriver(this, disks, this, (id, status, current, total) -> reach(status))
+      return new MoveDriver(this, disks, this, (_, status, _, _) -> reach(status))
           .run(name, node, planOnly);
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
@@ -180,7 +180,7 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport, Proposals {
   public <R> R submit(Command<R> command) {
     List<R> results = new ArrayList<>();
     world.change(draft -> results.add(command.decide(draft, world.now()).orThrow()));
-    return results.get(0);
+    return results.getFirst();
   }
 
   @Override

@@ -124,7 +124,7 @@ class OldCopyTest {
             .boxed()
             .collect(
                 Collectors.toMap(
-                    i -> "old" + i, i -> new PinNote(Optional.empty(), false, false, true)));
+                    i -> "old" + i, _ -> new PinNote(Optional.empty(), false, false, true)));
     world.change(
         draft -> draft.put(node.withBookkeeping(node.bookkeeping().withPins(Optional.of(marks)))));
     assertThatThrownBy(() -> swarm.plan("data", "n2")).hasMessageContaining("1,000 old copies");

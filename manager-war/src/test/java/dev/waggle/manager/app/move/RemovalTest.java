@@ -242,7 +242,7 @@ class RemovalTest implements Proposals, DataCleaner {
     world.set("n1", NodeState.READY);
     world.scale("db", 1);
     swarm.run();
-    disks.fill("data", world.nodesOf("db").get(0));
+    disks.fill("data", world.nodesOf("db").getFirst());
     assertThat(listed()).contains("[n1] old waggle volume rm --node n1 data");
     assertRefused(() -> removeOld("data", "n1"), "nothing was removed");
     assertThat(removeAny("data", Optional.of("n1")).old()).isFalse();
@@ -254,7 +254,7 @@ class RemovalTest implements Proposals, DataCleaner {
     swarm.move("data", "n2");
     world.scale("db", 0);
     swarm.run();
-    world.hang(task -> true);
+    world.hang(_ -> true);
     world.scale("db", 1);
     swarm.run();
     String gone = FrozenText.PINNED.text("volume data") + FrozenText.DATA_GONE.text();
@@ -295,7 +295,7 @@ class RemovalTest implements Proposals, DataCleaner {
   public <R> R submit(Command<R> command) {
     List<R> results = new ArrayList<>();
     world.change(draft -> results.add(command.decide(draft, world.now()).orThrow()));
-    return results.get(0);
+    return results.getFirst();
   }
 
   @Override

@@ -139,10 +139,10 @@ class SuccessorTest {
 
   @Test
   void a_first_task_that_never_ran_holds_nothing_up() {
-    world.hang(task -> true);
+    world.hang(_ -> true);
     world.deploy(pinned(on("n1", db())));
     swarm.disks.settle(world);
-    Task stuck = world.tasks("db").get(0);
+    Task stuck = world.tasks("db").getFirst();
     world.deploy(pinned(on("n2", db())));
     assertThat(world.state().tasks().get(stuck.id()).map(Task::desiredState))
         .contains(TaskState.SHUTDOWN);
@@ -222,7 +222,7 @@ class SuccessorTest {
   void a_slot_that_is_being_replaced_is_checked_as_well(String image, String bind) {
     swarm.run(pinned(db()));
     swarm.missingImages.add("db:typo");
-    world.hang(task -> true);
+    world.hang(_ -> true);
     world.deploy(pinned(db().image("db:2")));
     List<TaskId> starting = wanted();
     swarm.pullAhead();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class ControlPlaneTest {
   private static final ForwardedRequest FIRST = new ForwardedRequest("r1", false);
   private static final Command<String> REFUSING =
-      (draft, context) -> {
+      (draft, _) -> {
         draft.put(PlaneHarness.secret("never"));
         return Verdict.refused(Rejection.invalidArgument("no"));
       };
@@ -196,7 +196,7 @@ class ControlPlaneTest {
   @Test
   void a_command_may_refuse_by_throwing() {
     Answer<String> answer =
-        world.submit((draft, context) -> {
+        world.submit((draft, _) -> {
           draft.put(PlaneHarness.secret("half"));
           throw new RejectedException(Rejection.conflict("the name is taken"));
         });
@@ -209,7 +209,7 @@ class ControlPlaneTest {
   @Test
   void a_command_that_breaks_harms_no_other() {
     Answer<String> broken =
-        world.submit((draft, context) -> {
+        world.submit((draft, _) -> {
           draft.put(PlaneHarness.secret("half"));
           throw new IllegalStateException("bug");
         });
@@ -223,7 +223,7 @@ class ControlPlaneTest {
 
   @Test
   void the_clients_of_a_round_that_breaks_are_answered() {
-    world.deciders.add((draft, context) -> {
+    world.deciders.add((_, _) -> {
       throw new IllegalStateException("bug");
     });
     Answer<String> answer = world.submit(create("a"));
@@ -255,7 +255,7 @@ class ControlPlaneTest {
   void nodes_that_a_command_changes_through_a_decider_stand_in_its_entry_up_to_the_limit() {
     world.with(new ControlLimits(10, 10, 100, 300, 5_000, 15_000, 100), 100);
     world.deciders.add(
-        (draft, context) -> List.of("n1", "n2", "n3").forEach(n -> draft.put(Fixtures.node(n))));
+        (draft, _) -> List.of("n1", "n2", "n3").forEach(n -> draft.put(Fixtures.node(n))));
     world.submit(create("commanded"));
 
     assertThat(keys(world.proposal()))
@@ -394,7 +394,7 @@ class ControlPlaneTest {
   private static Command<String> counting() {
     return Command.of(
         result -> result,
-        (draft, context) -> {
+        (draft, _) -> {
           draft.put(PlaneHarness.secret("s" + draft.state().secrets().size()));
           return Verdict.accepted(draft.state().secrets().size() + " secrets");
         });
@@ -413,7 +413,7 @@ class ControlPlaneTest {
   void soft_knowledge_can_ask_for_a_round_and_for_a_time() {
     world.settle();
     List<String> decided = new ArrayList<>();
-    world.deciders.add((draft, context) -> decided.add("round"));
+    world.deciders.add((_, _) -> decided.add("round"));
     assertThat(world.step()).isEmpty();
     assertThat(decided).isEmpty();
 
@@ -429,13 +429,13 @@ class ControlPlaneTest {
   void each_term_begins_with_empty_soft_state_and_a_check_of_everything() {
     world.settle();
     List<Integer> dirty = new ArrayList<>();
-    world.submit((draft, context) -> {
+    world.submit((draft, _) -> {
       draft.put(Fixtures.node("n1"));
       draft.put(Fixtures.node("n2"));
       return Verdict.accepted("");
     });
     world.settle();
-    world.deciders.add((draft, context) -> dirty.add(draft.dirtyNodes().size()));
+    world.deciders.add((draft, _) -> dirty.add(draft.dirtyNodes().size()));
     world.submit(create("a"));
     world.settle();
     world.newTerm();
@@ -448,13 +448,13 @@ class ControlPlaneTest {
   @Test
   void what_an_entry_of_another_leader_changed_is_checked_after_a_snapshot_too() {
     world.settle();
-    world.submit((draft, context) -> {
+    world.submit((draft, _) -> {
       draft.put(Fixtures.node("n1"));
       return Verdict.accepted("");
     });
     world.settle();
     List<Integer> dirty = new ArrayList<>();
-    world.deciders.add((draft, context) -> dirty.add(draft.dirtyNodes().size()));
+    world.deciders.add((draft, _) -> dirty.add(draft.dirtyNodes().size()));
     world.plane().onRestored(world.plane().state());
     world.settle();
 
@@ -465,13 +465,13 @@ class ControlPlaneTest {
   void a_deadline_in_the_state_is_waited_for_once() {
     world.settle();
     long down = world.now;
-    world.submit((draft, context) -> {
+    world.submit((draft, _) -> {
       draft.put(Fixtures.downNode("n1", down));
       return Verdict.accepted("");
     });
     world.settle();
     List<Long> rounds = new ArrayList<>();
-    world.deciders.add((draft, context) -> rounds.add(context.clusterMillis()));
+    world.deciders.add((_, context) -> rounds.add(context.clusterMillis()));
     long at = down + Orphaning.TIMEOUT.toMillis();
     assertThat(world.plane().nextDeadlineMillis()).isEqualTo(at);
 
@@ -503,7 +503,7 @@ class ControlPlaneTest {
   @Test
   void a_round_is_hurried_while_commands_are_left_in_the_queue() {
     List<Boolean> hurried = new ArrayList<>();
-    world.deciders.add((draft, context) -> hurried.add(draft.isBacklogged()));
+    world.deciders.add((draft, _) -> hurried.add(draft.isBacklogged()));
     for (int i = 0; i <= ControlLimits.DEFAULT.commandsPerRound(); i++) {
       world.submit(create("s" + i + "x"));
     }

@@ -158,14 +158,14 @@ class FullStateTest {
   }
 
   private static Command<String> remove(String name) {
-    return (draft, context) -> {
+    return (draft, _) -> {
       draft.remove(PlaneHarness.secret(name));
       return Verdict.accepted(name);
     };
   }
 
   private static Command<String> task(long slot) {
-    return (draft, context) -> {
+    return (draft, _) -> {
       draft.put(Clusters.task("web", slot).build());
       return Verdict.accepted("done");
     };

@@ -29,9 +29,7 @@ class GlobalCapacityTest {
     Draft before = new Draft(clusterWith(swarm));
     Draft after = before.fork();
     after.put(object);
-    return new Capacity(20, List.of(), new EntrySizes(change -> 1))
-        .refusal(before, after)
-        .isEmpty();
+    return new Capacity(20, List.of(), new EntrySizes(_ -> 1)).refusal(before, after).isEmpty();
   }
 
   private void runsEverywhere(String name) {

@@ -36,7 +36,7 @@ final class PlaneHarness {
   long index = 10;
   long term = TERM;
   private int ids;
-  private ControlPlane plane = plane(ControlLimits.DEFAULT, change -> 100);
+  private ControlPlane plane = plane(ControlLimits.DEFAULT, _ -> 100);
   private Leader leader = leaderOf(plane);
 
   PlaneHarness() {
@@ -46,7 +46,7 @@ final class PlaneHarness {
 
   /** Starts again with these limits, each change counting {@code bytesPerChange}. */
   PlaneHarness with(ControlLimits limits, long bytesPerChange) {
-    return with(limits, change -> bytesPerChange);
+    return with(limits, _ -> bytesPerChange);
   }
 
   PlaneHarness with(ControlLimits limits, ToLongFunction<Change> size) {
@@ -79,7 +79,7 @@ final class PlaneHarness {
   }
 
   void submit(CommandQueue.Lane lane, Command<String> command) {
-    plane.enqueue(lane, command, verdict -> {}, Optional.empty(), now);
+    plane.enqueue(lane, command, _ -> {}, Optional.empty(), now);
   }
 
   <R> Answer<R> submit(Command<R> command, ForwardedRequest forwarded) {
@@ -177,7 +177,7 @@ final class PlaneHarness {
   }
 
   static Command<String> create(String name) {
-    return (draft, context) -> {
+    return (draft, _) -> {
       draft.put(secret(name));
       return Verdict.accepted(name);
     };
@@ -188,7 +188,7 @@ final class PlaneHarness {
   }
 
   static Decider creating(String... names) {
-    return (draft, context) -> List.of(names).forEach(name -> putOnce(draft, name));
+    return (draft, _) -> List.of(names).forEach(name -> putOnce(draft, name));
   }
 
   private static void putOnce(Draft draft, String name) {
@@ -210,14 +210,14 @@ final class PlaneHarness {
     }
 
     R result() {
-      if (given.size() == 1 && given.get(0) instanceof Verdict.Accepted<R> accepted) {
+      if (given.size() == 1 && given.getFirst() instanceof Verdict.Accepted<R> accepted) {
         return accepted.result();
       }
       throw new AssertionError("not one result: " + given);
     }
 
     String refusal() {
-      if (given.size() == 1 && given.get(0) instanceof Verdict.Refused<R> refused) {
+      if (given.size() == 1 && given.getFirst() instanceof Verdict.Refused<R> refused) {
         return refused.rejection().message();
       }
       throw new AssertionError("not one refusal: " + given);

@@ -119,7 +119,7 @@ class AdviceScenarioTest {
       try {
         closed.remove(id);
         group.start(group.members.get(id));
-      } catch (DamagedLogException e) {
+      } catch (DamagedLogException _) {
         closed.put(id, Condition.SET_ASIDE);
       }
     }
@@ -163,7 +163,7 @@ class AdviceScenarioTest {
               .distinct()
               .toList();
       assertThat(said).as("all say the same").hasSize(1);
-      return said.get(0);
+      return said.getFirst();
     }
 
     private Voter found(String id) {
@@ -177,7 +177,7 @@ class AdviceScenarioTest {
     private Optional<EpochStatus> life(String id) {
       if (closed.containsKey(id)) {
         return Optional.of(life(0, 0, Optional.of(new LogFault(true, Optional.empty()))))
-            .filter(life -> closed.get(id) == Condition.SET_ASIDE);
+            .filter(_ -> closed.get(id) == Condition.SET_ASIDE);
       }
       RaftLog log = group.members.get(id).log;
       return Optional.of(
@@ -199,7 +199,7 @@ class AdviceScenarioTest {
       List<String> openable = new ArrayList<>(named(UNLOCK, advice));
       openable.addAll(offIsLost ? List.of() : named(START, advice));
       if (!openable.isEmpty()) {
-        String id = openable.get(0);
+        String id = openable.getFirst();
         assertThat(closed.get(id))
             .isEqualTo(named(UNLOCK, advice).contains(id) ? Condition.LOCKED : Condition.OFF);
         open(id);

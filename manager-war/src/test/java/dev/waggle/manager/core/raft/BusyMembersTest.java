@@ -95,8 +95,8 @@ class BusyMembersTest {
     forSeeds(
         THREE,
         () -> {
-          Member follower = followers().get(0);
-          group.onTheWire((from, to, message) -> {
+          Member follower = followers().getFirst();
+          group.onTheWire((_, _, message) -> {
             assertThat(message).isNotInstanceOf(RaftMessage.VoteRequest.class);
             return Optional.of(message);
           });
@@ -117,7 +117,7 @@ class BusyMembersTest {
     forSeeds(
         TWO,
         () -> {
-          Member second = followers().get(0);
+          Member second = followers().getFirst();
           for (int pause = 0; pause < 3; pause++) {
             group.pause(second, 2_500);
             run(1_500);
@@ -133,7 +133,7 @@ class BusyMembersTest {
 
   @Test
   void a_leader_learns_from_pauses_that_cost_it_the_quorum() {
-    forSeeds(TWO, () -> assertLearned(() -> followers().get(0)));
+    forSeeds(TWO, () -> assertLearned(() -> followers().getFirst()));
   }
 
   private void assertLearned(Supplier<Member> busy) {
@@ -183,7 +183,7 @@ class BusyMembersTest {
 
   /** Drops the sender's log entries. Its heartbeats and votes still arrive. */
   private void loseEntriesOf(Member sender) {
-    group.onTheWire((from, to, message) ->
+    group.onTheWire((from, _, message) ->
         from.equals(sender.id)
                 && message instanceof RaftMessage.Append append
                 && !append.entries().isEmpty()
@@ -196,7 +196,7 @@ class BusyMembersTest {
     forSeeds(
         THREE,
         () -> {
-          Member next = followers().get(0);
+          Member next = followers().getFirst();
           loseEntriesOf(next);
           group.resign(leader);
           run(3_000);
@@ -273,7 +273,7 @@ class BusyMembersTest {
         () -> {
           for (int restart = 0; restart < 5; restart++) {
             leader = group.leader().orElseThrow();
-            Member restarted = voters == 2 ? followers().get(0) : leader;
+            Member restarted = voters == 2 ? followers().getFirst() : leader;
             group.crash(restarted);
             run(2_500);
             group.start(restarted);
@@ -291,7 +291,7 @@ class BusyMembersTest {
     forSeeds(
         TWO,
         () -> {
-          Member second = followers().get(0);
+          Member second = followers().getFirst();
           group.slowest = 1; // in order, as on a connection
           second.fsyncMillis = fsyncMillis;
           leader.fsyncMillis = group.random.nextLong(fsyncMillis);
@@ -307,7 +307,7 @@ class BusyMembersTest {
     forSeeds(
         TWO,
         () -> {
-          Member second = followers().get(0);
+          Member second = followers().getFirst();
           group.isolate(leader);
           run(3_000);
           long before = second.disk.forces();

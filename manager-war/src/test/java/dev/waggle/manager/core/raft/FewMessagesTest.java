@@ -20,7 +20,7 @@ class FewMessagesTest {
   void elect() {
     group.slowest = 1;
     pass(3_000);
-    group.onTheWire((from, to, message) -> {
+    group.onTheWire((_, to, message) -> {
       if (message instanceof RaftMessage.Append) {
         asked.add(to);
       }

@@ -38,7 +38,7 @@ class RaftNodeTest {
     Background background = (work, then) -> later.addAll(List.of(work, then));
     Replica replica =
         new Replica(new RaftMember("a.1", given, tuning), log, machine, background, rules);
-    RaftNode node = Nodes.of(replica, (to, message) -> sent.add(message));
+    RaftNode node = Nodes.of(replica, (_, message) -> sent.add(message));
     node.start(now);
     return node;
   }
@@ -67,7 +67,7 @@ class RaftNodeTest {
   }
 
   private <T> T lastSent(Class<T> type) {
-    return sent.stream().filter(type::isInstance).map(type::cast).reduce((x, y) -> y).orElseThrow();
+    return sent.stream().filter(type::isInstance).map(type::cast).reduce((_, y) -> y).orElseThrow();
   }
 
   private void pass(RaftNode node, Duration time) {

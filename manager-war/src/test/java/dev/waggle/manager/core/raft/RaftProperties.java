@@ -67,7 +67,7 @@ final class RaftProperties {
   }
 
   private Seen seen(String id) {
-    return members.computeIfAbsent(id, k -> new Seen());
+    return members.computeIfAbsent(id, _ -> new Seen());
   }
 
   private static void vote(String id, Seen seen, RaftLog log) {

@@ -88,13 +88,13 @@ class RaftScenarioTest {
           SimulatedGroup group = prepared(rules, seed, THREE);
           group.preload("a.1", 1, 1, 1, 1, 1, 1, 1, 1, 1, 2);
           group.preload("b.1", 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1);
-          group.onTheWire((from, to, message) ->
+          group.onTheWire((_, _, message) ->
               message instanceof Append append && !append.entries().isEmpty()
                   ? Optional.empty()
                   : Optional.of(message));
           start(group, "a.1", "b.1");
           run(group, 3_000);
-          group.onTheWire((from, to, message) -> Optional.of(message));
+          group.onTheWire((_, _, message) -> Optional.of(message));
           healAndAgree(group);
         });
   }
@@ -110,7 +110,7 @@ class RaftScenarioTest {
           group.preload("b.1", 2);
           group.preload("e.1", 3);
           List.of("c.1", "d.1").forEach(id -> group.votes(id, 3, "e.1"));
-          group.onTheWire((from, to, message) ->
+          group.onTheWire((from, _, message) ->
               from.equals("a.1") && message instanceof Append append
                   ? Optional.of(withoutItsOwn(append))
                   : Optional.of(message));
@@ -121,7 +121,7 @@ class RaftScenarioTest {
           assertThat(group.members.get("a.1").node.leads()).as("a in term 4").isTrue();
           group.crash(group.members.get("a.1"));
           group.crash(group.members.get("b.1"));
-          group.onTheWire((from, to, message) -> Optional.of(message));
+          group.onTheWire((_, _, message) -> Optional.of(message));
           start(group, "e.1");
           run(group, 5_000);
           healAndAgree(group);
@@ -193,7 +193,7 @@ class RaftScenarioTest {
           group.start(victim);
         }
         healAndAgree(group);
-      } catch (AssertionError | RaftStartException e) {
+      } catch (AssertionError | RaftStartException _) {
         return false;
       }
     }
@@ -242,7 +242,7 @@ class RaftScenarioTest {
     start(group, "a.1", "b.1");
     write(group, 50);
     if (anotherIndex) {
-      group.onTheWire((from, to, message) ->
+      group.onTheWire((from, _, message) ->
           Optional.of(
               message instanceof InstallSnapshot m
                   ? new InstallSnapshot(
@@ -310,7 +310,7 @@ class RaftScenarioTest {
           }
           group.members.values().stream().filter(m -> !m.id.equals("d.1")).forEach(group::crash);
           start(group, "a.1", "e.1");
-          group.onTheWire((from, to, message) -> Optional.of(message));
+          group.onTheWire((_, _, message) -> Optional.of(message));
           run(group, 5_000);
           healAndAgree(group);
         });
@@ -644,7 +644,7 @@ class RaftScenarioTest {
         group.members.values().stream().filter(m -> m != leader).forEach(group::start);
         run(group, 5_000);
         healAndAgree(group);
-      } catch (AssertionError e) {
+      } catch (AssertionError _) {
         return false;
       }
     }
@@ -666,7 +666,7 @@ class RaftScenarioTest {
           group.write(leader);
           run(group, 100);
           group.all().forEach(group::crash);
-          group.onTheWire((from, to, message) -> Optional.of(message));
+          group.onTheWire((_, _, message) -> Optional.of(message));
           loseLastRecord(leader);
           start(group, "a.1", "b.1");
           run(group, 5_000);
@@ -743,7 +743,7 @@ class RaftScenarioTest {
           run(group, 500);
           assertThat(group.leader().orElseThrow().node.voters()).hasSize(2);
           group.onTheWire( // an election needs a second term
-              (from, to, message) ->
+              (_, _, message) ->
                   message instanceof RaftMessage.VoteAnswer vote
                           && !vote.preVote()
                           && vote.roundTerm() % 2 == 1

@@ -246,7 +246,7 @@ class RaftSimTest {
         return;
       }
       group.crash(victim);
-    } catch (DamagedLogException e) {
+    } catch (DamagedLogException _) {
       // the damage is undone below
     }
     victim.disk = before;

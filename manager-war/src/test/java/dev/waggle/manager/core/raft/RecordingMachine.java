@@ -52,8 +52,8 @@ public final class RecordingMachine implements StateMachine {
   @Override
   public synchronized void install(long at, long term, byte[] snapshot) {
     List<String> lines = text(snapshot).lines().toList();
-    if (Long.parseLong(lines.get(0)) != at) {
-      throw new AssertionError("snapshot of " + lines.get(0) + " installed at " + at);
+    if (Long.parseLong(lines.getFirst()) != at) {
+      throw new AssertionError("snapshot of " + lines.getFirst() + " installed at " + at);
     }
     index = at;
     applied.clear();

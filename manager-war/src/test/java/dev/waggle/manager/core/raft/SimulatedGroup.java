@@ -111,7 +111,7 @@ final class SimulatedGroup {
       assertThat(at).as("%s never goes back", id).isGreaterThan(index);
       state.clear();
       List<String> lines = new String(snapshot, StandardCharsets.UTF_8).lines().toList();
-      assertThat(Long.parseLong(lines.get(0))).isEqualTo(at);
+      assertThat(Long.parseLong(lines.getFirst())).isEqualTo(at);
       for (String line : lines.subList(1, lines.size())) {
         String[] parts = line.split(" ", -1);
         state.put(Long.parseLong(parts[0]), parts[1]);
@@ -152,7 +152,7 @@ final class SimulatedGroup {
   private Optional<AssertionError> violation = Optional.empty();
   private final Set<String> cut = new TreeSet<>();
   private final Set<String> hidden = new TreeSet<>();
-  private Wire wire = (from, to, message) -> Optional.of(message);
+  private Wire wire = (_, _, message) -> Optional.of(message);
   private long order;
   private int written;
   private Optional<Member> runOn = Optional.empty();
@@ -229,7 +229,7 @@ final class SimulatedGroup {
   /** Drops all appends to that member. Votes still arrive. */
   void loseAppendsTo(String id) {
     wire =
-        (from, to, message) ->
+        (_, to, message) ->
             to.equals(id) && message instanceof RaftMessage.Append
                 ? Optional.empty()
                 : Optional.of(message);
@@ -347,7 +347,7 @@ final class SimulatedGroup {
       violation.ifPresent(broken -> {
         throw broken;
       });
-    } catch (LogFailedException e) {
+    } catch (LogFailedException _) {
       count("crash while writing");
       crash(member);
     }
@@ -377,7 +377,7 @@ final class SimulatedGroup {
     member.leadership = new Leadership.NoLeader();
     try {
       member.node.close();
-    } catch (LogFailedException e) {
+    } catch (LogFailedException _) {
       // the member has crashed anyway
     }
     member.leadership = new Leadership.NoLeader();
@@ -603,7 +603,7 @@ final class SimulatedGroup {
 
   void change(Member leader, String raftId, boolean add) {
     FutureCallback<CommittedEntry> done = new FutureCallback<>();
-    done.thenAccept(p -> count(add ? "added" : "removed"));
+    done.thenAccept(_ -> count(add ? "added" : "removed"));
     event(leader, leader.starts, () -> leader.node.changeVoter(now, raftId, add, done));
   }
 

@@ -25,7 +25,7 @@ class SnapshotIntervalTest {
             new RaftMember("a.1", List.of("a.1"), RaftTuning.DEFAULT.withSnapshotEntries(100)),
             ChecksummedLog.open(new SimulatedDisk(), SimulatedDisk.CIPHER),
             machine,
-            (work, then) -> {});
+            (_, _) -> {});
     for (int index = 1; index <= entries; index++) {
       replica.apply(index, new byte[0]);
     }

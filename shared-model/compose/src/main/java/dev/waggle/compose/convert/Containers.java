@@ -128,7 +128,7 @@ record Containers(Conversion stack) {
     }
     Value test = check.get("test");
     List<String> words = test.scalar() == null ? test.texts() : List.of("CMD-SHELL", test.text());
-    if (!words.isEmpty() && !List.of("CMD", "CMD-SHELL", "NONE").contains(words.get(0))) {
+    if (!words.isEmpty() && !List.of("CMD", "CMD-SHELL", "NONE").contains(words.getFirst())) {
       stack.warnNoEffect(test, "unless the list starts with CMD, CMD-SHELL or NONE: put CMD first");
     }
     Body body = check.body().put("Test", words);

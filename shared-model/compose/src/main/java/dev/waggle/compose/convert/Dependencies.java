@@ -67,7 +67,7 @@ final class Dependencies {
     // Docker drops the short form, and refuses the long one.
     if (stack.isDocker()
         && all.entries().values().stream().allMatch(one -> one.entries().isEmpty())) {
-      all.entries().keySet().forEach(name -> stack.warning(all, ValueReader.DROPPED));
+      all.entries().keySet().forEach(_ -> stack.warning(all, ValueReader.DROPPED));
       return names;
     }
     for (var entry : all.entries().entrySet()) {
@@ -119,7 +119,7 @@ final class Dependencies {
     } else if (leadsTo(link.target(), link.from(), new HashSet<>())) {
       stack.info(link.at(), "gives no start order, because the services would wait for each other");
     } else {
-      dependsOn.computeIfAbsent(link.from(), any -> new TreeSet<>()).add(link.target());
+      dependsOn.computeIfAbsent(link.from(), _ -> new TreeSet<>()).add(link.target());
     }
   }
 

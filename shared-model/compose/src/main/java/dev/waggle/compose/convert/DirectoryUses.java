@@ -99,7 +99,7 @@ final class DirectoryUses {
         .filter(use -> uses.size() <= MAX_BINDS && use.mount().equals(mount))
         .findFirst()
         .map(use -> {
-          DirectoryUse judged = byPath.computeIfAbsent(path, any -> judge(path, use.source()));
+          DirectoryUse judged = byPath.computeIfAbsent(path, _ -> judge(path, use.source()));
           return judged
               .withIsRelease(isRelease(use, judged.role()))
               .withCode(isOutput(use) ? Code.NONE : use.code())
@@ -197,7 +197,7 @@ final class DirectoryUses {
     if (saysRw(writer.mount())) {
       return Role.DATA;
     }
-    boolean isOwn = writer.source().equals(own.get(0).source());
+    boolean isOwn = writer.source().equals(own.getFirst().source());
     if (!isOwn && (writer.code() == Code.CONTEXT || writer.source().equals(project))) {
       // A writable mount of the directory itself decides, not the code around it.
       if (own.stream().allMatch(use -> isSettings(use) && isEtcOrInit(use.target()))

@@ -18,7 +18,7 @@ final class FileNames {
     for (ServiceSpec spec : active) {
       for (NetworkAttachmentConfig on : spec.taskNetworks()) {
         names
-            .computeIfAbsent(on.target().orElse(""), any -> new ArrayList<>())
+            .computeIfAbsent(on.target().orElse(""), _ -> new ArrayList<>())
             .addAll(on.aliases().orElse(List.of()));
       }
     }
@@ -50,7 +50,7 @@ final class FileNames {
                 use.get("aliases").map(Node::items).orElse(List.of()).stream().map(Node::text))
             .flatMap(each -> each)
             .filter(name -> !isOff || !name.contains("."))
-            .forEach(names.computeIfAbsent(network, any -> new ArrayList<>())::add);
+            .forEach(names.computeIfAbsent(network, _ -> new ArrayList<>())::add);
       }
     }
   }

@@ -104,8 +104,8 @@ final class Links {
 
   private void claim(String name, String service, Set<String> networks) {
     owners
-        .computeIfAbsent(name, any -> new HashMap<>())
-        .computeIfAbsent(service, any -> new HashSet<>())
+        .computeIfAbsent(name, _ -> new HashMap<>())
+        .computeIfAbsent(service, _ -> new HashSet<>())
         .addAll(networks);
   }
 

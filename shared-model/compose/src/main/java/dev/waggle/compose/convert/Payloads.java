@@ -145,7 +145,7 @@ final class Payloads {
       add(definition, body.put("Driver.Options", definition.get("driver_opts").json()), secret);
     } else {
       stack.warnNoEffect(definition.get("driver_opts"), "without driver: add one, or remove it");
-      bytes(setOrigins.get(0).node(), secret, name)
+      bytes(setOrigins.getFirst().node(), secret, name)
           .ifPresent(bytes -> {
             stack.countSize(definition.node(), bytes.size());
             add(definition, body.put("Data", bytes), secret);

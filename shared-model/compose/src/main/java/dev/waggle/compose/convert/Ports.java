@@ -72,7 +72,7 @@ final class Ports {
 
   private void add(String service, Port port) {
     taken.add(port.key());
-    byService.computeIfAbsent(service, any -> new ArrayList<>()).add(port);
+    byService.computeIfAbsent(service, _ -> new ArrayList<>()).add(port);
   }
 
   private boolean isPublic(Value port) {

@@ -98,7 +98,7 @@ final class RunLabel {
     Labels.faults(probeSpec)
         .forEach(fault -> stack.error(at, "is not supported: " + fault.reason()));
     Optional<RunOptions> parsed = Labels.policies(probeSpec).run();
-    parsed.ifPresent(valid -> options.add(option));
+    parsed.ifPresent(_ -> options.add(option));
     if (parsed.filter(RunOptions::needOptIn).isPresent()) {
       stack.info(at, "runs only on nodes with the label " + RunOptions.OPT_IN_LABEL);
     }

@@ -58,10 +58,10 @@ final class Sites {
       boolean usesOwn =
           ownServices.size() == 1
               && written
-                  .getOrDefault(port(ownServices.get(0)), all.items().get(0).get("port"))
+                  .getOrDefault(port(ownServices.getFirst()), all.items().getFirst().get("port"))
                   .text()
                   .equals(site.text("port"));
-      String balancer = usesOwn ? ownServices.get(0) : TraefikLabels.declaredService(host);
+      String balancer = usesOwn ? ownServices.getFirst() : TraefikLabels.declaredService(host);
       added.put(router + ".rule", Value.of(site.node(), "Host(`" + host + "`)"));
       added.put(router + ".service", Value.of(site.node(), balancer));
       added.put(port(balancer), site.get("port"));
@@ -158,9 +158,9 @@ final class Sites {
   /** Traefik links a router by itself only while the service has one balancer. */
   private void link(
       String label, String key, Value all, List<String> ownServices, Map<String, Value> added) {
-    Value port = all.items().get(0).get("port");
+    Value port = all.items().getFirst().get("port");
     if (ownServices.size() == 1) {
-      added.put(label, Value.of(all.node(), ownServices.get(0)));
+      added.put(label, Value.of(all.node(), ownServices.getFirst()));
     } else if (ownServices.isEmpty()
         && all.items().stream().allMatch(site -> site.text("port").equals(port.text()))) {
       // Not a site's balancer, which another stack may share.

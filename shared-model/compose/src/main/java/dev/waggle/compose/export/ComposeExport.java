@@ -62,7 +62,7 @@ public final class ComposeExport {
    * @param stack empty if the service is in no stack
    */
   public static String ofService(String stack, Dialect dialect, StackSpecs running) {
-    ServiceSpec spec = running.services().get(0);
+    ServiceSpec spec = running.services().getFirst();
     // Only a stack can be loaded, and loading prefixes service names with the stack's name.
     boolean isScoped = spec.nameOrEmpty().startsWith(stack + "_");
     String scope = isScoped ? stack : "s";

@@ -57,7 +57,7 @@ final class ComposeWriter {
             writer.add(
                 "services",
                 spec.nameOrEmpty(),
-                key -> writer.keys(Section.SERVICE, ApiTree.of(spec))));
+                _ -> writer.keys(Section.SERVICE, ApiTree.of(spec))));
     return escapeDollars(writer.sections);
   }
 
@@ -70,7 +70,7 @@ final class ComposeWriter {
         at(tree, export.path())
             .map(value -> write(row, value))
             .filter(value -> export.omitted().filter(value.toString()::equals).isEmpty())
-            .map(value -> hasOwnKeys ? (Map<?, ?>) value : Map.of(row.names().get(0), value))
+            .map(value -> hasOwnKeys ? (Map<?, ?>) value : Map.of(row.names().getFirst(), value))
             .ifPresent(keys::putAll);
       }
     }
@@ -156,7 +156,7 @@ final class ComposeWriter {
       boolean exec = text(mount, "TmpfsOptions.Options").contains("[exec]");
       boolean isShort =
           isCompose && text(mount, "Type").equals("tmpfs") && (exec || keys.containsKey("tmpfs"));
-      keys.computeIfAbsent(isShort ? "tmpfs" : "volumes", any -> new ArrayList<>())
+      keys.computeIfAbsent(isShort ? "tmpfs" : "volumes", _ -> new ArrayList<>())
           .add(isShort ? ExportValues.tmpfs(mount, exec) : keys(Section.MOUNT, mount));
     }
     return keys;
@@ -193,12 +193,12 @@ final class ComposeWriter {
 
   /** Returns the first key for that name that is free, or has the same definition. */
   private String add(String section, String name, Function<String, Object> definition) {
-    Map<String, Object> entries = sections.computeIfAbsent(section, any -> new TreeMap<>());
+    Map<String, Object> entries = sections.computeIfAbsent(section, _ -> new TreeMap<>());
     String baseKey = unscoped(name).replaceAll("[^\\w.-]+", "_");
     for (int n = 1; ; n++) {
       String key = n == 1 ? baseKey : baseKey + "-" + n;
       Object wanted = definition.apply(key);
-      if (entries.computeIfAbsent(key, any -> wanted).equals(wanted)) {
+      if (entries.computeIfAbsent(key, _ -> wanted).equals(wanted)) {
         return key;
       }
     }
@@ -212,7 +212,7 @@ final class ComposeWriter {
   private static Object escapeDollars(Object tree) {
     if (tree instanceof Map<?, ?> map) {
       Map<Object, Object> copy = new LinkedHashMap<>(map);
-      copy.replaceAll((key, value) -> escapeDollars(value));
+      copy.replaceAll((_, value) -> escapeDollars(value));
       return copy;
     }
     if (tree instanceof List<?> list) {

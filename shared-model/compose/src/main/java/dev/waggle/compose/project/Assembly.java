@@ -36,7 +36,7 @@ final class Assembly {
   }
 
   Node merge(List<Node> documents, Scope scope, Dialect rules) {
-    Node root = Node.at(documents.isEmpty() ? "" : documents.get(0).file(), 0);
+    Node root = Node.at(documents.isEmpty() ? "" : documents.getFirst().file(), 0);
     for (Node document : documents) {
       variablesByFile.putIfAbsent(document.file(), scope.variables());
       Node merged = withIncluded(scope.prepare(document), scope);
@@ -140,7 +140,7 @@ final class Assembly {
   private Node extendedFile(Node file, Variables variables) {
     Scope scope = new Scope(context, ProjectPaths.parent(file.text()), variables);
     return extendedFiles
-        .computeIfAbsent(variables, unused -> new HashMap<>())
+        .computeIfAbsent(variables, _ -> new HashMap<>())
         .computeIfAbsent(
             file.text(),
             path ->

@@ -71,9 +71,9 @@ final class LoadContext {
         .map(bytes ->
             usage
                 .envFiles
-                .computeIfAbsent(path, unused -> new HashMap<>())
+                .computeIfAbsent(path, _ -> new HashMap<>())
                 .computeIfAbsent(
-                    raw, unused -> new EnvFile(path, text(path, bytes, need), raw, budget)));
+                    raw, _ -> new EnvFile(path, text(path, bytes, need), raw, budget)));
   }
 
   /** Returns an env file's entries, and charges them to the budget. */

@@ -72,7 +72,7 @@ public final class ProjectLoader implements Project.Reader {
     if (fault.isPresent()) {
       throw new LoadException(NO_POSITION, fault.get());
     }
-    root.put("services", root.get("services").orElseGet(() -> Node.at(files.get(0), 0)));
+    root.put("services", root.get("services").orElseGet(() -> Node.at(files.getFirst(), 0)));
     Set<Node> unused = payloadsInUse(root);
     finishServices(root.get("services").orElseThrow());
     if (!context.isDocker()) {
@@ -105,7 +105,7 @@ public final class ProjectLoader implements Project.Reader {
     request.envFiles().forEach(file -> variables.read(NO_POSITION, normalize(file), Need.REQUIRED));
     readDotEnv(".");
     files = findFiles().stream().map(this::normalize).toList();
-    String directory = ProjectPaths.parent(files.get(0));
+    String directory = ProjectPaths.parent(files.getFirst());
     if (!directory.equals(".")) {
       readDotEnv(directory);
     }
@@ -151,7 +151,7 @@ public final class ProjectLoader implements Project.Reader {
       context
           .usage
           .suppliedValues
-          .computeIfAbsent(name.text(), unused -> new HashSet<>())
+          .computeIfAbsent(name.text(), _ -> new HashSet<>())
           .add(value.get());
     } else if (name.text().matches("[A-Za-z_][\\w.-]*") && name.template().isEmpty()) {
       context.inputs.missingVariable(name, name.text(), "");
@@ -197,7 +197,8 @@ public final class ProjectLoader implements Project.Reader {
     if (!explicit.isEmpty()) {
       return explicit;
     }
-    String main = firstExisting(StackSource.DEFAULT_FILES).orElse(StackSource.DEFAULT_FILES.get(0));
+    String main =
+        firstExisting(StackSource.DEFAULT_FILES).orElse(StackSource.DEFAULT_FILES.getFirst());
     return Stream.concat(Stream.of(main), firstExisting(OVERRIDE_FILES).stream()).toList();
   }
 
@@ -268,7 +269,7 @@ public final class ProjectLoader implements Project.Reader {
           && profiles.stream()
               .map(Node::text)
               .noneMatch(name -> name.isEmpty() || active.contains(name))) {
-        if (profiles.get(0).text().equals(StackSource.LEFT_OUT)) {
+        if (profiles.getFirst().text().equals(StackSource.LEFT_OUT)) {
           leftOut.add(service);
           context.notes.info(service, "is left out by --only");
         } else {

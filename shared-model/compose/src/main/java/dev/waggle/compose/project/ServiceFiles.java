@@ -22,7 +22,7 @@ record ServiceFiles(LoadContext context, Variables variables) {
     }
     if (service.has("label_file")) {
       Node own = pairs(service, "labels");
-      Node all = read(service, "label_file", own, unused -> Optional.empty());
+      Node all = read(service, "label_file", own, _ -> Optional.empty());
       own.entries().forEach(entry -> all.put(entry.name(), entry));
       service.put("labels", all);
     }
@@ -111,8 +111,7 @@ record ServiceFiles(LoadContext context, Variables variables) {
   private void warnIfDifferent(EnvFile raw, EnvFile compose) {
     Map<Integer, String> byStart = new HashMap<>();
     for (EnvFile.Entry entry : context.entries(compose, Need.PROBE)) {
-      byStart.put(
-          entry.start(), context.template(entry.value(), unused -> Optional.of("\n")).text());
+      byStart.put(entry.start(), context.template(entry.value(), _ -> Optional.of("\n")).text());
     }
     for (EnvFile.Entry entry : raw.entries) {
       boolean compared =

@@ -138,7 +138,7 @@ final class Template {
     Optional<String> value =
         variables.apply(name).filter(text -> !text.isEmpty() || !operator.startsWith(":"));
     if (operator.endsWith("+")) {
-      return value.map(unused -> word);
+      return value.map(_ -> word);
     }
     value.ifPresent(this::append);
     if (value.isEmpty() && operator.endsWith("?")) {

@@ -70,8 +70,7 @@ final class Variables {
   /** Looks up a variable of an {@code x-} extension, where it only matters whether it is set. */
   private Optional<String> getForExtension(String name) {
     context.usage.extensionVariables.add(name);
-    return peek(name)
-        .or(() -> context.inputs.secret(Input.Kind.VARIABLE, name).map(unused -> "set"));
+    return peek(name).or(() -> context.inputs.secret(Input.Kind.VARIABLE, name).map(_ -> "set"));
   }
 
   /** Reports a variable that is stored only in a secret: it must not silently get a default. */
@@ -166,7 +165,7 @@ final class Variables {
   }
 
   private Optional<String> resolveReference(String name, String ref) {
-    context.usage.references.computeIfAbsent(name, unused -> new HashSet<>()).add(ref);
+    context.usage.references.computeIfAbsent(name, _ -> new HashSet<>()).add(ref);
     return getNonSecret(ref);
   }
 }

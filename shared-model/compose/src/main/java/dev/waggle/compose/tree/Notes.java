@@ -51,7 +51,7 @@ public final class Notes {
   }
 
   private void add(Level level, Node at, String text, UnaryOperator<Note> mark) {
-    Set<Note> notes = byLevel.computeIfAbsent(level, unused -> new LinkedHashSet<>());
+    Set<Note> notes = byLevel.computeIfAbsent(level, _ -> new LinkedHashSet<>());
     if (notes.size() < MAX_PER_LEVEL) {
       notes.add(
           mark.apply(new Note(level, clean(at.file()), at.line(), clean(at.key()), clean(text))));

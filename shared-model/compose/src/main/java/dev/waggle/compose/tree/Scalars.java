@@ -99,7 +99,7 @@ final class Scalars {
       return Optional.of(
           new Typed(
               Kind.TIME, String.format(Locale.ROOT, "%tF %tT%s %s", time, time, fraction, zone)));
-    } catch (DateTimeException noSuchDay) {
+    } catch (DateTimeException _) {
       return Optional.empty();
     }
   }

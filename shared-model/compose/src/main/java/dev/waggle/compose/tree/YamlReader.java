@@ -88,7 +88,7 @@ public final class YamlReader {
       int lastRead = line;
       moveTo(unclosed ? e.getContextMark() : e.getProblemMark());
       throw PastedText.cause(file, lines, lastRead, line).orElseGet(() -> invalid(problem));
-    } catch (YamlEngineException | IllegalArgumentException e) {
+    } catch (YamlEngineException | IllegalArgumentException _) {
       throw invalid("");
     }
     documents.removeIf(Node::isNull);

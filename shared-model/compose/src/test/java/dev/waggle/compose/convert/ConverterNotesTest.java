@@ -116,8 +116,8 @@ class ConverterNotesTest {
         .filteredOn(note -> note.level() != Note.Level.INFO)
         .extracting(Note::level)
         .containsExactly(level);
-    assertThat(notes.get(0)).matches(note -> note.isError() || hasKeyAndRemedy(note));
-    assertThat(notes.get(0).format())
+    assertThat(notes.getFirst()).matches(note -> note.isError() || hasKeyAndRemedy(note));
+    assertThat(notes.getFirst().format())
         .startsWith("compose.yaml:5: ")
         .contains(key + ": ", text)
         .doesNotContain("hunter2");

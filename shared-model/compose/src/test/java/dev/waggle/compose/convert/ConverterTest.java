@@ -126,7 +126,7 @@ class ConverterTest {
   void a_variable_supplies_a_secret() {
     LoadedStack loaded = load(COMPOSE, source(with("/secrets: {a: {environment: TOKEN}}")));
 
-    assertThat(loaded.specs().secrets().get(0).data()).contains(Stacks.bytes("hunter2"));
+    assertThat(loaded.specs().secrets().getFirst().data()).contains(Stacks.bytes("hunter2"));
     assertThat(loaded.kept().supplies())
         .containsExactly(
             new PayloadOrigin(new Input(Input.Kind.VARIABLE, "TOKEN"), true, "demo_a"));

@@ -53,7 +53,7 @@ class SitesTest {
     StackSource source = Stacks.source(Stacks.with("x-waggle-site: Shop.Test.:${MODE}"));
     ServiceSpec web =
         web(ComposeLoader.load("demo", dialect, source, Sources.of(source), Set.of(), rules));
-    Site site = Site.of(web).get(0);
+    Site site = Site.of(web).getFirst();
     assertThat(site.url()).isEqualTo("https://shop.test");
     assertThat(site.isDeclared()).isTrue();
     assertThat(TraefikLabels.of(web).port(site.router())).contains("440");
@@ -85,7 +85,7 @@ class SitesTest {
     ServiceSpec web =
         web(load("x-waggle-site: [{host: a.test, port: 80, protocol: " + protocol + "}]"));
     TraefikLabels labels = TraefikLabels.of(web);
-    String router = Site.of(web).get(0).router();
+    String router = Site.of(web).getFirst().router();
 
     assertThat(labels.ofBalancer(router, "server.scheme").orElse(null)).isEqualTo(scheme);
     assertThat(labels.ofBalancer(router, "serverstransport").orElse(null)).isEqualTo(transport);
@@ -182,7 +182,8 @@ class SitesTest {
         IntStream.rangeClosed(0, Site.MAX_PER_SERVICE)
             .mapToObj(i -> "h" + i + ".test:80")
             .collect(Collectors.joining(", "));
-    assertThat(load("x-waggle-site: [" + sites + "]").notes().get(0).text()).contains("than 100");
+    assertThat(load("x-waggle-site: [" + sites + "]").notes().getFirst().text())
+        .contains("than 100");
   }
 
   @ParameterizedTest
@@ -200,7 +201,7 @@ class SitesTest {
           labels: {team.$A: x} | write the labels as a list
           """)
   void a_key_without_effect_gets_advice(String entry, String text) {
-    Note note = load(entry).notes().get(0);
+    Note note = load(entry).notes().getFirst();
     assertThat(note.format()).startsWith("compose.yaml:5: ").contains(text);
     assertThat(note.strict().level()).isEqualTo(Note.Level.WARNING);
   }

@@ -71,7 +71,7 @@ class ComposeKeysPageTest {
           String effect =
               row.contains("#options-of-docker-run")
                   ? RUN_OPTION
-                  : EFFECTS.get(cell(rows.get(0), 2));
+                  : EFFECTS.get(cell(rows.getFirst(), 2));
           prefixes(cell(row, 1)).forEach(prefix -> keys.addAll(keys(prefix, cell(row, 2), effect)));
         } else if (paragraph.startsWith("| key of a site |")) {
           keys.addAll(keys("services.x-waggle-site.", cell(row, 1), READ));

@@ -26,7 +26,7 @@ public final class RegistryAuth {
     try {
       Matcher server = SERVER.matcher(new String(decode(header), StandardCharsets.UTF_8));
       return server.find() && !host(server.group(1)).equals(host(RegistryPrefix.hostOf(image)));
-    } catch (IllegalArgumentException notBase64) {
+    } catch (IllegalArgumentException _) {
       return false;
     }
   }

@@ -65,7 +65,7 @@ final class AddressRange {
     }
     try {
       return Optional.of(InetAddress.getByName(text).getAddress());
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return Optional.empty();
     }
   }

@@ -19,7 +19,7 @@ public final class Copies {
 
   public static <T> Map<String, List<T>> ofLists(Map<String, List<T>> map) {
     Map<String, List<T>> copy = new TreeMap<>(map);
-    copy.replaceAll((key, list) -> of(list));
+    copy.replaceAll((_, list) -> of(list));
     return of(copy);
   }
 }

@@ -72,7 +72,7 @@ public final class Words {
   /** "a, b and c", or for longer lists "a, b and 5 others". A message must not fail for "none". */
   public static String names(List<String> names) {
     if (names.size() < 2) {
-      return names.isEmpty() ? "none" : names.get(0);
+      return names.isEmpty() ? "none" : names.getFirst();
     }
     int first = Math.min(names.size(), MAX_NAMES) - 1;
     return String.join(", ", names.subList(0, first))

@@ -60,7 +60,7 @@ public record Schedule(String expression, String zone, boolean replaces, Duratio
   private Optional<ZoneId> zoneId() {
     try {
       return Optional.of(ZoneId.of(zone));
-    } catch (DateTimeException unknown) {
+    } catch (DateTimeException _) {
       return Optional.empty();
     }
   }

@@ -180,7 +180,7 @@ public final class Rule {
   }
 
   private static Set<String> spelling(String name, List<String> arguments) {
-    String first = arguments.get(0);
+    String first = arguments.getFirst();
     if (name.matches("host|method|header(regexp)?")) {
       first = first.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
     }
@@ -195,16 +195,16 @@ public final class Rule {
     if (name.equals("host")) {
       List<String> names = arguments.stream().map(one -> one.toLowerCase(Locale.ROOT)).toList();
       names.stream().map(Rule::sample).filter(HOST.asMatchPredicate()).forEach(hosts::add);
-      return (host, path) -> names.contains(host) || names.contains(wildcardOf(host)) ? YES : NO;
+      return (host, _) -> names.contains(host) || names.contains(wildcardOf(host)) ? YES : NO;
     }
     if (name.equals("path") || name.equals("pathprefix")) {
       arguments.stream().filter(PATH.asMatchPredicate()).forEach(paths::add);
       boolean isPrefix = !name.equals("path");
-      return (host, path) ->
+      return (_, path) ->
           arguments.stream().anyMatch(isPrefix ? path::startsWith : path::equals) ? YES : NO;
     }
     int guess = name.matches("clientip|header|query") ? UNLIKELY : PERHAPS;
-    return (host, path) -> guess;
+    return (_, _) -> guess;
   }
 
   private String next() {

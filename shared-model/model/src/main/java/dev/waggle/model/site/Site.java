@@ -31,7 +31,7 @@ public record Site(
 
   /** Returns one site for each name and path of the service's routers. */
   public static List<Site> of(ServiceSpec spec) {
-    return of(spec, router -> false);
+    return of(spec, _ -> false);
   }
 
   /**

@@ -91,7 +91,7 @@ public record DirectoryArchive(String path, SortedMap<String, Entry> entries) {
       }
       require(in.read() < 0);
       return Optional.of(archive);
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }

@@ -78,7 +78,7 @@ final class Frame {
     Optional<Value> piped = Optional.empty();
     for (Command command : pipeline.commands()) {
       List<Operand> operands = command.operands();
-      Operand first = operands.get(0);
+      Operand first = operands.getFirst();
       piped =
           Optional.of(
               operand(
@@ -191,11 +191,11 @@ final class Frame {
     }
     try {
       return switch (name) {
-        case EXPAND -> expand((Text) args.get(0));
-        case "call" -> throw notAFunction(args.get(0), actuals);
+        case EXPAND -> expand((Text) args.getFirst());
+        case "call" -> throw notAFunction(args.getFirst(), actuals);
         default ->
             scope.functions().containsKey(name)
-                ? callScoped(name, (Text) args.get(0))
+                ? callScoped(name, (Text) args.getFirst())
                 : Functions.call(name, args, work);
       };
     } catch (IllegalArgumentException e) {
@@ -216,7 +216,7 @@ final class Frame {
   /** {@code call} always fails, because no value in Docker's context is a function. */
   private static IllegalArgumentException notAFunction(Value value, Arguments actuals) {
     String piped = value instanceof Text text ? text.bytes() : "<" + value.goType() + " Value>";
-    String shown = actuals.written().isEmpty() ? piped : actuals.written().get(0).sourceText();
+    String shown = actuals.written().isEmpty() ? piped : actuals.written().getFirst().sourceText();
     return new IllegalArgumentException(
         value instanceof Nil
             ? "call of nil"

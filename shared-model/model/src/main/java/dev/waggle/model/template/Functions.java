@@ -45,7 +45,7 @@ final class Functions {
       case "join" -> join(args, work);
       case "len" -> new GoInt(length(args.get(0)));
       case "not" -> new GoBool(!args.get(0).isTrue());
-      case "and", "or" -> args.get(args.size() - 1); // no short circuit
+      case "and", "or" -> args.getLast(); // no short circuit
       case "eq" -> new GoBool(Comparisons.equalsAny(args.get(0), rest, work));
       case "ne" -> new GoBool(!Comparisons.equalsAny(args.get(0), rest, work));
       case "lt" -> new GoBool(Comparisons.order(args.get(0), args.get(1)) < 0);

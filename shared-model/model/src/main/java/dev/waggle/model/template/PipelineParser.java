@@ -45,7 +45,7 @@ record PipelineParser(Tokens tokens, Variables variables, Set<String> functions,
       throw tokens.fault("missing value for " + context);
     }
     for (int stage = 1; stage < commands.size(); stage++) {
-      if (isLiteral(commands.get(stage).operands().get(0))) {
+      if (isLiteral(commands.get(stage).operands().getFirst())) {
         throw tokens.fault("non executable command in pipeline stage " + (stage + 1));
       }
     }

@@ -50,7 +50,7 @@ public final class SpecTemplates {
     SpecTemplates templates = new SpecTemplates(scope);
     try {
       templates.expandAll(container);
-    } catch (TemplateException e) {
+    } catch (TemplateException _) {
       // Validation reports it.
     }
     return WorkBudget.MAX_STEPS - templates.work.stepsLeft();

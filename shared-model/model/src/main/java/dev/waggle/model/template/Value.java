@@ -130,7 +130,9 @@ sealed interface Value {
       if (names.contains(name)) {
         return Optional.of(values.get(names.indexOf(name)));
       }
-      return names.contains("Context") ? ((Struct) values.get(0)).field(name) : Optional.empty();
+      return names.contains("Context")
+          ? ((Struct) values.getFirst()).field(name)
+          : Optional.empty();
     }
 
     @Override

@@ -34,7 +34,7 @@ final class Variables {
   }
 
   private Deque<Value> valuesOf(String name) {
-    return values.computeIfAbsent(name, any -> new ArrayDeque<>(1));
+    return values.computeIfAbsent(name, _ -> new ArrayDeque<>(1));
   }
 
   /** Opens a scope. Pass the result to {@link #leave} to drop the scope's variables. */

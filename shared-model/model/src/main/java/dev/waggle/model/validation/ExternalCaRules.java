@@ -51,7 +51,7 @@ final class ExternalCaRules {
           && url.getHost() != null
           && url.getUserInfo() == null
           && url.getPort() <= MAX_PORT;
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       return false;
     }
   }

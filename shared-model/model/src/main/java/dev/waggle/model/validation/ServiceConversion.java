@@ -78,9 +78,9 @@ final class ServiceConversion {
 
   private static Optional<Violation> credentials(CredentialSpec spec) {
     List<String> sources = new ArrayList<>();
-    spec.config().filter(t -> !t.isEmpty()).ifPresent(t -> sources.add("\"config\""));
-    spec.file().filter(t -> !t.isEmpty()).ifPresent(t -> sources.add("\"file\""));
-    spec.registry().filter(t -> !t.isEmpty()).ifPresent(t -> sources.add("\"registry\""));
+    spec.config().filter(t -> !t.isEmpty()).ifPresent(_ -> sources.add("\"config\""));
+    spec.file().filter(t -> !t.isEmpty()).ifPresent(_ -> sources.add("\"file\""));
+    spec.registry().filter(t -> !t.isEmpty()).ifPresent(_ -> sources.add("\"registry\""));
     String prefix = "invalid CredentialSpec: ";
     if (sources.isEmpty()) {
       return Optional.of(

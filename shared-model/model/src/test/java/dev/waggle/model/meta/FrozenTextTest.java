@@ -86,7 +86,7 @@ class FrozenTextTest {
   void each_text_is_written_and_read_as_released(FrozenText frozen) {
     List<String> rows = RELEASED.lines().filter(row -> row.startsWith(frozen + "|")).toList();
     assertThat(rows).as("its row").hasSize(1);
-    String row = rows.get(0).split("\\|", -1)[1];
+    String row = rows.getFirst().split("\\|", -1)[1];
     String text = row.replaceAll("[{}]", "");
     String[] parts = row.split("[{}]", -1);
     Object[] values = new Object[parts.length / 2];

@@ -105,7 +105,7 @@ class RecordedSpecsTest {
   @Test
   void defaults_are_filled_in_as_the_server_does() {
     Map<String, ServiceSpec> bare =
-        services(false).collect(Collectors.toMap(this::key, Service::spec, (a, b) -> a));
+        services(false).collect(Collectors.toMap(this::key, Service::spec, (a, _) -> a));
     Set<String> compared = new HashSet<>();
     services(true)
         .forEach(filled ->

@@ -79,7 +79,7 @@ public final class BackupFile {
 
   /** Verifies that the backup decrypts, with only one chunk in memory. */
   public void check(String secret) throws BadBackup {
-    decrypt(secret, chunk -> {});
+    decrypt(secret, _ -> {});
   }
 
   private void decrypt(String secret, Consumer<byte[]> content) throws BadBackup {
@@ -92,7 +92,7 @@ public final class BackupFile {
       in.get(chunk, 0, length);
       try {
         content.accept(cipher.next(Cipher.DECRYPT_MODE, chunk, length, !in.hasRemaining()));
-      } catch (GeneralSecurityException e) {
+      } catch (GeneralSecurityException _) {
         throw first ? wrongSecret() : altered();
       }
     }

@@ -86,7 +86,7 @@ public final class EngineDns {
   private static Map<?, ?> object(String text) {
     try {
       return text.strip().startsWith("{") ? EngineJson.api().fromJson(text, Map.class) : Map.of();
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       return Map.of();
     }
   }
@@ -94,7 +94,7 @@ public final class EngineDns {
   private static Optional<Path> find() {
     try (Stream<Path> all = Files.list(PROC)) {
       return all.filter(EngineDns::isEngine).findFirst();
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | UncheckedIOException _) {
       return Optional.empty();
     }
   }
@@ -106,7 +106,7 @@ public final class EngineDns {
           && ResolvConf.read(process.resolve("status")).contains("\nUid:\t0\t")
           && Files.readSymbolicLink(process.resolve("ns/net"))
               .equals(Files.readSymbolicLink(PROC.resolve("self/ns/net")));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

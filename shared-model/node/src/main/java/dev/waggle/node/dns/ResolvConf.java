@@ -28,7 +28,7 @@ public record ResolvConf(List<String> servers, List<String> search, List<String>
     for (String line : text.lines().toList()) {
       List<String> words = List.of(line.replaceFirst("[#;].*", "").strip().split("\\s+"));
       List<String> values = words.subList(1, words.size());
-      switch (words.get(0)) {
+      switch (words.getFirst()) {
         case "nameserver" -> values.stream().findFirst().ifPresent(servers::add);
         case "search", "domain" -> search = values;
         case "options" -> options.addAll(values);
@@ -50,7 +50,7 @@ public record ResolvConf(List<String> servers, List<String> search, List<String>
   static String read(Path file) {
     try {
       return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }

@@ -16,7 +16,7 @@ public final class BootId {
   public static Optional<String> read() {
     try {
       return Optional.of(Files.readString(Path.of(FILE)).strip()).filter(id -> !id.isEmpty());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

@@ -43,7 +43,7 @@ public record KernelTrial(String subject, String module, String words, String in
   public List<String> command(UnaryOperator<String> path) {
     List<String> all = List.of(words.split(" "));
     return Stream.concat(
-            Stream.of("unshare", "--net", path.apply(all.get(0))), all.stream().skip(1))
+            Stream.of("unshare", "--net", path.apply(all.getFirst())), all.stream().skip(1))
         .toList();
   }
 

@@ -19,8 +19,6 @@ public final class LinkedNamespaces {
         .results()
         .collect(
             Collectors.toMap(
-                line -> Integer.valueOf(line.group(1)),
-                line -> line.group(2),
-                (one, other) -> one));
+                line -> Integer.valueOf(line.group(1)), line -> line.group(2), (one, _) -> one));
   }
 }

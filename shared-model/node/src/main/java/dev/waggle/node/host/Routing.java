@@ -23,7 +23,7 @@ public final class Routing {
     try (DatagramSocket socket = new DatagramSocket()) {
       socket.connect(new InetSocketAddress(target, ANY_PORT));
       return Optional.ofNullable(socket.getLocalAddress());
-    } catch (SocketException | UncheckedIOException | UnsupportedAddressTypeException e) {
+    } catch (SocketException | UncheckedIOException | UnsupportedAddressTypeException _) {
       return Optional.empty();
     }
   }
@@ -45,7 +45,7 @@ public final class Routing {
       return routed.equals(InetAddress.getByName(given.host()))
           ? address
           : new HostAndPort(Ipv6.canonical(routed.getHostAddress()), given.port()).toString();
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return address; // the connect will report the error
     }
   }

@@ -136,9 +136,9 @@ public final class CompactReader {
     Map<Address, MemberRow> found = new HashMap<>();
     for (MemberRow row : base) {
       if (!row.addresses().isEmpty()
-          && ips.contains(row.addresses().get(0).ip())
+          && ips.contains(row.addresses().getFirst().ip())
           && PackedIds.ID.fits(row.id())) {
-        found.put(row.addresses().get(0), row);
+        found.put(row.addresses().getFirst(), row);
       }
     }
     return found;

@@ -70,11 +70,11 @@ public final class CompactWriter {
     Optional<Patch> patch =
         Optional.ofNullable(base.members().get(row.id())).flatMap(old -> patch(old, row));
     if (patch.isPresent()) {
-      patches.computeIfAbsent(patch.get(), key -> new ArrayList<>()).add(member);
+      patches.computeIfAbsent(patch.get(), _ -> new ArrayList<>()).add(member);
     } else if (position(row) >= 0
         && row.names().size() <= CompactTable.MAX_NAMES
         && row.names().stream().allMatch(name -> name.length() <= CompactTable.MAX_NAME_LENGTH)) {
-      shapes.computeIfAbsent(shape(row), key -> new ArrayList<>()).add(member);
+      shapes.computeIfAbsent(shape(row), _ -> new ArrayList<>()).add(member);
     } else {
       plain.add(row);
     }
@@ -103,7 +103,7 @@ public final class CompactWriter {
         row.names().size() == count + 1 && PackedIds.SHORT_ID.fits(row.names().get(count));
     MemberRow without = adds ? row.withNames(row.names().subList(0, count)) : row;
     return without.equals(old.withTrafficState(row.trafficState()))
-        ? Optional.of(new Patch(row.addresses().get(0).network(), row.trafficState(), adds))
+        ? Optional.of(new Patch(row.addresses().getFirst().network(), row.trafficState(), adds))
         : Optional.empty();
   }
 
@@ -140,7 +140,7 @@ public final class CompactWriter {
 
   private Written finish(Networks message) {
     Stream.concat(shapes.values().stream(), patches.values().stream())
-        .forEach(members -> members.sort(Comparator.comparing(one -> one.addresses().get(0))));
+        .forEach(members -> members.sort(Comparator.comparing(one -> one.addresses().getFirst())));
     List<CompactTable.Rows> fullRows = new ArrayList<>();
     shapes.forEach((shape, members) -> fullRows.add(rows(shape, members)));
     List<CompactTable.Patches> patched = new ArrayList<>();
@@ -180,7 +180,7 @@ public final class CompactWriter {
       check = CompactTable.checksum(check, member.row());
       if (patch.addsShortId()) {
         List<String> names = member.row().names();
-        random.write(PackedIds.SHORT_ID, names.get(names.size() - 1));
+        random.write(PackedIds.SHORT_ID, names.getLast());
       }
     }
     return new CompactTable.Patches(patch, addresses(members, 0));

@@ -48,7 +48,7 @@ public enum ContainerOperation {
     return Stream.of(values())
         .filter(it ->
             it.method.equals(method)
-                && it.collection.equals(path.get(0))
+                && it.collection.equals(path.getFirst())
                 && it.action.equals(action))
         .findFirst();
   }

@@ -148,7 +148,7 @@ record BridgeSpec(DesiredNetworks desired, NetworkRow row, NetworkMode mode, boo
     }
     if (unprotected) {
       options.put(GATEWAY_MODE, UNPROTECTED);
-      row.ipv6().ifPresent(any -> options.put(BRIDGE + "gateway_mode_ipv6", UNPROTECTED));
+      row.ipv6().ifPresent(_ -> options.put(BRIDGE + "gateway_mode_ipv6", UNPROTECTED));
     }
     if (mode == NetworkMode.LOCAL && row.ingress()) {
       // Else all tasks that publish a port would reach each other.

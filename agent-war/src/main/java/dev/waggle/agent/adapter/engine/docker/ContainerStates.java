@@ -79,7 +79,7 @@ final class ContainerStates {
     try {
       return Optional.of(OffsetDateTime.parse(field.asText("")).toInstant())
           .filter(time -> time.isAfter(Instant.EPOCH));
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return Optional.empty();
     }
   }

@@ -282,7 +282,7 @@ public final class DockerEngine
     try {
       return sockets
           .map(own -> own.create(task, change -> createContainer(withVolumes, change)))
-          .orElseGet(() -> createContainer(withVolumes, request -> {}));
+          .orElseGet(() -> createContainer(withVolumes, _ -> {}));
     } catch (RuntimeException e) {
       throw TaskNetworks.classify(task, EngineAnswers.failure("", e).orNoRoom());
     }
@@ -308,7 +308,7 @@ public final class DockerEngine
       sockets.ifPresent(own -> own.link(task, docker, found.id()));
       mayHaveRun.add(ref);
       docker.startContainerCmd(found.id()).exec();
-    } catch (NotModifiedException e) {
+    } catch (NotModifiedException _) {
       return inspect(ref).orElseThrow(() -> missing(task)); // started by the call before this one
     } catch (RuntimeException e) {
       EngineFailure refusal = EngineAnswers.failure("starting container failed: ", e);
@@ -418,7 +418,7 @@ public final class DockerEngine
   public SortedMap<NodeId, Set<TaskId>> tasksOfOtherNodes(NodeId node) {
     SortedMap<NodeId, Set<TaskId>> found = new TreeMap<>();
     for (TaskRef ref : containers(List.of(ContainerName.NODE_LABEL)).keySet()) {
-      found.computeIfAbsent(ref.node(), id -> new TreeSet<>()).add(ref.task());
+      found.computeIfAbsent(ref.node(), _ -> new TreeSet<>()).add(ref.task());
     }
     found.remove(node);
     return found;
@@ -594,7 +594,7 @@ public final class DockerEngine
   private boolean surelyOwns(TaskRef task, JsonNode summary) {
     try {
       return owners.owns(task, summary);
-    } catch (EngineFailure.Unclear e) {
+    } catch (EngineFailure.Unclear _) {
       return false;
     }
   }
@@ -614,7 +614,7 @@ public final class DockerEngine
       var request = docker.stopContainerCmd(id);
       rule.seconds().ifPresent(request::withTimeout);
       request.exec();
-    } catch (NotModifiedException | NotFoundException e) {
+    } catch (NotModifiedException | NotFoundException _) {
       return; // already stopped or removed
     }
   }
@@ -622,7 +622,7 @@ public final class DockerEngine
   private void removeContainer(String id) {
     try {
       docker.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec();
-    } catch (NotFoundException e) {
+    } catch (NotFoundException _) {
       return; // already removed
     }
   }

@@ -65,7 +65,7 @@ final class EngineAnswers {
           : EngineFailure.fatal(text, refused);
     }
     List<Throwable> causes = causes(thrown);
-    String why = causes.get(causes.size() - 1).getMessage();
+    String why = causes.getLast().getMessage();
     if (causes.stream().anyMatch(JsonProcessingException.class::isInstance)) {
       return EngineFailure.unclear("the engine's answer cannot be read: " + why, thrown);
     }

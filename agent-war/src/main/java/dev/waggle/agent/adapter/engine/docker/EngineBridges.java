@@ -193,7 +193,7 @@ final class EngineBridges implements Bridges {
     long now = System.nanoTime();
     long until =
         removableAt.computeIfAbsent(
-            network.id(), id -> hasCheckedOnce ? now + GRACE_PERIOD.toNanos() : now);
+            network.id(), _ -> hasCheckedOnce ? now + GRACE_PERIOD.toNanos() : now);
     return until - now > 0;
   }
 

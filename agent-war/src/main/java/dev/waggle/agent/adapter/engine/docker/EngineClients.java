@@ -69,7 +69,7 @@ final class EngineClients {
 
   /** Clients whose requests go to {@code engine} instead of over a socket. */
   EngineClients withTransport(DockerHttpClient engine) {
-    return new EngineClients(config, directory, limit -> engine);
+    return new EngineClients(config, directory, _ -> engine);
   }
 
   /** Returns a client on a possibly shared connection. Closing the client closes the connection. */

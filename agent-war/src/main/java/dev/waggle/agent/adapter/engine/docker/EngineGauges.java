@@ -75,7 +75,7 @@ final class EngineGauges implements Gauges {
 
   @Override
   public Optional<Counters> machine() {
-    return info.get().filter(this::isLocal).map(any -> host.machine());
+    return info.get().filter(this::isLocal).map(_ -> host.machine());
   }
 
   @Override

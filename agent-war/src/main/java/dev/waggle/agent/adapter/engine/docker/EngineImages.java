@@ -175,7 +175,7 @@ final class EngineImages implements ImageStore {
     removal.keys().forEach(key -> removals.put(key, done));
     try {
       return removeIfUnused(removal);
-    } catch (ConflictException e) {
+    } catch (ConflictException _) {
       return Result.IN_USE;
     } catch (RuntimeException e) {
       LOG.log(
@@ -255,7 +255,7 @@ final class EngineImages implements ImageStore {
   private static void delete(SyncDockerCmd<?> command) {
     try {
       command.exec();
-    } catch (NotFoundException e) {
+    } catch (NotFoundException _) {
       return; // already removed
     }
   }

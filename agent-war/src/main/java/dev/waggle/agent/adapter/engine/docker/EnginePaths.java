@@ -58,7 +58,7 @@ final class EnginePaths {
       return files
           .filter(host -> reads.read(directory + "/.", host::inspect).content() == Content.EMPTY)
           .isPresent();
-    } catch (EngineFailure.Unclear hung) {
+    } catch (EngineFailure.Unclear _) {
       return false;
     }
   }

@@ -108,7 +108,7 @@ final class EngineQueries {
   ExecFrame.Ready apiVersions() {
     Optional<ApiVersion> highest = highestApi();
     Optional<JsonNode> version =
-        highest.filter(it -> !it.isBelow("1.52")).flatMap(any -> get("/version", ""));
+        highest.filter(it -> !it.isBelow("1.52")).flatMap(_ -> get("/version", ""));
     return new ExecFrame.Ready(
         version.map(it -> it.path("MinAPIVersion").asText("")).orElse(""),
         highest.map(ApiVersion::text).orElse(""));
@@ -149,7 +149,7 @@ final class EngineQueries {
 
   private List<JsonNode> cachedList(String kind, String path, String query) {
     return isCaching
-        ? cache.computeIfAbsent(path, none -> list(kind, path, query))
+        ? cache.computeIfAbsent(path, _ -> list(kind, path, query))
         : list(kind, path, query);
   }
 

@@ -71,7 +71,7 @@ final class FormerGateways {
     for (JsonNode summary : queries.runningContainers()) {
       List<String> dns = nameservers(summary);
       JsonNode endpoints = ContainerEndpoint.allOf(summary);
-      if (!dns.isEmpty() && !hasGateway(endpoints, dns.get(0))) {
+      if (!dns.isEmpty() && !hasGateway(endpoints, dns.getFirst())) {
         Blocked entry = new Blocked(EngineAnswers.id(summary), endpoints, hasRelays);
         nowBlocked.add(entry);
         if (!blocked.contains(entry)) {
@@ -96,9 +96,9 @@ final class FormerGateways {
       deadServers.addAll(List.of(HostDns.FIRST_RELAY, HostDns.SECOND_RELAY));
     }
     Optional<ServerPair> unrelayed = hasRelays ? Optional.empty() : ServerPair.fromDns(dns);
-    return RULES.formatted(String.join(", ", deadServers), dns.get(0))
+    return RULES.formatted(String.join(", ", deadServers), dns.getFirst())
         + unrelayed
-            .map(pair -> WITHOUT_RELAY.formatted(pair.relay(), dns.get(0), pair.second()))
+            .map(pair -> WITHOUT_RELAY.formatted(pair.relay(), dns.getFirst(), pair.second()))
             .orElse("");
   }
 
@@ -129,8 +129,8 @@ final class FormerGateways {
     try {
       String label = summary.path("Labels").path(StandaloneDns.LABEL).asText("");
       List<String> dns = texts(JSON.readTree(label).path(StandaloneDns.FILLED));
-      return dns.isEmpty() || Ipv4.parse(dns.get(0)).isEmpty() ? List.of() : dns;
-    } catch (JsonProcessingException e) {
+      return dns.isEmpty() || Ipv4.parse(dns.getFirst()).isEmpty() ? List.of() : dns;
+    } catch (JsonProcessingException _) {
       return List.of();
     }
   }

@@ -195,7 +195,7 @@ final class ImagePuller implements AutoCloseable {
     // Some registries refuse even public images to an expired login. If this fails too, the login
     // is what to mend.
     return await(new WantedImage(image, Optional.empty()), progress)
-        .map(why -> refusals.isEmpty() || ABORTED.matcher(why).find() ? why : refusals.get(0));
+        .map(why -> refusals.isEmpty() || ABORTED.matcher(why).find() ? why : refusals.getFirst());
   }
 
   private Optional<String> await(WantedImage wanted, Consumer<Progress> progress) {

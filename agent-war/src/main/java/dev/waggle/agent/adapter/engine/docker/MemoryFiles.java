@@ -228,7 +228,7 @@ final class MemoryFiles {
     try {
       return Files.isWritable(directory)
           && IN_MEMORY.contains(Files.getFileStore(directory).type());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -250,7 +250,7 @@ final class MemoryFiles {
       return Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
           && Files.getAttribute(directory, "unix:uid", LinkOption.NOFOLLOW_LINKS)
               .equals(OwnUser.uid());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // deleted meanwhile
     }
   }
@@ -262,7 +262,7 @@ final class MemoryFiles {
   private static void delete(Path directory) {
     try {
       FileTrees.delete(directory);
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return; // already deleted
     } catch (IOException e) {
       throw EngineFailure.temporary("deleting " + directory + ": " + e.getMessage(), e);

@@ -79,7 +79,7 @@ final class NetworkRequests {
   /** Creates a container on these networks and returns its id. Throws what docker-java would. */
   String createContainer(CreateContainerCmd request, List<ContainerEndpoint> endpoints) {
     ObjectNode body = json.valueToTree(request);
-    body.withObjectProperty("HostConfig").put("NetworkMode", endpoints.get(0).network());
+    body.withObjectProperty("HostConfig").put("NetworkMode", endpoints.getFirst().network());
     ObjectNode configs = body.putObject("NetworkingConfig").putObject("EndpointsConfig");
     endpoints.forEach(each -> configs.set(each.network(), json.valueToTree(each.settings())));
     String name = escaped(String.valueOf(request.getName()));

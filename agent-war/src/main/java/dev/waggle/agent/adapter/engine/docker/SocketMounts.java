@@ -71,7 +71,7 @@ final class SocketMounts implements AutoCloseable {
       if (plan.equals(SocketPlan.NONE)) {
         throw refused;
       }
-      T created = send.apply(request -> {}); // throws again if the task itself is invalid
+      T created = send.apply(_ -> {}); // throws again if the task itself is invalid
       LOG.log(
           Level.WARNING,
           "the engine cannot mount this node''s API socket, so task {0} gets the engine''s own socket: {1}",

@@ -78,7 +78,7 @@ final class SocketRemounter implements AutoCloseable {
         }
         Thread.sleep(POLL_MILLIS);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -65,7 +65,7 @@ final class StandaloneMembers {
     if (addresses.isEmpty() || ContainerName.isTaskContainer(summary)) {
       return false;
     }
-    MemberRow.Address first = addresses.get(0);
+    MemberRow.Address first = addresses.getFirst();
     return desired.table().members().stream()
         .filter(member -> member.service().isPresent())
         .noneMatch(task -> task.addressOn(first.network()).equals(Optional.of(first.ip())));

@@ -165,7 +165,7 @@ final class TaskFiles {
   private static Optional<String> runOf(Path directory) {
     try {
       return Optional.of(Files.readSymbolicLink(directory.resolve(RUN_LINK)).toString());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

@@ -106,7 +106,7 @@ final class TaskWarnings {
   private Optional<JsonNode> volume(String name) {
     try {
       return engine.volume(name).filter(TaskWarnings::hasMetadata);
-    } catch (EngineFailure e) {
+    } catch (EngineFailure _) {
       return Optional.empty();
     }
   }

@@ -51,7 +51,7 @@ public final class Cgroups {
   public Map<TaskId, Counters> read(Map<TaskId, ContainerStatus> running) {
     Map<TaskId, Counters> result = new HashMap<>();
     running.forEach((task, container) ->
-        Optional.ofNullable(groups.computeIfAbsent(task, any -> find(container).orElse(null)))
+        Optional.ofNullable(groups.computeIfAbsent(task, _ -> find(container).orElse(null)))
             .map(Cgroups::counters)
             .filter(counters -> counters.cpuNanos().isPresent())
             .ifPresent(counters -> result.put(task, counters)));

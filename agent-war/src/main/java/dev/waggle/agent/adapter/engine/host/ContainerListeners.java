@@ -68,7 +68,7 @@ public record ContainerListeners(Path proc) {
                   .sorted(Comparator.comparingInt(Listener::port).thenComparing(Listener::address))
                   .toList())
           : Optional.empty();
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | UncheckedIOException _) {
       return Optional.empty();
     }
   }

@@ -116,7 +116,7 @@ public final class DataSizes {
           Optional.of(Instant.now()),
           !ended,
           false);
-    } catch (IOException | InterruptedException | RuntimeException e) {
+    } catch (IOException | InterruptedException | RuntimeException _) {
       return DataSize.UNKNOWN;
     } finally {
       if (du != null) {

@@ -78,7 +78,7 @@ public final class DiskReads {
     try {
       Read read =
           inFlight.computeIfAbsent(
-              key, none -> new Read(threads.submit(work), System.nanoTime() + timeout.toNanos()));
+              key, _ -> new Read(threads.submit(work), System.nanoTime() + timeout.toNanos()));
       return (T) read.result().get(read.endNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException | RejectedExecutionException e) {
       throw EngineFailure.unclear("the file system of " + path + " does not answer", e);

@@ -51,7 +51,7 @@ public final class HostFacts {
     try {
       long ticks = Long.parseLong(fields[4]) + Long.parseLong(fields[5]);
       return Optional.of(Duration.ofNanos(ProcStat.NANOS_OF_TICK).multipliedBy(ticks));
-    } catch (ArrayIndexOutOfBoundsException | NumberFormatException e) {
+    } catch (ArrayIndexOutOfBoundsException | NumberFormatException _) {
       return Optional.empty();
     }
   }
@@ -76,7 +76,7 @@ public final class HostFacts {
   private static String resolvedHostname() {
     try {
       return InetAddress.getLocalHost().getHostName();
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return "localhost";
     }
   }
@@ -84,7 +84,7 @@ public final class HostFacts {
   private static Optional<String> firstLine(Path file) {
     try (Stream<String> lines = Files.lines(file)) {
       return lines.findFirst().map(String::strip).filter(line -> !line.isEmpty());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty(); // not Linux, or /proc is not mounted
     }
   }

@@ -75,7 +75,7 @@ public final class HostPaths {
   private boolean isSameRoot(HostPaths other) {
     try {
       return Files.isSameFile(root, other.root);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -97,15 +97,15 @@ public final class HostPaths {
         anchor = anchor.resolve(name);
       }
       content = content(real);
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       content = Content.MISSING;
-    } catch (IOException | InvalidPathException e) {
+    } catch (IOException | InvalidPathException _) {
       content = Content.UNKNOWN;
     }
     try {
       return new HostPath(
           path, content, anchor.toString(), bootId + stat(real).fileKey(), isNetwork(real));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return new HostPath(path, Content.UNKNOWN, "/", UUID.randomUUID().toString(), false);
     }
   }
@@ -114,7 +114,7 @@ public final class HostPaths {
   Map<String, Map<String, String>> digests(Map<String, List<String>> files, long end) {
     Map<String, Map<String, String>> all = new HashMap<>();
     files.forEach((directory, names) -> {
-      Map<String, String> digests = all.computeIfAbsent(directory, any -> new HashMap<>());
+      Map<String, String> digests = all.computeIfAbsent(directory, _ -> new HashMap<>());
       try {
         // If this fails, a sandbox may be hiding what the engine sees: no file is "missing".
         Path real = resolveAll(TOP, directory, new AtomicInteger());
@@ -122,7 +122,7 @@ public final class HostPaths {
           String name = names.get(i);
           digest(real, name).ifPresent(digest -> digests.put(name, digest));
         }
-      } catch (IOException | InvalidPathException unknown) {
+      } catch (IOException | InvalidPathException _) {
         all.remove(directory);
       }
     });
@@ -143,9 +143,9 @@ public final class HostPaths {
       try (InputStream in = Files.newInputStream(underRoot(real), LinkOption.NOFOLLOW_LINKS)) {
         return Optional.of(FileDigests.of(in));
       }
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Optional.of(FileDigests.NO_FILE);
-    } catch (IOException | InvalidPathException e) {
+    } catch (IOException | InvalidPathException _) {
       return Optional.empty();
     }
   }
@@ -183,7 +183,7 @@ public final class HostPaths {
       return entries.allMatch(entry -> entry.endsWith("lost+found"))
           ? Content.EMPTY
           : Content.FILLED;
-    } catch (IOException | UncheckedIOException unreadable) {
+    } catch (IOException | UncheckedIOException _) {
       return Content.FILLED;
     }
   }

@@ -16,7 +16,7 @@ public final class KernelText {
     try (InputStream in = Files.newInputStream(file)) {
       // readAllBytes may begin with a single byte, and some of these files answer only one read.
       return new String(in.readNBytes(Integer.MAX_VALUE), StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }
@@ -32,7 +32,7 @@ public final class KernelText {
     try {
       long unit = value.endsWith("kB") ? 1024 : 1;
       return OptionalLong.of(unit * Long.parseLong(value.replace("kB", "").strip()));
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return OptionalLong.empty();
     }
   }

@@ -20,7 +20,7 @@ public interface Proc {
           try {
             Path path = ROOT.resolve(Long.toString(pid)).resolve(file);
             return Optional.of(Files.readString(path, StandardCharsets.ISO_8859_1));
-          } catch (IOException e) {
+          } catch (IOException _) {
             return Optional.empty();
           }
         }
@@ -29,7 +29,7 @@ public interface Proc {
         public List<String> threads(long pid) {
           try (Stream<Path> all = Files.list(ROOT.resolve(Long.toString(pid)).resolve("task"))) {
             return all.map(thread -> thread.getFileName().toString()).toList();
-          } catch (IOException e) {
+          } catch (IOException _) {
             return List.of();
           }
         }

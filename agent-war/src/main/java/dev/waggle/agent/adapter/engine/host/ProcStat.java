@@ -56,7 +56,7 @@ public record ProcStat(
               Long.parseLong(rest[START]),
               Long.parseLong(rest[OWN]) + Long.parseLong(rest[OWN + 1]),
               Long.parseLong(rest[REAPED]) + Long.parseLong(rest[REAPED + 1])));
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return Optional.empty();
     }
   }

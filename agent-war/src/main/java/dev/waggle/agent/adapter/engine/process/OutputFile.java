@@ -87,7 +87,7 @@ final class OutputFile implements Closeable {
               Files.size(name), Files.getLastModifiedTime(name).to(TimeUnit.NANOSECONDS));
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The file was deleted, but the open channel can still be read to its end.
     }
     long end = position + buffer.remaining();
@@ -125,7 +125,7 @@ final class OutputFile implements Closeable {
     FileChannel next;
     try {
       next = FileChannel.open(name);
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return false;
     }
     if (newInode < 0 || inodeOf(name) != newInode) {
@@ -144,7 +144,7 @@ final class OutputFile implements Closeable {
   private static long inodeOf(Path name) throws IOException {
     try {
       return (Long) Files.getAttribute(name, "unix:ino");
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return -1;
     }
   }

@@ -55,7 +55,7 @@ final class OutputTimes {
           add(log, inode, size, nanos);
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The lines get the time of the next mark, or the file's modification time.
     }
   }
@@ -124,7 +124,7 @@ final class OutputTimes {
       return low < pairs && pair(channel, 0).length() == inode
           ? pairs(channel, low, (int) Math.min(BATCH_SIZE, pairs - low))
           : List.of();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return List.of();
     }
   }

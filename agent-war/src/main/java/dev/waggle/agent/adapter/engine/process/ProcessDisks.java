@@ -33,7 +33,7 @@ public final class ProcessDisks {
         query.sizes() && OwnUser.isRoot()
             ? usage.of(
                 query.paths().stream()
-                    .collect(Collectors.toMap(path -> path, path -> path, (one, same) -> one)))
+                    .collect(Collectors.toMap(path -> path, path -> path, (one, _) -> one)))
             : Map.of(),
         Map.of());
   }

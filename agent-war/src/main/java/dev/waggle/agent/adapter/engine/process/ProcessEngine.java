@@ -251,7 +251,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
             .ifPresent(task ->
                 TaskDirectory.of(tasks, task)
                     .node()
-                    .map(owner -> found.computeIfAbsent(owner, id -> new TreeSet<>()))
+                    .map(owner -> found.computeIfAbsent(owner, _ -> new TreeSet<>()))
                     .ifPresent(of -> of.add(task)));
       }
     } catch (IOException e) {
@@ -265,7 +265,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
     return tasksOf(node).stream()
         .filter(
             task -> inspect(new TaskRef(node, task)).filter(ProcessEngine::isRunning).isPresent())
-        .collect(Collectors.toUnmodifiableMap(task -> task, task -> true));
+        .collect(Collectors.toUnmodifiableMap(task -> task, _ -> true));
   }
 
   @Override

@@ -111,7 +111,7 @@ final class ProcessGauges implements Gauges {
       nextTaskIds.put(key(process), taskId);
       if (runningIds.contains(taskId)) {
         byPid.put(process.pid(), taskId);
-        families.computeIfAbsent(taskId, any -> new ArrayList<>()).add(process);
+        families.computeIfAbsent(taskId, _ -> new ArrayList<>()).add(process);
       }
     }
     taskIds = nextTaskIds;
@@ -131,7 +131,7 @@ final class ProcessGauges implements Gauges {
             () -> environ.apply(pid), Threads.perTask("waggle-usage-environ"));
     try {
       return Optional.of(pendingRead.get(1, TimeUnit.SECONDS).orElse(""));
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (ExecutionException | TimeoutException _) {
       LOG.log(
           Level.WARNING,
           "/proc/{0}/environ does not answer; until it does, usage leaves out new daemons of tasks: check that process",
@@ -164,7 +164,7 @@ final class ProcessGauges implements Gauges {
           new FamilyTime.ProcessTime(
               one.ownTicks(), one.reapedTicks(), !pids.contains(one.parent())));
     }
-    return times.computeIfAbsent(task, any -> new FamilyTime()).next(cpuTimes)
+    return times.computeIfAbsent(task, _ -> new FamilyTime()).next(cpuTimes)
         * ProcStat.NANOS_OF_TICK;
   }
 

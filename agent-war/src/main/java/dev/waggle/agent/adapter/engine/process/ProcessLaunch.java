@@ -77,12 +77,12 @@ final class ProcessLaunch {
   List<String> command() {
     List<String> command = ProcessRules.command(task);
     requireDirectory();
-    Path executable = executable(command.get(0));
+    Path executable = executable(command.getFirst());
     Optional<String> user = container.user().filter(u -> !u.isBlank());
     List<String> line = new ArrayList<>(List.of(directory()));
     if (user.map(name -> !isAgentUser(name)).orElseGet(OwnUser::isRoot)) {
       if (user.isEmpty()) {
-        requireWorldExecutable(command.get(0), executable);
+        requireWorldExecutable(command.getFirst(), executable);
       }
       line.addAll(userSwitch(user.orElse(NOBODY + ":" + NOBODY)));
     }

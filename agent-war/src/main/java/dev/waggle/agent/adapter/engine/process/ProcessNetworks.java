@@ -52,9 +52,10 @@ final class ProcessNetworks {
     List<String> args =
         new ArrayList<>(
             List.of(
-                gateway(overlays.get(0)), (router(overlays) + " " + ipv6Router(overlays)).strip()));
+                gateway(overlays.getFirst()),
+                (router(overlays) + " " + ipv6Router(overlays)).strip()));
     for (int i = 0; i < overlays.size(); i++) {
-      String cidr = overlays.get(i).addresses().get(0);
+      String cidr = overlays.get(i).addresses().getFirst();
       String address = Ipv4.withoutLength(cidr);
       OverlayPools pools = OverlayPools.of(overlays.get(i).network().ipamOptions());
       args.add(Devices.bridge(overlays.get(i).network().id()));

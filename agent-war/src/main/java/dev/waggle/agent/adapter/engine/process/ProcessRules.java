@@ -144,7 +144,7 @@ final class ProcessRules {
 
   private static boolean isEnabled(Healthcheck check) {
     List<String> test = check.test().orElse(List.of());
-    return !test.isEmpty() && !test.get(0).equals("NONE");
+    return !test.isEmpty() && !test.getFirst().equals("NONE");
   }
 
   private static boolean isSet(Privileges p) {

@@ -56,7 +56,7 @@ final class ProcessWatch implements Engine.Watch {
       }
       try {
         Thread.sleep(POLL_MILLIS);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }

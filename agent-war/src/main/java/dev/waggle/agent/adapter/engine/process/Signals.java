@@ -67,7 +67,7 @@ final class Signals {
               Files.readAllBytes(Path.of("/proc", Long.toString(pid), "environ")),
               StandardCharsets.ISO_8859_1);
       return ("\0" + environment).contains("\0" + mark + "\0");
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // the process has exited, or access is denied
     }
   }

@@ -155,7 +155,7 @@ final class TaskDirectory {
     try {
       Instant started = Files.getLastModifiedTime(path.resolve("started")).toInstant();
       return Instant.now().isBefore(started.plus(START_TIMEOUT));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -227,7 +227,7 @@ final class TaskDirectory {
   private static Optional<String> read(Path file) {
     try {
       return Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1).strip());
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Optional.empty();
     } catch (IOException e) {
       throw EngineFailure.temporary("reading " + file + ": " + e.getMessage(), e);

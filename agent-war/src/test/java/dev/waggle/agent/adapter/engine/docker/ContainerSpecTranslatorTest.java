@@ -47,8 +47,8 @@ class ContainerSpecTranslatorTest {
 
   private static CreateContainerCmd requestFor(AssignedTask task) {
     CreateContainerCmd request =
-        new CreateContainerCmdImpl(never -> null, new AuthConfig(), "alpine:latest");
-    new ContainerSpecTranslator(task).fill(request, List.of(), false, path -> false);
+        new CreateContainerCmdImpl(_ -> null, new AuthConfig(), "alpine:latest");
+    new ContainerSpecTranslator(task).fill(request, List.of(), false, _ -> false);
     return request;
   }
 

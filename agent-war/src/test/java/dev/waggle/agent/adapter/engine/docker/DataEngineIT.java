@@ -166,7 +166,7 @@ class DataEngineIT {
                 "a",
                 "volume",
                 List.of(new UsedMount("blog_db", "/d", false, false))))
-        .anyMatch(user -> !user.running() && user.mounts().get(0).anonymous());
+        .anyMatch(user -> !user.running() && user.mounts().getFirst().anonymous());
   }
 
   @Test

@@ -381,7 +381,7 @@ class DockerEngineIT extends MountScenes {
         .atMost(BUDGET)
         .until(() -> Files.exists(Path.of("/proc/" + view(task).pid() + "/root/tmp/ready")));
     CountDownLatch broken = new CountDownLatch(1);
-    Engine.Watch watch = engine.watch(TestTasks.NODE, changed -> {}, broken::countDown);
+    Engine.Watch watch = engine.watch(TestTasks.NODE, _ -> {}, broken::countDown);
     dockerd.orElseThrow().restart();
     assertThat(broken.await(BUDGET.toSeconds(), TimeUnit.SECONDS)).isTrue();
     watch.close();

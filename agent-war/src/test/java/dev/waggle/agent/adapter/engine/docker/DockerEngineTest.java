@@ -130,8 +130,8 @@ class DockerEngineTest {
     String full = "{\"message\":\"write /var/lib/docker/tmp/1: no space left on device\"}";
     answering.answers("POST /images/create", 500, full);
     answering.answers("POST /containers/create", 500, full);
-    assertWaitsForDisk(() -> engine.pull(task, progress -> {}));
-    assertWaitsForDisk(() -> engine.pull(task, progress -> {}));
+    assertWaitsForDisk(() -> engine.pull(task, _ -> {}));
+    assertWaitsForDisk(() -> engine.pull(task, _ -> {}));
     assertThat(answering.asked).containsOnlyOnce("POST /images/create");
     assertWaitsForDisk(() -> engine.create(task));
 

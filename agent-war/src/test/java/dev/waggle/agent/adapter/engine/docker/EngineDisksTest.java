@@ -50,7 +50,7 @@ class EngineDisksTest {
   @Test
   void a_path_is_unknown_if_the_engine_refuses_to_tell() {
     engine.answers("POST /containers/create", 403, "{\"message\":\"denied by a plugin\"}");
-    assertThat(disks.report(QUERY).paths().get(0).content()).isEqualTo(Content.UNKNOWN);
+    assertThat(disks.report(QUERY).paths().getFirst().content()).isEqualTo(Content.UNKNOWN);
   }
 
   @Test

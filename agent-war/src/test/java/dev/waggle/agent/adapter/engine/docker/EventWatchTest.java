@@ -20,7 +20,7 @@ class EventWatchTest {
   private final AtomicInteger broken = new AtomicInteger();
   private final AtomicInteger closed = new AtomicInteger();
   private final EventWatch watch =
-      new EventWatch(Set.of(), id -> true, task -> {}, broken::incrementAndGet);
+      new EventWatch(Set.of(), _ -> true, _ -> {}, broken::incrementAndGet);
 
   @Test
   void one_that_was_ended_before_the_engine_answered_leaves_no_stream_behind() {

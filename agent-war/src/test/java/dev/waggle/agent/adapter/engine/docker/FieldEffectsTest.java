@@ -86,12 +86,12 @@ class FieldEffectsTest {
         new ContainerSpecTranslator(TaskContent.expanded(task, taskInputs));
     translator.validate();
     CreateContainerCmd request =
-        new CreateContainerCmdImpl(never -> null, new AuthConfig(), translator.image().name());
+        new CreateContainerCmdImpl(_ -> null, new AuthConfig(), translator.image().name());
     translator.fill(
         request,
         Collections.nCopies(translator.fileTargets().size(), Path.of("/file")),
         false,
-        path -> false);
+        _ -> false);
     return List.of(
         DockerClientConfig.getDefaultObjectMapper().valueToTree(request),
         TaskContent.files(task, taskInputs));

@@ -51,7 +51,7 @@ class HostsOverridesTest {
     overrides.write(other, "10.0.1.8\tother\n");
 
     assertThat(blocked).hasSize(1);
-    blocked.get(0).run();
+    blocked.getFirst().run();
     assertThat(addresses(file)).containsExactly("10.0.1.9", "10.0.1.4");
   }
 

@@ -53,7 +53,7 @@ class ImageNamesPropertyTest {
         assertThat(answering.targets)
             .map(target -> URLDecoder.decode(target, UTF_8))
             .contains("/images/create?fromImage=" + sent);
-        assertThat(new ObjectMapper().readTree(answering.bodies.get(0)).path("Image").asText())
+        assertThat(new ObjectMapper().readTree(answering.bodies.getFirst()).path("Image").asText())
             .isEqualTo(sent);
       }
     }

@@ -197,7 +197,7 @@ final class LocalDockerd {
     try (DockerClient client = client()) {
       client.pingCmd().exec();
       return true;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       return false;
     }
   }

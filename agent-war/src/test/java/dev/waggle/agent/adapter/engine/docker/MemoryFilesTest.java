@@ -93,7 +93,7 @@ class MemoryFilesTest {
     try {
       files.write(TASK, List.of(file(0, 0400, "one")), ContainerSecurity.NONE);
       files.write(TASK, List.of(file(0, 0400, "uno")), ContainerSecurity.NONE);
-      assertThat(Files.readString(files.reserve(TASK, 1).get(0))).isEqualTo("uno");
+      assertThat(Files.readString(files.reserve(TASK, 1).getFirst())).isEqualTo("uno");
       files.remove(TASK);
       assertThat(files.tasksOf(TASK.node())).isEmpty();
     } finally {
@@ -106,7 +106,7 @@ class MemoryFilesTest {
     ContainerFile others = new ContainerFile(0, 100, 101, 0400, Payload.of(new byte[] {1}));
     if (ROOT) {
       files.write(TASK, List.of(others), ContainerSecurity.NONE);
-      Path path = files.reserve(TASK, 1).get(0);
+      Path path = files.reserve(TASK, 1).getFirst();
       assertThat(Files.getAttribute(path, "unix:uid")).isEqualTo(100);
       assertThat(Files.getAttribute(path, "unix:gid")).isEqualTo(101);
     }
@@ -129,7 +129,7 @@ class MemoryFilesTest {
   void removed_files_are_gone_and_those_of_other_tasks_stay() {
     TaskRef other = new TaskRef(TestTasks.NODE, TestTasks.id(2));
     files.reserve(TASK, 1);
-    Path kept = files.reserve(other, 1).get(0);
+    Path kept = files.reserve(other, 1).getFirst();
     assertThat(files.tasksOf(TestTasks.NODE)).containsExactly(TASK.task(), other.task());
 
     files.remove(TASK);
@@ -160,7 +160,7 @@ class MemoryFilesTest {
 
   @Test
   void nothing_is_read_or_deleted_through_a_link() throws IOException {
-    Path directory = files.reserve(TASK, 1).get(0).getParent();
+    Path directory = files.reserve(TASK, 1).getFirst().getParent();
     Path node = directory.getParent();
     for (Path planted : List.of(node.getParent(), node, directory)) {
       Path elsewhere = memory.resolve("elsewhere");
@@ -182,7 +182,7 @@ class MemoryFilesTest {
   void a_container_that_never_ran_loses_its_payloads_and_gets_them_for_another_start()
       throws IOException {
     TaskFiles ofTasks = new TaskFiles(files);
-    Path source = ofTasks.reserve(TASK, 1).get(0);
+    Path source = ofTasks.reserve(TASK, 1).getFirst();
     ofTasks.write(TASK, "c1", List.of(file(0, 0444, "one")), ContainerSecurity.NONE);
 
     ofTasks.discard(
@@ -216,7 +216,7 @@ class MemoryFilesTest {
     var directory = List.of(new ContainerFile(0, 0, 0, 0555, archive.pack(), Optional.of(archive)));
     files.write(TASK, directory, ContainerSecurity.NONE);
     files.write(TASK, directory, ContainerSecurity.NONE);
-    Path root = files.reserve(TASK, 1).get(0);
+    Path root = files.reserve(TASK, 1).getFirst();
     assertThat(permissions(root.resolve("d/run %41")))
         .isEqualTo(permissions(root))
         .isEqualTo("rwxr-xr-x");

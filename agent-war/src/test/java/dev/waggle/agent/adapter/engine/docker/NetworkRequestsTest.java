@@ -70,7 +70,7 @@ class NetworkRequestsTest {
   }
 
   private String lastBody() {
-    return answering.bodies.get(answering.bodies.size() - 1).replace('"', '\'');
+    return answering.bodies.getLast().replace('"', '\'');
   }
 
   private String created(NetworkMode mode, AssignedTask task) {
@@ -269,7 +269,7 @@ class NetworkRequestsTest {
     answers("GET /containers/g/json", standalone);
     Bridges bridges = engine.enableNetworks(MESH).bridges();
     DesiredNetworks open = desired(APP.withAttachable(true));
-    assertThat(bridges.standaloneContainers(open).get(0).addresses().get(0).mac())
+    assertThat(bridges.standaloneContainers(open).getFirst().addresses().getFirst().mac())
         .contains("7a:01:02:03:04:05");
 
     List<MemberRow> tasks = List.of(LocalTables.member(9, MemberRow.TrafficState.SERVING));

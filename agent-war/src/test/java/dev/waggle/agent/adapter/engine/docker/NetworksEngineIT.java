@@ -108,7 +108,7 @@ class NetworksEngineIT {
     DesiredNetworks desired =
         LocalTables.web(List.of(), LocalTables.member(task, MemberRow.TrafficState.SERVING));
     Audit audit = bridges.audit(desired, bridges.reconcile(desired));
-    return desired.table().members().get(0).addresses().stream()
+    return desired.table().members().getFirst().addresses().stream()
         .map(MemberRow.Address::ip)
         .map(ip -> audit.strangeMacs().getOrDefault(ip, Ipv4.mac(ip)))
         .toList();
@@ -222,10 +222,10 @@ class NetworksEngineIT {
 
     List<MemberRow> standalone = bridges.standaloneContainers(desired(OPEN));
     assertThat(standalone).extracting(MemberRow::id).containsExactly(id);
-    assertThat(standalone.get(0).names()).containsExactly("guest", "box", id.substring(0, 12));
+    assertThat(standalone.getFirst().names()).containsExactly("guest", "box", id.substring(0, 12));
     String mac = docker("exec guest cat /sys/class/net/eth0/address");
     Optional<String> random = Optional.of(mac).filter(own -> !own.equals("02:42:0a:09:01:f8"));
-    assertThat(standalone.get(0).addresses())
+    assertThat(standalone.getFirst().addresses())
         .containsExactly(new MemberRow.Address(APP.id(), "10.9.1.248", random, List.of("db")));
   }
 
@@ -312,7 +312,7 @@ class NetworksEngineIT {
     docker("network connect --ip 10.9.1.6 --alias www app " + other.id());
     NetworkTable table =
         LocalTables.web(List.of(), LocalTables.member(5, MemberRow.TrafficState.SERVING)).table();
-    ServiceRow own = table.services().get(0).withStack(Optional.of("copy"));
+    ServiceRow own = table.services().getFirst().withStack(Optional.of("copy"));
     ServiceRow foreign =
         own.withId(new ServiceId("z".repeat(25)))
             .withName("shop_web")

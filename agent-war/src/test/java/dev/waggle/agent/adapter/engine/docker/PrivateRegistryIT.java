@@ -74,7 +74,7 @@ class PrivateRegistryIT {
     try (DockerClient client = started.client()) {
       client.tagImageCmd(LocalDockerd.IMAGE, REPOSITORY, "1").exec();
       await().atMost(BUDGET).until(() -> push(IMAGE));
-      digest = client.inspectImageCmd(IMAGE).exec().getRepoDigests().get(0);
+      digest = client.inspectImageCmd(IMAGE).exec().getRepoDigests().getFirst();
     }
   }
 
@@ -128,7 +128,7 @@ class PrivateRegistryIT {
       for (String name : List.of(IMAGE, digest)) {
         try {
           client.removeImageCmd(name).exec();
-        } catch (NotFoundException e) {
+        } catch (NotFoundException _) {
           continue; // never pulled, or already removed under its other name
         }
       }
@@ -251,7 +251,7 @@ class PrivateRegistryIT {
                 .pullAhead(
                     new PullOrder(
                         "a.1", new ServiceId("s".repeat(25)), 1, IMAGE, logins, List.of()),
-                    progress -> {});
+                    _ -> {});
     assertThatThrownBy(() -> pull.accept(List.of()))
         .isInstanceOf(EngineFailure.Fatal.class)
         .hasMessageStartingWith("No such image: " + IMAGE + ": the pull failed: ");

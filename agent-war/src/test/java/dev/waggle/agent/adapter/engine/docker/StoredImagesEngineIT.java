@@ -106,7 +106,7 @@ class StoredImagesEngineIT {
             image.toString(),
             List.of(),
             List.of("/etc")),
-        progress -> {});
+        _ -> {});
     assertThat(managers.layerRequests).containsExactly("1 whole", "0 rest");
     PullOrder withTypo =
         new PullOrder(
@@ -116,7 +116,7 @@ class StoredImagesEngineIT {
             image.toString(),
             List.of(),
             List.of("/etc/typo"));
-    assertThatThrownBy(() -> store.pullAhead(withTypo, progress -> {}))
+    assertThatThrownBy(() -> store.pullAhead(withTypo, _ -> {}))
         .hasMessageContaining("binds /etc/typo");
 
     managers.answer(Fault.UNKNOWN, Fault.UNKNOWN);
@@ -230,7 +230,7 @@ class StoredImagesEngineIT {
             EngineClients.of(dockerd.address(), dockerd.directory()).connection(Optional.empty());
         SharedPulls pulls = new SharedPulls(http, SharedPulls.TICK)) {
       WantedImage wanted = new WantedImage(relay.awaitName(), Optional.of(relay.registryAuth()));
-      assertThat(pulls.await(wanted, () -> false, progress -> {})).isEmpty();
+      assertThat(pulls.await(wanted, () -> false, _ -> {})).isEmpty();
       return wanted.name();
     }
   }

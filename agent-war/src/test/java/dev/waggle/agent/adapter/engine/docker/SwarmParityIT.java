@@ -180,7 +180,7 @@ class SwarmParityIT {
     // Docker does not tell its engine the grace period.
     assertThat(Optional.ofNullable(ours.withObject("/Config").remove("StopTimeout")))
         .map(JsonNode::asInt)
-        .isEqualTo(Optional.of(3).filter(seconds -> spec.contains("StopGracePeriod")));
+        .isEqualTo(Optional.of(3).filter(_ -> spec.contains("StopGracePeriod")));
     assertThat(shown(ours, again)).isEqualTo(shown(theirs, task));
   }
 

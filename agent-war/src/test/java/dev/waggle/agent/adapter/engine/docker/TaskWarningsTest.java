@@ -58,7 +58,7 @@ class TaskWarningsTest {
       engine.create(task);
     }
     ObjectNode container = (ObjectNode) JSON.readTree(json("'State':{'Status':'running'}"));
-    container.set("Config", JSON.readTree(answering.bodies.get(0)));
+    container.set("Config", JSON.readTree(answering.bodies.getFirst()));
     EngineView view = EngineView.UNKNOWN.updated(Optional.of(EngineAnswers.view(container)));
     LocalTask starting = TestTasks.local(1, TaskState.RUNNING, TaskState.STARTING);
     TaskAction.Advance step = (TaskAction.Advance) TaskStepper.next(starting, view);

@@ -78,7 +78,7 @@ class HostPathsTest {
     DiskReads reads = new DiskReads(Duration.ofMillis(50));
     CompletableFuture<HostPath> server = new CompletableFuture<>();
     for (int i = 0; i <= DiskReads.MAX_THREADS; i++) {
-      assertThatThrownBy(() -> reads.read("/nas", path -> server.join()))
+      assertThatThrownBy(() -> reads.read("/nas", _ -> server.join()))
           .matches(e -> DiskReads.isHung((EngineFailure) e));
     }
     HostPath device =
@@ -88,8 +88,6 @@ class HostPathsTest {
                 () -> reads.read("/dev/null", HostPaths.ofThisProcess()::inspect),
                 found -> found.content() == Content.SPECIAL);
     server.complete(device);
-    await()
-        .ignoreExceptions()
-        .until(() -> reads.read("/nas", path -> server.join()), device::equals);
+    await().ignoreExceptions().until(() -> reads.read("/nas", _ -> server.join()), device::equals);
   }
 }

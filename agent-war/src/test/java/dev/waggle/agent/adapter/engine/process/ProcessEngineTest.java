@@ -83,7 +83,7 @@ class ProcessEngineTest extends EngineContractTest {
     ProcessGauges gauges =
         new ProcessGauges(
             data.resolve("tasks"),
-            pid -> {
+            _ -> {
               stuck.acquireUninterruptibly();
               return Optional.empty();
             });

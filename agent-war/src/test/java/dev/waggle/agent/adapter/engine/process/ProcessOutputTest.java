@@ -54,7 +54,7 @@ class ProcessOutputTest {
     write(out, "c\n", 20);
     TaskOutput output =
         new ProcessOutput(task, new LogSelection(true, true, false, 0, 1), () -> false);
-    output.read((error, nanos, details, text) -> {});
+    output.read((_, _, _, _) -> {});
     Files.move(out, OutputFile.rotated(out), StandardCopyOption.ATOMIC_MOVE);
     write(out, "d\n", 30);
 

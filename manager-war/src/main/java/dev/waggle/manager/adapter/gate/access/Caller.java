@@ -63,7 +63,7 @@ public sealed interface Caller {
             default -> {}
           }
         }
-      } catch (InvalidNameException e) {
+      } catch (InvalidNameException _) {
         return Optional.empty();
       }
       if (!NAME.matcher(id).matches() || !NAME.matcher(cluster).matches()) {

@@ -61,7 +61,7 @@ public final class ClientGuard {
         channel
             .eventLoop()
             .scheduleWithFixedDelay(poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
-    channel.closeFuture().addListener(closed -> polls.cancel(false));
+    channel.closeFuture().addListener(_ -> polls.cancel(false));
   }
 
   /** Closes an open connection at once, and discards pending writes. */

@@ -26,7 +26,7 @@ public final class ConnectionLimit {
       return false;
     }
     channel.attr(RELEASE).set(() -> leave(client));
-    channel.closeFuture().addListener(closed -> release(channel));
+    channel.closeFuture().addListener(_ -> release(channel));
     return true;
   }
 
@@ -49,6 +49,6 @@ public final class ConnectionLimit {
 
   private synchronized void leave(String client) {
     count--;
-    countByClient.computeIfPresent(client, (key, n) -> n == 1 ? null : n - 1);
+    countByClient.computeIfPresent(client, (_, n) -> n == 1 ? null : n - 1);
   }
 }

@@ -41,7 +41,7 @@ public final class KeyGuard {
       channel
           .attr(PEER)
           .set(new PeerCert(leaf, Base64.getEncoder().encodeToString(leaf.getEncoded())));
-    } catch (SSLPeerUnverifiedException | CertificateException e) {
+    } catch (SSLPeerUnverifiedException | CertificateException _) {
       // An anonymous caller has no key to check.
     }
   }
@@ -87,7 +87,7 @@ public final class KeyGuard {
               CertificateFactory.getInstance("X.509")
                   .generateCertificate(
                       new ByteArrayInputStream(Base64.getDecoder().decode(header))));
-    } catch (CertificateException | IllegalArgumentException e) {
+    } catch (CertificateException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }
@@ -106,12 +106,12 @@ public final class KeyGuard {
         () -> {
           try {
             channel.eventLoop().execute(recheck);
-          } catch (RejectedExecutionException e) {
+          } catch (RejectedExecutionException _) {
             // The gate has stopped, and has closed the connection.
           }
         };
     Runnable unsubscribe = certificates.onRemoval(checkOnLoop);
-    channel.closeFuture().addListener(closed -> unsubscribe.run());
+    channel.closeFuture().addListener(_ -> unsubscribe.run());
     checkOnLoop.run(); // the node may have been removed a moment ago
   }
 }

@@ -62,7 +62,7 @@ final class KeyRoutes {
     // The server and the engine would split these, and serve another path than this table has seen.
     return path.stream().allMatch(segment -> segment.matches("\\w[\\w.-]*"))
         && OPEN.stream()
-            .filter(route -> route.size() == path.size() + 1 && route.get(0).equals(method))
+            .filter(route -> route.size() == path.size() + 1 && route.getFirst().equals(method))
             .anyMatch(route -> matches(route.subList(1, route.size()), path, key.stack()));
   }
 

@@ -29,7 +29,7 @@ public final class RootGuard {
                   Stream.of(session.getPeerCertificates())
                       .map(X509Certificate.class::cast)
                       .toList()));
-    } catch (SSLPeerUnverifiedException e) {
+    } catch (SSLPeerUnverifiedException _) {
       // An anonymous caller has no chain to check.
     }
   }

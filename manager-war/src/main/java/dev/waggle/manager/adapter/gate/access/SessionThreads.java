@@ -51,7 +51,7 @@ public final class SessionThreads {
         ? Optional.of(
             sessions.computeIfAbsent(
                 consoleUser.session(),
-                id -> new WorkLimiter(MAX_RUNNING, PER_SESSION - MAX_RUNNING, TIMEOUT)))
+                _ -> new WorkLimiter(MAX_RUNNING, PER_SESSION - MAX_RUNNING, TIMEOUT)))
         : Optional.empty();
   }
 

@@ -20,7 +20,7 @@ public final class TlsPeers {
   public static Optional<Caller.Node> peer(SSLEngine engine) {
     try {
       return node(engine.getSession().getPeerCertificates());
-    } catch (SSLPeerUnverifiedException e) {
+    } catch (SSLPeerUnverifiedException _) {
       return Optional.empty();
     }
   }
@@ -46,7 +46,7 @@ public final class TlsPeers {
       return engine.getSession().getPeerCertificates()[0] instanceof X509Certificate leaf
           ? certificates.of(leaf)
           : Certificates.CertificateStatus.NOT_RENEWABLE;
-    } catch (SSLPeerUnverifiedException e) {
+    } catch (SSLPeerUnverifiedException _) {
       return Certificates.CertificateStatus.NOT_RENEWABLE;
     }
   }

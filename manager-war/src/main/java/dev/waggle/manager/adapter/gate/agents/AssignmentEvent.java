@@ -83,7 +83,7 @@ final class AssignmentEvent {
       }
       CompletableFuture<Iterator<byte[]>> result = bytes.thenApply(all -> List.of(all).iterator());
       readers++;
-      result.whenComplete((done, failure) -> removeReader());
+      result.whenComplete((_, _) -> removeReader());
       return result;
     }
 

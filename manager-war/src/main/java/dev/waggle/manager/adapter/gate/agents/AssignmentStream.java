@@ -200,7 +200,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
       next = event.parts(format);
       if (!next.isDone()) {
         encoding = next;
-        next.whenComplete((done, failure) -> onLoop(this::write));
+        next.whenComplete((_, _) -> onLoop(this::write));
       }
     }
     if (!next.isDone()) {
@@ -234,7 +234,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   private void onLoop(Runnable action) {
     try {
       client.loop().execute(() -> run(action));
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       closed = true; // the gate has closed, and the connection with it
     }
   }

@@ -80,7 +80,7 @@ public final class ContainerSearch implements Handler {
     }
     NextHop remoteHop =
         tasks.size() == 1
-            ? toNode(request.origin(), state, tasks.get(0), operation, Optional.empty())
+            ? toNode(request.origin(), state, tasks.getFirst(), operation, Optional.empty())
             : refused(400, "multiple IDs found with provided prefix: " + reference);
     return isUnknownHere(reference, request.upstreams())
         .thenApply(unknown -> unknown ? remoteHop : new NextHop.Unchanged());
@@ -94,8 +94,7 @@ public final class ContainerSearch implements Handler {
             .engine(HttpMethod.GET, ContainerOperation.INSPECT.path(reference.replace("/", "")))
             .thenApply(local -> local.status() == 404 || isLong && local.status() == 502);
     return isLong
-        ? unknown.applyToEither(
-            upstreams.pause(ENGINE_WAIT).thenApply(done -> true), first -> first)
+        ? unknown.applyToEither(upstreams.pause(ENGINE_WAIT).thenApply(_ -> true), first -> first)
         : unknown;
   }
 

@@ -84,7 +84,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
   public void handlerAdded(ChannelHandlerContext ctx) {
     Future<?> ticks =
         ctx.executor().scheduleWithFixedDelay(() -> tick(ctx), 1, 1, TimeUnit.SECONDS);
-    ctx.channel().closeFuture().addListener(closed -> ticks.cancel(false));
+    ctx.channel().closeFuture().addListener(_ -> ticks.cancel(false));
     ExecFrame.Open open =
         new ExecFrame.Open(target.task(), target.operation().name(), target.exec());
     ctx.writeAndFlush(
@@ -125,7 +125,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
       ByteBuf emptyBuffer = client.alloc().directBuffer(1);
       try {
         socket.fd().write(emptyBuffer.nioBuffer(0, 1), 0, 0);
-      } catch (IOException e) {
+      } catch (IOException _) {
         return true;
       } finally {
         emptyBuffer.release();
@@ -150,7 +150,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
           .ifPresentOrElse(
               kind -> onFrame(ctx, kind, frame.skipBytes(ExecFrame.HEADER_BYTES)),
               () -> protocolError(ctx));
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       protocolError(ctx);
     } finally {
       frame.release();

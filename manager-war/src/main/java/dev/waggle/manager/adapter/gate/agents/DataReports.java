@@ -39,7 +39,7 @@ final class DataReports {
           .filter(raw -> !raw.storage().isEmpty())
           .filter(raw -> mapAll(raw.paths(), HostPath::path).equals(query.paths()))
           .map(raw -> verified(sanitized(raw, query), state));
-    } catch (RuntimeException malformed) {
+    } catch (RuntimeException _) {
       return Optional.empty();
     }
   }
@@ -67,7 +67,7 @@ final class DataReports {
   private static DataReport sanitized(DataReport raw, DataQuery query) {
     Map<String, List<String>> images = new TreeMap<>(raw.imageVolumes());
     images.keySet().retainAll(Set.copyOf(query.images()));
-    images.replaceAll((image, targets) -> mapAll(targets, DataReports::text));
+    images.replaceAll((_, targets) -> mapAll(targets, DataReports::text));
     return new DataReport(
         text(raw.storage()),
         mapAll(raw.volumes(), it -> new VolumeCopy(text(it.name()), it.empty(), it.anonymous())),

@@ -67,7 +67,7 @@ final class DataRound {
         Optional.ofNullable(events.poll(POLL_MILLIS, TimeUnit.MILLISECONDS))
             .ifPresent(Runnable::run);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       openCalls.values().forEach(Calls.Call::close);

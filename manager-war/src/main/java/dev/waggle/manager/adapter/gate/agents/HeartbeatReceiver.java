@@ -25,7 +25,7 @@ public interface HeartbeatReceiver {
    */
   default boolean receiveOneWay(
       NodeId node, SessionId session, Heartbeat heartbeat, boolean hasNews) {
-    receive(node, session, heartbeat, result -> {});
+    receive(node, session, heartbeat, _ -> {});
     return true;
   }
 }

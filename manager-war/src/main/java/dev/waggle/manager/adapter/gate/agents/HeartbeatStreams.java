@@ -64,7 +64,7 @@ public final class HeartbeatStreams implements Handler {
 
     void start() {
       Reader previous = readers.put(node, this);
-      channel.closeFuture().addListener(closed -> readers.remove(node, this));
+      channel.closeFuture().addListener(_ -> readers.remove(node, this));
       if (previous != null) {
         previous.channel.eventLoop().execute(previous::reset);
       }

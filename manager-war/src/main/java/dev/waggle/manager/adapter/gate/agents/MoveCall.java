@@ -128,7 +128,7 @@ final class MoveCall implements Calls.Listener {
       return EngineJson.log()
           .fromJson(
               Arrays.copyOfRange(frame.array(), ExecFrame.HEADER_BYTES, frame.position()), type);
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       throw malformed();
     }
   }

@@ -48,7 +48,7 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
   void shrinkBuffer() {
     try {
       channel.config().setOption(ChannelOption.SO_RCVBUF, 64 << 10);
-    } catch (ChannelException closed) {
+    } catch (ChannelException _) {
       channel.close();
     }
   }
@@ -81,8 +81,7 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
         };
     channel
         .deregister()
-        .addListener(
-            left -> loop.register(channel).addListener(done -> notifyOn(loop, onRegistered)));
+        .addListener(_ -> loop.register(channel).addListener(_ -> notifyOn(loop, onRegistered)));
   }
 
   private void notifyOn(Executor loop, Runnable callback) {
@@ -92,13 +91,13 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
           callback.run();
         }
       });
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       // The gate has stopped, which closed the client's connection.
     }
   }
 
   void whenClosed(Runnable action) {
-    channel.closeFuture().addListener(closed -> action.run());
+    channel.closeFuture().addListener(_ -> action.run());
   }
 
   @Override

@@ -164,7 +164,7 @@ public final class NodeCalls {
     NodeCall call = hasNoRoom(node, caller) ? null : idle.remove(node);
     if (call != null) {
       allInUse.enter(caller);
-      inUse.computeIfAbsent(node, first -> new SharedPool(MAX_PER_NODE)).enter(caller);
+      inUse.computeIfAbsent(node, _ -> new SharedPool(MAX_PER_NODE)).enter(caller);
       takenNanos.put(node, System.nanoTime());
       call.whenClosed(() -> release(node, caller));
     }
@@ -175,7 +175,7 @@ public final class NodeCalls {
     allInUse.leave(caller);
     inUse.computeIfPresent(
         node,
-        (id, calls) -> {
+        (_, calls) -> {
           calls.leave(caller);
           return calls.isEmpty() ? null : calls;
         });

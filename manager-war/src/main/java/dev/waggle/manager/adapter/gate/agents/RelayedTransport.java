@@ -65,7 +65,7 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick)
   public void markOld(Node from, Node to, List<LocalData> items) {
     AtomicInteger ticks = new AtomicInteger();
     Progress limit =
-        (phase, bytes) -> {
+        (_, _) -> {
           if (ticks.incrementAndGet() > MAX_MARK_TICKS) {
             throw new RejectedException(Rejection.unavailable("marking takes too long"));
           }
@@ -101,7 +101,7 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick)
 
   /** The node is both ends of the relay, which then watches its silence and its progress. */
   private void onNode(Node node, Consumer<Relay> steps) {
-    try (Relay relay = new Relay(node, node, (phase, bytes) -> {})) {
+    try (Relay relay = new Relay(node, node, (_, _) -> {})) {
       relay.dial();
       steps.accept(relay);
     }
@@ -120,7 +120,7 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick)
 
     Relay(Node from, Node to, Progress progress) {
       this.source = new MoveCall(from, this::forward);
-      this.target = new MoveCall(to, frame -> {});
+      this.target = new MoveCall(to, _ -> {});
       this.progress = progress;
     }
 
@@ -143,7 +143,7 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick)
         item.path().ifPresent(path -> realPaths.put(path, realPath));
         total += found.map(Source::bytes).orElse(0L);
         target.begin(Kind.CHECK, item, found);
-        resultOf(target).setAside().ifPresent(any -> occupied.add(item.source()));
+        resultOf(target).setAside().ifPresent(_ -> occupied.add(item.source()));
       }
       return new Estimate(total, occupied, missing);
     }
@@ -264,7 +264,7 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick)
         try {
           Optional.ofNullable(events.poll(isPaused ? 1 : 10, TimeUnit.MILLISECONDS))
               .ifPresent(Runnable::run);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
           Thread.currentThread().interrupt();
           throw new RejectedException(Rejection.unavailable("the move was interrupted"));
         }

@@ -144,7 +144,7 @@ public final class ClusterVolumes {
     return answer.applyToEither(
         upstreams
             .pause(TIMEOUT)
-            .thenCompose(done -> answer.isDone() ? answer : failFastIfEmpty(upstreams, answer)),
+            .thenCompose(_ -> answer.isDone() ? answer : failFastIfEmpty(upstreams, answer)),
         Function.identity());
   }
 

@@ -94,7 +94,7 @@ final class ContainerEndpoints {
     // Turn 404 into 400, because clients interpret 404 as a missing image.
     return upstreams
         .engine(HttpMethod.DELETE, "/containers/" + id + "?force=1&v=1")
-        .thenApply(removed -> error.status() == 404 ? new DockerAnswer(400, error.body()) : error);
+        .thenApply(_ -> error.status() == 404 ? new DockerAnswer(400, error.body()) : error);
   }
 
   /** Only warns: tools that recreate a container send all MAC addresses of the old one. */

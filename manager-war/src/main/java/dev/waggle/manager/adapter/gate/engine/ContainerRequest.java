@@ -37,7 +37,7 @@ record ContainerRequest(byte[] original, byte[] body, List<String> links) {
       byte[] json, SharedSocket socket, Map<String, ?> volumeSources) {
     try {
       return rewrite(json, socket, volumeSources);
-    } catch (InvalidPathException e) {
+    } catch (InvalidPathException _) {
       return Optional.empty(); // the engine reports the invalid path
     }
   }

@@ -36,8 +36,8 @@ public record NewerField(String path, String since) implements Handler {
       return node != null && NewerOptions.isSet(node);
     }
     List<String> rest = path.subList(1, path.size());
-    if (!path.get(0).equals("*")) {
-      return isSet(JsonTree.object(node).get(path.get(0)), rest);
+    if (!path.getFirst().equals("*")) {
+      return isSet(JsonTree.object(node).get(path.getFirst()), rest);
     }
     Collection<?> elements = node instanceof Map<?, ?> map ? map.values() : JsonTree.list(node);
     return elements.stream().anyMatch(element -> isSet(element, rest));

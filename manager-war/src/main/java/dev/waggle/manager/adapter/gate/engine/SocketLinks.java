@@ -77,13 +77,13 @@ record SocketLinks(Upstreams upstreams, SharedSocket socket) {
             HttpMethod.PUT,
             container + "/archive?path=/",
             "application/x-tar",
-            socket.linkTar(links.get(0)))
+            socket.linkTar(links.getFirst()))
         .thenCompose(linked ->
             linked.status() == 200
                 ? link(links.subList(1, links.size()), created)
                 // The symlink failed, so remove the container again.
                 : upstreams
                     .engine(HttpMethod.DELETE, container + "?force=1&v=1")
-                    .thenApply(removed -> linked));
+                    .thenApply(_ -> linked));
   }
 }

@@ -91,8 +91,8 @@ public final class VolumePrune {
                 .map(volume -> JsonTree.text(volume, "Name"))
                 .toList())
         .thenCompose(this::removeEach)
-        .thenApply(done ->
-            NextHop.json(Map.of("VolumesDeleted", deleted, "SpaceReclaimed", reclaimedBytes)));
+        .thenApply(
+            _ -> NextHop.json(Map.of("VolumesDeleted", deleted, "SpaceReclaimed", reclaimedBytes)));
   }
 
   /** Keeps a volume that has any of the {@code label!} labels. An empty list keeps all. */
@@ -100,7 +100,7 @@ public final class VolumePrune {
     return filters.getOrDefault(PruneFilter.EXCLUDE_KEY, List.of()).stream()
         .map(label -> matching(Map.of(PruneFilter.EXCLUDE_KEY, List.of(label))))
         .reduce(Predicate::and)
-        .orElse(labels -> !filters.containsKey(PruneFilter.EXCLUDE_KEY));
+        .orElse(_ -> !filters.containsKey(PruneFilter.EXCLUDE_KEY));
   }
 
   private static Predicate<Map<String, String>> matching(Map<String, List<String>> filters) {
@@ -127,7 +127,7 @@ public final class VolumePrune {
   private CompletableFuture<?> removeEach(List<String> names) {
     CompletableFuture<?> chain = names.isEmpty() ? completedFuture(deleted) : fetchSizes();
     for (String name : names) {
-      chain = chain.thenCompose(before -> remove(name));
+      chain = chain.thenCompose(_ -> remove(name));
     }
     return chain;
   }

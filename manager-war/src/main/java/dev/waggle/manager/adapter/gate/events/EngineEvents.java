@@ -127,7 +127,7 @@ final class EngineEvents implements BackendHandler.Receiver {
 
   private void afterLines(Runnable action) {
     delivered =
-        delivered.whenComplete((done, error) -> {
+        delivered.whenComplete((_, error) -> {
           if (error != null) {
             out.client().close();
           } else if (!closed) {
@@ -139,7 +139,7 @@ final class EngineEvents implements BackendHandler.Receiver {
   private void deliver(String event) {
     delivered =
         delivered
-            .thenCompose(before -> networks.translate(event))
+            .thenCompose(_ -> networks.translate(event))
             .thenAccept(text -> {
               if (text.isPresent() && !closed) {
                 lastWrite = reader.onEngineEvent(text.get(), time(text.get()));

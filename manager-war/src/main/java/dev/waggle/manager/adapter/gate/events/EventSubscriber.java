@@ -51,7 +51,7 @@ record EventSubscriber(ClientConnection client, ApiRequest request) {
   void execute(Runnable action) {
     try {
       client.loop().execute(action);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       // The gate has closed, and the stream with it.
     }
   }

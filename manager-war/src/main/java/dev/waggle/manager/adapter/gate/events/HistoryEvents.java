@@ -129,7 +129,7 @@ public final class HistoryEvents implements Responder {
             Optional.of(page.next()), OptionalLong.empty(), query.filter(), page.caughtUp());
     long pause = page.rows().size() < query.filter().limit() ? PAUSE_MILLIS : 0;
     written.addListener(
-        done -> out.client().loop().schedule(this::read, pause, TimeUnit.MILLISECONDS));
+        _ -> out.client().loop().schedule(this::read, pause, TimeUnit.MILLISECONDS));
   }
 
   @Override

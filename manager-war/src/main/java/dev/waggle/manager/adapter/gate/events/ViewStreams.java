@@ -133,7 +133,7 @@ public final class ViewStreams implements Handler, AutoCloseable {
     Map<ViewQuery, List<ViewStream>> outdated = new HashMap<>();
     for (ViewStream stream : ready) {
       if (!stream.hasSeen(moment)) {
-        outdated.computeIfAbsent(stream.query(), first -> new ArrayList<>()).add(stream);
+        outdated.computeIfAbsent(stream.query(), _ -> new ArrayList<>()).add(stream);
       }
     }
     outdated.forEach((query, group) -> publish(moment, query, group));

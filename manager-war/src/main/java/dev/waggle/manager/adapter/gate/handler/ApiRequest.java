@@ -86,7 +86,7 @@ public record ApiRequest(
 
   /** Returns the parameter's first value, or "". */
   public String value(String parameter) {
-    return parameters().getOrDefault(parameter, List.of("")).get(0);
+    return parameters().getOrDefault(parameter, List.of("")).getFirst();
   }
 
   /**
@@ -115,7 +115,7 @@ public record ApiRequest(
   public Map<String, List<String>> parameters() {
     try {
       return new QueryStringDecoder(target).parameters();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new Refusal(400, "the query has a broken percent-encoding");
     }
   }

@@ -56,7 +56,7 @@ public final class ProgressAnswer implements Responder {
       onLoop(() -> end(Map.of("aux", result)));
     } catch (Refusal e) {
       onLoop(() -> fail(e.answer()));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       onLoop(client::close);
     } catch (RuntimeException | Error e) {
       LOG.log(Level.ERROR, "cannot " + what, e);

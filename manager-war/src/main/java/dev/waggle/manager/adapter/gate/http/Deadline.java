@@ -15,6 +15,6 @@ public final class Deadline {
         channel
             .eventLoop()
             .schedule(() -> channel.close(), delay.toMillis(), TimeUnit.MILLISECONDS);
-    channel.closeFuture().addListener(closed -> timer.cancel(false));
+    channel.closeFuture().addListener(_ -> timer.cancel(false));
   }
 }

@@ -16,7 +16,7 @@ public final class JsonTree {
   public static Map<String, @Nullable Object> parse(byte[] json) {
     try {
       return object(EngineJson.api().fromJson(json, Map.class));
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       return object(null);
     }
   }

@@ -102,7 +102,7 @@ public record RequestPath(List<String> segments) {
     }
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString();
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       throw new MalformedTarget("the path is not UTF-8");
     }
   }

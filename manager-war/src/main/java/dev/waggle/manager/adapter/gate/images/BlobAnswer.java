@@ -89,9 +89,9 @@ final class BlobAnswer implements Responder {
       IOUtils.readFully(file, block);
       remaining -= block.length;
       client.loop().execute(() -> write(block));
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       IOUtils.closeQuietly(file); // the gate has closed
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException _) {
       IOUtils.closeQuietly(file);
       images.check(blob);
       refuse(503, "this manager has no copy of the image");

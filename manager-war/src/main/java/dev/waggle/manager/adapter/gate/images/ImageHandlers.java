@@ -109,7 +109,7 @@ public final class ImageHandlers implements AutoCloseable {
     try {
       adders.awaitTermination(2, TimeUnit.SECONDS);
       uploaders.awaitTermination(2, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -54,7 +54,7 @@ final class UploadBody extends InputStream {
       return CompletableFuture.supplyAsync(client::readBody, client.loop()).get().get();
     } catch (ExecutionException e) {
       throw new IOException("the upload has stalled: check the connection, and try again", e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       throw new InterruptedIOException("the client has disconnected");
     }
   }

@@ -78,7 +78,7 @@ final class UploadHandler implements Handler {
   private ImageAdded receive(
       Images.Upload upload, ClientConnection client, long length, Progress progress)
       throws InterruptedException {
-    Semaphore turns = running.computeIfAbsent(upload.stack(), any -> new Semaphore(AT_ONCE));
+    Semaphore turns = running.computeIfAbsent(upload.stack(), _ -> new Semaphore(AT_ONCE));
     if (!turns.tryAcquire()) {
       throw new Refusal(429, AT_ONCE + " uploads are running: try again when one has ended");
     }

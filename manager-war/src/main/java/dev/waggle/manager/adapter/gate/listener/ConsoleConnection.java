@@ -78,7 +78,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   }
 
   private void cancelOnClose(Future<?> timer) {
-    channel.closeFuture().addListener(closed -> timer.cancel(false));
+    channel.closeFuture().addListener(_ -> timer.cancel(false));
   }
 
   private void closeIfUnauthenticated() {
@@ -109,7 +109,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
     if (!permits.enter(user)) {
       return false;
     }
-    channel.closeFuture().addListener(closed -> permits.leave(user));
+    channel.closeFuture().addListener(_ -> permits.leave(user));
     unauthenticated.leave(channel);
     // Poll, because no event signals that a session has expired.
     cancelOnClose(

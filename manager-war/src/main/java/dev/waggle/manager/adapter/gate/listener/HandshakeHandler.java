@@ -63,7 +63,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
   private static Optional<Caller> client(SSLSession session) {
     try {
       return Caller.Client.of((X509Certificate) session.getPeerCertificates()[0]);
-    } catch (SSLPeerUnverifiedException e) {
+    } catch (SSLPeerUnverifiedException _) {
       return Optional.empty();
     }
   }

@@ -45,7 +45,7 @@ public final class MetricsListener {
     TcpPort port =
         new TcpPort(
             new UnauthenticatedLimit(CONNECTIONS, PER_ADDRESS),
-            (channel, peer) -> serve(channel, pages));
+            (channel, _) -> serve(channel, pages));
     port.bind(listen, "--metrics", acceptor, loop);
     return new MetricsListener(port);
   }

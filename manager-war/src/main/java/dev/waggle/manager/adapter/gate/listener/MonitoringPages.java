@@ -115,7 +115,7 @@ final class MonitoringPages {
     Health health;
     try {
       health = EngineJson.api().fromJson(answer.body(), Health.class);
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       return NO_ANSWER;
     }
     if (!health.status().equals(answer.status() == 200 ? "UP" : "DOWN")) {

@@ -100,7 +100,7 @@ final class TcpPort {
       channel.close();
       return;
     }
-    channel.closeFuture().addListener(closed -> unauthenticated.leave(channel));
+    channel.closeFuture().addListener(_ -> unauthenticated.leave(channel));
     serve.accept(channel, NetUtil.toAddressString(peer.getAddress()));
   }
 
@@ -110,7 +110,7 @@ final class TcpPort {
 
   /** The address that was bound first. */
   InetSocketAddress address() {
-    return (InetSocketAddress) serverChannels.get(0).localAddress();
+    return (InetSocketAddress) serverChannels.getFirst().localAddress();
   }
 
   /** Closes the port and all its connections, and waits until they are closed. */

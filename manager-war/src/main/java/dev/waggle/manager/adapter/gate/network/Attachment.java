@@ -152,9 +152,9 @@ final class Attachment {
           boolean uncertain = hop instanceof NextHop.Answered own && own.answer().status() == 502;
           CompletableFuture<?> released = completedFuture(hop);
           for (Attached ticket : uncertain ? List.<Attached>of() : tickets) {
-            released = released.thenCompose(before -> upstreams.agent(AgentSocket.DONE, ticket));
+            released = released.thenCompose(_ -> upstreams.agent(AgentSocket.DONE, ticket));
           }
-          return released.thenApply(done -> hop);
+          return released.thenApply(_ -> hop);
         });
   }
 
@@ -185,7 +185,7 @@ final class Attachment {
           }
           return upstreams
               .pause(POLL)
-              .thenCompose(slept -> backingNetworkOf(network))
+              .thenCompose(_ -> backingNetworkOf(network))
               .thenCompose(backingNetwork ->
                   backingNetwork.isPresent() && waited.compareTo(UNKNOWN_NETWORK_WAIT) >= 0
                       ? completedFuture(new Binding(backingNetwork.get(), ip))
@@ -204,7 +204,7 @@ final class Attachment {
           }
           if (match instanceof NetworkSearch.Unknown unknown) {
             if (!upstreams.isManager() && waited.compareTo(UNKNOWN_NETWORK_WAIT) < 0) {
-              return upstreams.pause(POLL).thenCompose(slept -> find(reference, waited.plus(POLL)));
+              return upstreams.pause(POLL).thenCompose(_ -> find(reference, waited.plus(POLL)));
             }
             if (unknown.leftover().isPresent()) {
               // Not 404, because clients interpret that as a missing image.
@@ -225,7 +225,7 @@ final class Attachment {
     }
     return upstreams
         .pause(POLL)
-        .thenCompose(slept -> backingNetworkOf(network))
+        .thenCompose(_ -> backingNetworkOf(network))
         .thenCompose(found -> awaitBackingNetwork(network, found, waited.plus(POLL)));
   }
 

@@ -21,6 +21,6 @@ public final class BuildNetwork implements Handler {
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     return new Attachment(request.upstreams())
         .admit(request.value("networkmode"), Optional.empty(), Step.START)
-        .thenCompose(binding -> NextHop.unchanged());
+        .thenCompose(_ -> NextHop.unchanged());
   }
 }

@@ -75,11 +75,11 @@ public record ContainerRewriter(
       CompletableFuture<?> done = completedFuture(out);
       for (JsonObjects.Part part : objects.split(bytes, last)) {
         done =
-            done.thenCompose(before ->
-                    part.isObject() ? translate(part.bytes()) : completedFuture(part.bytes()))
+            done.thenCompose(
+                    _ -> part.isObject() ? translate(part.bytes()) : completedFuture(part.bytes()))
                 .thenAccept(out::writeBytes);
       }
-      return done.thenApply(all -> out.toByteArray());
+      return done.thenApply(_ -> out.toByteArray());
     }
 
     private CompletableFuture<byte[]> translate(byte[] original) {
@@ -95,14 +95,14 @@ public record ContainerRewriter(
       for (String name : endpoints(container).keySet()) {
         String id = JsonTree.text(container, "NetworkSettings", "Networks", name, "NetworkID");
         done =
-            done.thenCompose(before ->
+            done.thenCompose(_ ->
                     // A task may be on another node, whose ids this engine does not know.
                     taskNetworks
                         .map(networks -> completedFuture(SwarmNetwork.byEngineName(name, networks)))
                         .orElseGet(() -> lookup.find(id, name)))
                 .thenAccept(match -> match.ifPresent(network -> found.put(name, network)));
       }
-      return done.thenApply(all ->
+      return done.thenApply(_ ->
           found.isEmpty() && !AddedDns.hasLabel(container) ? json : rewritten(container, found));
     }
 

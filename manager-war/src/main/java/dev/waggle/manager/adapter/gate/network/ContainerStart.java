@@ -55,7 +55,7 @@ public final class ContainerStart implements Handler {
                 KnownOverlays.of(request.upstreams()),
                 (onEngine, known) -> overlays(container, onEngine, known))
             .thenCompose(overlays -> joinAll(attachment, container, overlays))
-            .thenCompose(joined ->
+            .thenCompose(_ ->
                 attachment.hasTickets()
                     ? startWithDns(request, attachment, container)
                     : NextHop.unchanged()));
@@ -70,9 +70,9 @@ public final class ContainerStart implements Handler {
             ? upstreams.agent(AgentSocket.STARTING, dnsSetup.get())
             : attachment.awaitDns();
     return ready
-        .thenCompose(any -> upstreams.engine(HttpMethod.POST, request.target(), request.body()))
-        .whenComplete((answer, failure) ->
-            dnsSetup.ifPresent(start -> upstreams.agent(AgentSocket.STARTED, start)))
+        .thenCompose(_ -> upstreams.engine(HttpMethod.POST, request.target(), request.body()))
+        .whenComplete(
+            (_, _) -> dnsSetup.ifPresent(start -> upstreams.agent(AgentSocket.STARTED, start)))
         .thenApply(NextHop.Answered::new);
   }
 
@@ -91,7 +91,7 @@ public final class ContainerStart implements Handler {
                 ? request
                     .upstreams()
                     .agent(AgentSocket.STARTING, dnsSetup.get())
-                    .thenCompose(ready -> NextHop.unchanged())
+                    .thenCompose(_ -> NextHop.unchanged())
                 : NextHop.unchanged());
   }
 
@@ -124,8 +124,7 @@ public final class ContainerStart implements Handler {
     for (Map.Entry<String, NetworkSearch.OfSwarm> overlay : overlays.entrySet()) {
       chain =
           chain
-              .thenCompose(
-                  before -> join(attachment, container, overlay.getKey(), overlay.getValue()))
+              .thenCompose(_ -> join(attachment, container, overlay.getKey(), overlay.getValue()))
               .thenCompose(binding -> updateEndpoint(container, overlay.getKey(), binding));
     }
     return chain;

@@ -75,12 +75,12 @@ record InspectedContainer(Upstreams upstreams, Object json) {
       String network, String backingNetwork, Map<String, @Nullable Object> settings) {
     return post(network, "/disconnect", "Force", true)
         .thenApply(DockerAnswer::requireOk)
-        .thenCompose(done -> post(backingNetwork, "/connect", "EndpointConfig", settings))
+        .thenCompose(_ -> post(backingNetwork, "/connect", "EndpointConfig", settings))
         .thenCompose(answer ->
             answer.status() == 200
                 ? completedFuture(answer)
                 : post(backingNetwork, "/connect", "EndpointConfig", settingsOn(network))
-                    .thenApply(restored -> answer));
+                    .thenApply(_ -> answer));
   }
 
   private CompletableFuture<DockerAnswer> post(

@@ -153,7 +153,7 @@ public final class KnownNetworks {
         listing =
             new NetworkSearch(upstreams, "")
                 .listEngine()
-                .exceptionally(unreadable -> List.of())
+                .exceptionally(_ -> List.of())
                 .thenApply(all -> {
                   all.forEach(it -> putInCache(swarm.orElse(""), it.id(), swarmNetwork(it)));
                   return all;

@@ -43,7 +43,8 @@ record KnownOverlays(List<NetworkInspect> all) {
     List<NetworkInspect> prefixMatches =
         all.stream().filter(n -> n.id().startsWith(reference)).toList();
     return named(reference)
-        .or(() -> prefixMatches.size() == 1 ? Optional.of(prefixMatches.get(0)) : Optional.empty());
+        .or(() ->
+            prefixMatches.size() == 1 ? Optional.of(prefixMatches.getFirst()) : Optional.empty());
   }
 
   private static NetworkInspect toInspect(Network local) {

@@ -46,6 +46,6 @@ record LocalDriverNetworks(Upstreams upstreams) {
               + ": the leader has not told this node of it. Check that the leader is reachable and"
               + " upgraded");
     }
-    return upstreams.pause(POLL).thenCompose(slept -> provide(network, waited.plus(POLL)));
+    return upstreams.pause(POLL).thenCompose(_ -> provide(network, waited.plus(POLL)));
   }
 }

@@ -65,7 +65,7 @@ public final class NetworkConnect implements Handler {
                 : connectNew(request, binding, attachment.hasTickets()))
         .thenCompose(hop ->
             running && attachment.hasTickets()
-                ? attachment.awaitDns().thenApply(ready -> hop)
+                ? attachment.awaitDns().thenApply(_ -> hop)
                 : completedFuture(hop));
   }
 

@@ -23,7 +23,7 @@ public final class NetworkCreation implements Handler {
     NetworkCreateRequest spec;
     try {
       spec = EngineJson.api().fromJson(request.body(), NetworkCreateRequest.class);
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       // Send overlays to the leader: the engine would only say that it is in no swarm.
       boolean overlay =
           new String(request.body(), StandardCharsets.UTF_8)

@@ -40,8 +40,7 @@ public final class NetworkDisconnect implements Handler {
     return request
         .upstreams()
         .engine(HttpMethod.POST, target, request.body())
-        .thenCompose(
-            answer -> attachment.awaitDns().thenApply(ready -> new NextHop.Answered(answer)));
+        .thenCompose(answer -> attachment.awaitDns().thenApply(_ -> new NextHop.Answered(answer)));
   }
 
   private static Optional<ListedNetwork> backingNetwork(NetworkSearch.NetworkMatch match) {

@@ -71,7 +71,7 @@ public final class NetworkListing implements Handler {
                     .toList()
                     .forEach(inUse::add);
               }
-              result.addAll(NetworkList.of(inUse, filters, network -> false).orThrow());
+              result.addAll(NetworkList.of(inUse, filters, _ -> false).orThrow());
               return NextHop.json(result);
             });
   }

@@ -44,7 +44,7 @@ public final class NetworkPrune {
     PruneFilter filter =
         PruneFilter.of(filters, OffsetDateTime.now(ZoneId.systemDefault())).orThrow();
     return pruneHost(filters, filter)
-        .thenCompose(done -> upstreams.leader(HttpMethod.POST, target(filters)))
+        .thenCompose(_ -> upstreams.leader(HttpMethod.POST, target(filters)))
         .thenApply(swarmReport -> {
           addDeleted(swarmReport);
           Map<String, @Nullable Object> report = new LinkedHashMap<>();
@@ -89,7 +89,7 @@ public final class NetworkPrune {
       if (network.swarmId().isEmpty()
           && !network.isSet("ConfigOnly")
           && filter.prunes(network.created(), network.labels())) {
-        chain = chain.thenCompose(before -> remove(network));
+        chain = chain.thenCompose(_ -> remove(network));
       }
     }
     return chain;

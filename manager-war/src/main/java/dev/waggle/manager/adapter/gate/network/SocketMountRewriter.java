@@ -64,7 +64,7 @@ final class SocketMountRewriter {
   private static boolean isSocketDirectory(String source, SharedSocket socket) {
     try {
       return SharedSocket.isSame(source, socket.directory());
-    } catch (InvalidPathException e) {
+    } catch (InvalidPathException _) {
       return false;
     }
   }

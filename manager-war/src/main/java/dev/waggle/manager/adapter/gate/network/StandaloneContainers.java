@@ -48,13 +48,12 @@ public record StandaloneContainers(Handler creation) implements Handler {
 
       chain =
           chain
-              .thenCompose(
-                  before -> attachment.admit(reference, endpoints.get(reference), Step.CREATE))
+              .thenCompose(_ -> attachment.admit(reference, endpoints.get(reference), Step.CREATE))
               .thenAccept(binding -> binding.ifPresent(found -> bindings.put(reference, found)));
     }
     return attachment.releaseTicketsAfter(
         chain
-            .thenCompose(done -> areBridges(references, bindings, request))
+            .thenCompose(_ -> areBridges(references, bindings, request))
             .thenCompose(onlyBridges -> {
               if (bindings.isEmpty()) {
                 return NextHop.unchanged();

@@ -45,7 +45,7 @@ public record SwarmNetwork(
     return new SwarmNetwork(
         network.id().value(),
         network.name(),
-        overlay.map(it -> OverlayLabels.DRIVER),
+        overlay.map(_ -> OverlayLabels.DRIVER),
         overlay.map(it -> Ipv4.text(it.gateway())),
         EngineNetworkNames.all(network.name(), network.id().value(), network.spec().isIngress()));
   }

@@ -125,7 +125,7 @@ record TableNetworks(NetworkTable table) {
     Map<Optional<ServiceId>, List<NetworkService.Member>> tasks = new HashMap<>();
     for (MemberRow member : members) {
       tasks
-          .computeIfAbsent(member.service(), service -> new ArrayList<>())
+          .computeIfAbsent(member.service(), _ -> new ArrayList<>())
           .add(
               new NetworkService.Member(
                   member.names().stream().findFirst().orElse(member.id()),

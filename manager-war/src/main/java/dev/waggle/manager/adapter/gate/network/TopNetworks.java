@@ -41,7 +41,7 @@ public final class TopNetworks implements Handler {
     ServiceSpec spec;
     try {
       spec = EngineJson.api().fromClient(body, ServiceSpec.class);
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       return Optional.empty(); // let the leader report the malformed spec
     }
     if (spec.networks().orElse(List.of()).isEmpty()

@@ -69,7 +69,7 @@ final class BodyAdmission {
     if (encodings.isEmpty()) {
       return Optional.empty();
     }
-    if (encodings.size() > 1 || !encodings.get(0).trim().equalsIgnoreCase("chunked")) {
+    if (encodings.size() > 1 || !encodings.getFirst().trim().equalsIgnoreCase("chunked")) {
       return Optional.of("the only supported Transfer-Encoding is chunked");
     }
     return request.protocolVersion().equals(HttpVersion.HTTP_1_0)

@@ -48,7 +48,7 @@ final class FilteredBody {
     ChannelPromise written = exchange.channel().newPromise();
     previous =
         previous
-            .thenCompose(done -> filter.apply(bytes, last))
+            .thenCompose(_ -> filter.apply(bytes, last))
             .whenCompleteAsync(
                 (output, error) -> {
                   if (error == null) {

@@ -73,7 +73,7 @@ public final class FrontendHandler extends ChannelInboundHandlerAdapter {
    * @param peer the client's address, empty on the local socket
    */
   public static void install(Channel channel, GateContext gate, Caller caller, String peer) {
-    FrontendHandler front = new FrontendHandler(gate, caller, peer, request -> caller);
+    FrontendHandler front = new FrontendHandler(gate, caller, peer, _ -> caller);
     channel.pipeline().addLast(front.headTimeout, front.decoder, front.encoder);
     if (caller instanceof Caller.Remote client) {
       channel.pipeline().addLast(new ExpiryNotice(client.name(), gate.trust().clients()));
@@ -84,7 +84,7 @@ public final class FrontendHandler extends ChannelInboundHandlerAdapter {
           channel
               .eventLoop()
               .scheduleWithFixedDelay(front::resetIfUnauthorized, 1, 1, TimeUnit.SECONDS);
-      channel.closeFuture().addListener(closed -> polls.cancel(false));
+      channel.closeFuture().addListener(_ -> polls.cancel(false));
     }
   }
 
@@ -318,7 +318,7 @@ public final class FrontendHandler extends ChannelInboundHandlerAdapter {
     flush();
     if (channel() instanceof DuplexChannel duplex
         && channel().pipeline().get(SslHandler.class) == null) {
-      ctx().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> duplex.shutdownOutput());
+      ctx().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> duplex.shutdownOutput());
     }
     Deadline.closeAfter(channel(), gate.limits().linger());
     ctx().read();

@@ -41,7 +41,7 @@ public final class RequestCounts {
    */
   void add(Api api, String method, int status, long nanos) {
     counts.merge(new Kind(api, METHODS.contains(method) ? method : "other", status), 1L, Long::sum);
-    times.compute(api, (key, old) -> (old == null ? Histogram.NONE : old).plus(nanos));
+    times.compute(api, (_, old) -> (old == null ? Histogram.NONE : old).plus(nanos));
   }
 
   public List<Metric> metrics() {

@@ -44,7 +44,7 @@ final class RequestDecoder extends HttpRequestDecoder {
       throws Exception {
     if (!requestComplete) {
       super.decode(ctx, bytes, out);
-      requestComplete = !out.isEmpty() && out.get(out.size() - 1) instanceof LastHttpContent;
+      requestComplete = !out.isEmpty() && out.getLast() instanceof LastHttpContent;
     }
   }
 

@@ -251,7 +251,7 @@ final class Routing implements HandlerChain.Client {
     }
     try {
       front.loop().execute(action);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       // The connection has closed with the gate.
     }
   }

@@ -124,7 +124,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
     }
     inputEnded = true;
     peer.writeAndFlush(Unpooled.EMPTY_BUFFER)
-        .addListener(done -> {
+        .addListener(_ -> {
           finished = true;
           HalfClose inBand = peer.pipeline().get(HalfClose.class);
           if (opposite == null || opposite.finished) {
@@ -145,8 +145,8 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
     ChannelFuture flushed = peer.writeAndFlush(Unpooled.EMPTY_BUFFER);
     if (toClient && peer instanceof DuplexChannel client) {
       discardOpposite();
-      flushed.addListener(done -> endOutput(client));
-      flushed.addListener(done -> closeLater(peer));
+      flushed.addListener(_ -> endOutput(client));
+      flushed.addListener(_ -> closeLater(peer));
     } else if (hasTls(ctx.channel())) {
       peer.close(); // drop the pending input of a client that may be revoked
     } else {
@@ -162,7 +162,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
       channel.shutdownOutput();
     } else {
       tls.setCloseNotifyFlushTimeoutMillis(REMOTE_LINGER.toMillis());
-      tls.closeOutbound().addListener(closed -> channel.shutdownOutput());
+      tls.closeOutbound().addListener(_ -> channel.shutdownOutput());
     }
   }
 

@@ -79,7 +79,7 @@ public final class EnginePing implements EngineVersions {
                         new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.HEAD, "/_ping"),
                         TIMEOUT_SECONDS,
                         response -> onPing(socket, response.headers()),
-                        error -> onPingFailed()),
+                        _ -> onPingFailed()),
             () -> {
               current = EngineDialect.UNKNOWN;
               builder = Optional.empty();
@@ -121,7 +121,7 @@ public final class EnginePing implements EngineVersions {
               knowsLowest = lowest.isPresent();
               scheduleNext();
             },
-            error -> scheduleNext());
+            _ -> scheduleNext());
   }
 
   /** Keeps the last known versions, and retries soon. The engine may return reconfigured. */

@@ -63,7 +63,7 @@ public final class LeaderChanges {
   private void subscribe() {
     leaders
         .changed()
-        .whenCompleteAsync((nothing, failure) -> onChange(failure), Threads.perTask("gate-leader"));
+        .whenCompleteAsync((_, failure) -> onChange(failure), Threads.perTask("gate-leader"));
   }
 
   private void onChange(@Nullable Throwable failure) {

@@ -143,7 +143,7 @@ public final class LeaderSearch {
     Optional<Target.Leader> leader =
         leaders.leader().map(l -> new Target.Leader(l.addr(), l.nodeId()));
     if (hereOnly) {
-      leader.ifPresent(other -> sender.noLeader(503, NOT_LEADER));
+      leader.ifPresent(_ -> sender.noLeader(503, NOT_LEADER));
     } else if (!leader.equals(chosen)) {
       chosen = leader;
       leader.ifPresent(sender::sendTo);

@@ -91,7 +91,7 @@ public final class DirectoryFiles implements LogFiles {
     FileLock lock = null;
     try {
       lock = file.tryLock();
-    } catch (OverlappingFileLockException e) {
+    } catch (OverlappingFileLockException _) {
       // Held by this process. Report it like a lock of another process.
     }
     if (lock == null) {
@@ -120,7 +120,7 @@ public final class DirectoryFiles implements LogFiles {
   public Optional<byte[]> read(String name) throws IOException {
     try {
       return Optional.of(Files.readAllBytes(dir.resolve(name)));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Optional.empty();
     }
   }

@@ -126,7 +126,7 @@ final class LogLoader {
               .map(before -> EntriesFile.read(before, cipher, file.commit(), rules))
               .filter(b -> b.broken() && b.lost().isEmpty() && b.last() == file.last())
               .isPresent();
-    } catch (IOException | RaftStartException e) {
+    } catch (IOException | RaftStartException _) {
       return false;
     }
   }

@@ -55,7 +55,7 @@ record LogMeta(long term, Optional<String> vote, Optional<LostRecord> lost) {
           term,
           vote.isEmpty() ? Optional.empty() : Optional.of(vote),
           lost(in.readLong(), FileFrame.format(file), in));
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw FileFrame.damaged("meta");
     }
   }

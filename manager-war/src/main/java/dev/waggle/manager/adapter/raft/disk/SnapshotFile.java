@@ -56,7 +56,7 @@ final class SnapshotFile {
         voters.add(in.readUTF());
       }
       return new StoredSnapshot(index, term, voters, cipher.open(body, header));
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw FileFrame.damaged("snapshot");
     } catch (GeneralSecurityException e) {
       throw new DamagedLogException(

@@ -46,7 +46,7 @@ final class RaftMapping {
             append.term(),
             append.prevIndex(),
             append.prevTerm(),
-            append.entries().get(0).term(),
+            append.entries().getFirst().term(),
             append.commit()));
   }
 

@@ -115,7 +115,7 @@ public final class RunningRaft extends GuardedRaft {
       while (running && !processing_queue.offer(queued, 100, TimeUnit.MILLISECONDS)) {
         // full: the sender waits, which slows its connection down
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -143,10 +143,10 @@ public final class RunningRaft extends GuardedRaft {
         done.get(limit.toMillis(), TimeUnit.MILLISECONDS);
       }
       return accepted;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (ExecutionException | TimeoutException _) {
       return false;
     }
   }
@@ -246,7 +246,7 @@ public final class RunningRaft extends GuardedRaft {
   public void stop() {
     running = false;
     thread.ifPresent(raftThread -> {
-      processing_queue.offer(new Queued((unused, now) -> {})); // wakes it
+      processing_queue.offer(new Queued((_, _) -> {})); // wakes it
       Threads.join(Duration.ofSeconds(10), raftThread);
     });
   }

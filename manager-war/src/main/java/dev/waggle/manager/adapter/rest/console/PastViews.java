@@ -74,10 +74,10 @@ final class PastViews {
   }
 
   private Instant moment(List<String> values) {
-    if (values.size() != 1 || values.get(0).isEmpty()) {
+    if (values.size() != 1 || values.getFirst().isEmpty()) {
       throw refused("give the parameter at once: a time in RFC 3339, or seconds since 1970");
     }
-    Instant at = HistoryResource.time("at", values.get(0));
+    Instant at = HistoryResource.time("at", values.getFirst());
     if (at.isAfter(clock.instant().plus(MAX_SKEW))) {
       throw refused(at + " is in the future: use an earlier time");
     }

@@ -106,7 +106,7 @@ public final class OpenApi {
   Operation on(String method, String path, String id, String description) {
     Operation operation = new Operation(schemas, path);
     paths
-        .computeIfAbsent(path, first -> new TreeMap<>())
+        .computeIfAbsent(path, _ -> new TreeMap<>())
         .put(method.toLowerCase(Locale.ROOT), operation.describe(section, id, description));
     return operation;
   }

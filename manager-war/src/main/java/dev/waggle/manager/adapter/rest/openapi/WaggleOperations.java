@@ -7,13 +7,13 @@ import static dev.waggle.manager.adapter.rest.openapi.Shapes.listOrNull;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.object;
 
 import dev.waggle.manager.core.agents.dispatch.LiveStatusAnswer;
-import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.manager.core.deciders.schedule.PlacementReport;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.reading.history.HistoryPage;
 import dev.waggle.manager.core.reading.history.HistoryQuery;
 import dev.waggle.manager.core.reading.history.HistoryRow;
 import dev.waggle.manager.core.reading.history.timeline.Story;
+import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.api.BackupRequest;
 import dev.waggle.model.api.ClientGrant;

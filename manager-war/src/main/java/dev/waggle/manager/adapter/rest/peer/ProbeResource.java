@@ -38,6 +38,6 @@ public class ProbeResource {
           Rejection.invalidArgument("too many machines: at most " + ProbeAnswer.MAX_MACHINES));
     }
     List<Boolean> answers = probe.probe(Stream.concat(Stream.of(address), also.stream()).toList());
-    return new ProbeAnswer(answers.get(0), answers.subList(1, answers.size()));
+    return new ProbeAnswer(answers.getFirst(), answers.subList(1, answers.size()));
   }
 }

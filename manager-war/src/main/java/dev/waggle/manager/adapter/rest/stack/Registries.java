@@ -27,7 +27,7 @@ record Registries(HostEngine engine, Duration timeout) {
           threads.execute(() -> found.put(lookup, engine.lookUp(lookup.image(), lookup.logins()))));
       threads.shutdown();
       threads.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       threads.shutdownNow();

@@ -41,7 +41,7 @@ public class RunsResource {
     ClusterState state = proposals.read();
     KeyScope.of(proposals)
         .key()
-        .ifPresent(any -> KeyScope.of(proposals).service(state, request.service()));
+        .ifPresent(_ -> KeyScope.of(proposals).service(state, request.service()));
     Optional<Inventory> inventory =
         OneOffCommands.queryBefore(state, request)
             .map(query -> disks.ask(state.nodes().values(), query));

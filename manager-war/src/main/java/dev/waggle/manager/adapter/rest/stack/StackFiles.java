@@ -159,7 +159,7 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
 
   /** Queries the registries and nodes, which may take seconds. */
   public DesiredStack desired(HostEngine engine, NodeDisks disks, ImageFiles images) {
-    return new HidingVolumes(stack, images, disks).applyTo(wanted(engine, disks, any -> true));
+    return new HidingVolumes(stack, images, disks).applyTo(wanted(engine, disks, _ -> true));
   }
 
   public StackCommand command(DesiredStack wanted) {
@@ -291,7 +291,7 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
   private static StackSpecs specs(Stack stack, List<ServiceSpec> services) {
     return new StackSpecs(
         services.stream()
-            .map(spec -> PayloadReferences.withIdsOf(spec, any -> false, any -> false))
+            .map(spec -> PayloadReferences.withIdsOf(spec, _ -> false, _ -> false))
             .toList(),
         stack.networks().stream().map(NetworkTranslator::request).toList(),
         List.of(),

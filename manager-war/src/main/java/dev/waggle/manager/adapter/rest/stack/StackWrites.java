@@ -87,7 +87,7 @@ public record StackWrites(
     Command<Boolean> recording =
         (draft, context) -> Verdict.accepted(plans.add(command.plan(draft, context)));
     Plan forecast = forecaster.plan(guard.on(recording));
-    return new PlannedStack(plans.get(0), forecast);
+    return new PlannedStack(plans.getFirst(), forecast);
   }
 
   private boolean isKey() {

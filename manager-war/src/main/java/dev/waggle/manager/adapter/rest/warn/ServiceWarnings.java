@@ -3,10 +3,10 @@ package dev.waggle.manager.adapter.rest.warn;
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.image.ImageAdmission;
 import dev.waggle.manager.core.deciders.schedule.SpreadRanker;
-import dev.waggle.manager.core.rules.site.RecipeProxy;
-import dev.waggle.manager.core.rules.site.SiteClash;
 import dev.waggle.manager.core.reading.policy.AutoscaleReport;
 import dev.waggle.manager.core.reading.policy.PolicyWarnings;
+import dev.waggle.manager.core.rules.site.RecipeProxy;
+import dev.waggle.manager.core.rules.site.SiteClash;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.VolumePins;
@@ -170,7 +170,7 @@ public final class ServiceWarnings {
     oneOf(seccomp, prefix + "Seccomp.Mode", "default", "unconfined", "custom");
     ignored.warnIf(
         seccomp.equals(Optional.of("custom"))
-            != isSet(privileges.seccomp().flatMap(SeccompOptions::profile), any -> true),
+            != isSet(privileges.seccomp().flatMap(SeccompOptions::profile), _ -> true),
         prefix + "Seccomp",
         "the mode custom and a profile need each other");
     oneOf(

@@ -94,7 +94,7 @@ public final class Fields {
   private <T> Optional<T> read(String name, String expected, Function<String, T> decode) {
     try {
       return json(name).map(decode);
-    } catch (MalformedJsonException e) {
+    } catch (MalformedJsonException _) {
       throw invalid(name, "must be " + expected);
     }
   }

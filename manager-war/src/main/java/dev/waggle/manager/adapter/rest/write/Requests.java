@@ -134,7 +134,7 @@ public final class Requests {
   private static String decoded(String text) {
     try {
       return URLDecoder.decode(text, StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw Fields.invalid("Path", "% must be followed by two hexadecimal digits");
     }
   }

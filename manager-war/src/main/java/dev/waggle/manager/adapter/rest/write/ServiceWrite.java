@@ -32,7 +32,7 @@ public record ServiceWrite(
 
   /** Adds the digest to an image, for clients that leave that to the server. */
   public interface Pinning {
-    Pinning NONE = (spec, stored, auth) -> new PinnedSpec(spec, null);
+    Pinning NONE = (spec, _, _) -> new PinnedSpec(spec, null);
 
     /**
      * The spec with its image pinned, if the client expects that.
@@ -52,7 +52,7 @@ public record ServiceWrite(
   public static ServiceWrite create(WriteInput sent, Pinning pinning) {
     Optional<String> auth = sent.registryAuth();
     ServiceSpec original = sent.decode(ServiceSpec.class);
-    PinnedSpec pinned = pinning.pin(dropNewer(original, sent), state -> "", state -> auth);
+    PinnedSpec pinned = pinning.pin(dropNewer(original, sent), _ -> "", _ -> auth);
     return of(sent, pinned, spec -> ServiceCommands.create(spec, auth))
         .addWarnings(ServiceWarnings.of(original, pinned.spec()));
   }

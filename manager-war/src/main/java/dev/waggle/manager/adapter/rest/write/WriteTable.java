@@ -135,7 +135,7 @@ final class WriteTable {
   }
 
   private static Row changes(String path, Function<Call, Command<?>> command) {
-    return new Row(POST, path, 200, call -> returningId(command.apply(call), result -> ""));
+    return new Row(POST, path, 200, call -> returningId(command.apply(call), _ -> ""));
   }
 
   private static Row replaces(String path, Function<Call, Command<Replaced>> command) {
@@ -143,7 +143,7 @@ final class WriteTable {
   }
 
   private static Row removes(String path, int status, Function<Call, Command<?>> command) {
-    return new Row(DELETE, path, status, call -> returningId(command.apply(call), result -> ""));
+    return new Row(DELETE, path, status, call -> returningId(command.apply(call), _ -> ""));
   }
 
   private static <R> Command<String> returningId(

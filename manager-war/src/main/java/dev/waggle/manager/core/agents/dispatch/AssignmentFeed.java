@@ -55,7 +55,7 @@ public final class AssignmentFeed {
     Optional<ManagerMessage> message =
         AssignmentPlanner.diff(lastSent, state, node, term, sequence + 1, earlyCheckRule)
             .map(ManagerMessage.Incremental::new);
-    message.ifPresent(sent -> sequence++);
+    message.ifPresent(_ -> sequence++);
     lastSent = state;
     return message;
   }

@@ -102,7 +102,7 @@ final class DegradedNodes implements Impairments.Presence {
     if (reported.engineAway()) {
       toMarkReady.remove(node);
       HeartbeatTimeouts timeouts = liveness.timeouts();
-      long outage = atMillis - engineDownSince.computeIfAbsent(node, id -> atMillis);
+      long outage = atMillis - engineDownSince.computeIfAbsent(node, _ -> atMillis);
       if (outage >= (reported.engineGone() ? timeouts.hungMillis() : timeouts.stoppedMillis())) {
         toMarkDown.put(node, FrozenText.ENGINE_DOWN.text());
       }

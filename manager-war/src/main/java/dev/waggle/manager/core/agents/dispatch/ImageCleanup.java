@@ -166,7 +166,7 @@ public final class ImageCleanup {
 
   /** Stores the node's running total of removed images. The history shows each increase. */
   public static Command<RemovedImages> store(NodeId id, RemovedImages total) {
-    return (draft, context) -> {
+    return (draft, _) -> {
       if (needsWrite(draft.state(), id, total)) {
         Node node = draft.state().nodes().get(id).orElseThrow();
         Node updated =

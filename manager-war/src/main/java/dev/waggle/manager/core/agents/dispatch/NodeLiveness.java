@@ -89,7 +89,7 @@ final class NodeLiveness {
   /** Records a heartbeat or a new session. */
   void onHeartbeat(NodeId node, long nowMillis) {
     int sizeBefore = watches.size();
-    watches.computeIfAbsent(node, id -> new NodeWatch(nowMillis)).onHeartbeat(nowMillis);
+    watches.computeIfAbsent(node, _ -> new NodeWatch(nowMillis)).onHeartbeat(nowMillis);
     if (watches.size() > sizeBefore) {
       healthyNodes = Optional.empty();
     }
@@ -192,7 +192,7 @@ final class NodeLiveness {
     watches.keySet().removeIf(id -> state.nodes().get(id).filter(NodeLiveness::isUp).isEmpty());
     state.nodes().stream()
         .filter(NodeLiveness::isUp)
-        .forEach(node -> watches.computeIfAbsent(node.id(), id -> new NodeWatch(nowMillis)));
+        .forEach(node -> watches.computeIfAbsent(node.id(), _ -> new NodeWatch(nowMillis)));
     toMarkDown.keySet().retainAll(watches.keySet());
     firstAnswers.clear();
     toMarkStarting.clear();
@@ -210,7 +210,7 @@ final class NodeLiveness {
             .nodes()
             .get(id)
             .filter(node -> stoppedMillis(node).isEmpty() && !isOff(node, watch))
-            .ifPresent(node -> late.add(watch));
+            .ifPresent(_ -> late.add(watch));
       }
     });
     return late;

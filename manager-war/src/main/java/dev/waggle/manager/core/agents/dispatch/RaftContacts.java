@@ -23,7 +23,7 @@ public final class RaftContacts {
   /** Records the reachable managers. A late poll means a local pause, and resets all timers. */
   public void onPoll(Collection<NodeId> managers, long nowMillis) {
     if (nowMillis - POLL_MILLIS - HeartbeatTimeouts.PAUSE_THRESHOLD > polledMillis) {
-      lastContact.replaceAll((manager, before) -> nowMillis);
+      lastContact.replaceAll((_, _) -> nowMillis);
     }
     polledMillis = nowMillis;
     reachable = List.copyOf(managers);

@@ -164,7 +164,7 @@ public final class SessionFeeds {
       nodesDirty |= !found.colocated.equals(heartbeat.beside());
       found.appliedTable = applied;
       found.colocated = heartbeat.beside();
-      heartbeat.pulls().ifPresent(any -> pulls.onReports(node));
+      heartbeat.pulls().ifPresent(_ -> pulls.onReports(node));
       found.idleSeconds = heartbeat.patience().map(SessionFeeds::idleSeconds).orElse(1);
     }
   }

@@ -209,7 +209,7 @@ final class Sessions {
 
   /** Restarts all session timeouts, after this process was paused. */
   void resetTimeouts(long nowMillis) {
-    byNode.replaceAll((node, session) -> session.withHeartbeatMillis(nowMillis));
+    byNode.replaceAll((_, session) -> session.withHeartbeatMillis(nowMillis));
   }
 
   boolean has(NodeId node) {

@@ -68,6 +68,6 @@ public final class WriteBudget {
   }
 
   void earn(NodeId node) {
-    fullAt.computeIfPresent(Optional.of(node), (key, millis) -> millis - TOKEN_MILLIS);
+    fullAt.computeIfPresent(Optional.of(node), (_, millis) -> millis - TOKEN_MILLIS);
   }
 }

@@ -174,7 +174,7 @@ public final class LogMerge implements LogStream {
             .toList();
     if (!unplaced.isEmpty()) {
       String subject = unplaced.size() == 1 ? "this task has" : unplaced.size() + " tasks have";
-      warn("", unplaced.get(0).id(), subject + " no node yet: docker service ps says why");
+      warn("", unplaced.getFirst().id(), subject + " no node yet: docker service ps says why");
     }
   }
 

@@ -53,7 +53,7 @@ public final class LogSettings {
   }
 
   private static void put(Map<String, String> labels, String key, Object value, Object usual) {
-    labels.compute(key, (same, old) -> value.equals(usual) ? null : value.toString());
+    labels.compute(key, (_, _) -> value.equals(usual) ? null : value.toString());
   }
 
   /** {@code swarm init} and an older leader store any label. */

@@ -70,7 +70,7 @@ final class NodeLogs implements Calls.Listener {
       return;
     }
     if (nowMillis >= REDIAL_MILLIS) {
-      selections.replaceAll((task, selection) ->
+      selections.replaceAll((_, selection) ->
           selection.follow() && selection.tail() == 0 ? selection.allSince(beganNanos) : selection);
     }
     call = calls.call(id, this);
@@ -146,7 +146,7 @@ final class NodeLogs implements Calls.Listener {
     missingBytes = logFrame.rest();
     if (kind != LogFrame.Kind.END && kind != LogFrame.Kind.ALIVE && missingBytes == 0) {
       selections.computeIfPresent(
-          logFrame.task(), (task, selection) -> selection.allSince(logFrame.nanos() + 1));
+          logFrame.task(), (_, selection) -> selection.allSince(logFrame.nanos() + 1));
       failed.forget(logFrame.task());
     }
   }

@@ -302,7 +302,7 @@ public final class Impairments {
 
   private TableProgress progress(ClusterState state, NodeId node, long nowMillis) {
     return progressByNode.computeIfAbsent(
-        node, id -> new TableProgress(state.appliedIndex(), nowMillis));
+        node, _ -> new TableProgress(state.appliedIndex(), nowMillis));
   }
 
   private void confirmReleases(ClusterState state, long nowMillis) {

@@ -83,7 +83,7 @@ final class LastTables {
 
   private NumberRuns allocated(String space) {
     return allocated.computeIfAbsent(
-        space, key -> NumberRuns.of(state.allocations().held(space).mapToLong(number -> number)));
+        space, _ -> NumberRuns.of(state.allocations().held(space).mapToLong(number -> number)));
   }
 
   /** Returns the networks on which the node may send or receive traffic. */

@@ -103,7 +103,7 @@ final class MemberRows {
   private static String expanded(String hostname, TemplateScope scope) {
     try {
       return Template.expandName(hostname, scope);
-    } catch (TemplateException e) {
+    } catch (TemplateException _) {
       return ""; // the template is too costly, or invalid, which the task's node will report
     }
   }
@@ -185,7 +185,7 @@ final class MemberRows {
     for (Node node : state.nodes()) {
       for (MemberRow lease : LeaseRows.of(node).toList()) {
         rows.put(lease.id(), lease);
-        leased.put(lease.addresses().get(0), machineAddress(node));
+        leased.put(lease.addresses().getFirst(), machineAddress(node));
       }
     }
     for (Node node : state.nodes()) {

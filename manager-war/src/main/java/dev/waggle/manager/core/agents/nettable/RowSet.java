@@ -56,15 +56,15 @@ final class RowSet<T> {
       lastSentRows.putIfAbsent(id, before);
       Optional.ofNullable(hashes.remove(id))
           .ifPresent(hash -> addToSum(id, before.orElseThrow(), -hash));
-      row.ifPresentOrElse(value -> unhashed.add(id), () -> unhashed.remove(id));
+      row.ifPresentOrElse(_ -> unhashed.add(id), () -> unhashed.remove(id));
       for (NetworkId network : before.map(networksOf).orElse(List.of())) {
         byNetwork.computeIfPresent(
-            network, (key, ids) -> ids.remove(id) && ids.isEmpty() ? null : ids);
+            network, (_, ids) -> ids.remove(id) && ids.isEmpty() ? null : ids);
       }
       for (NetworkId network : row.map(networksOf).orElse(List.of())) {
-        byNetwork.computeIfAbsent(network, key -> new HashSet<>()).add(id);
+        byNetwork.computeIfAbsent(network, _ -> new HashSet<>()).add(id);
       }
-      Map<String, T> rows = buckets.computeIfAbsent(TableDigest.bucket(id), key -> new HashMap<>());
+      Map<String, T> rows = buckets.computeIfAbsent(TableDigest.bucket(id), _ -> new HashMap<>());
       row.ifPresentOrElse(value -> rows.put(id, value), () -> rows.remove(id));
     }
     return before;

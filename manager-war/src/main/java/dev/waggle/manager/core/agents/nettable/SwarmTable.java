@@ -47,13 +47,13 @@ import java.util.stream.Stream;
  * for all nodes, and only when its objects have changed.
  */
 final class SwarmTable {
-  private final RowSet<NodeRow> nodes = new RowSet<>(row -> List.of());
+  private final RowSet<NodeRow> nodes = new RowSet<>(_ -> List.of());
   private final RowSet<NetworkRow> networks = new RowSet<>(row -> List.of(row.id()));
   private final RowSet<ServiceRow> services =
       new RowSet<>(row -> row.networks().stream().map(ServiceRow.Presence::network).toList());
   private final RowSet<MemberRow> members =
       new RowSet<>(row -> row.addresses().stream().map(MemberRow.Address::network).toList());
-  private final RowSet<Network> localNetworks = new RowSet<>(row -> List.of());
+  private final RowSet<Network> localNetworks = new RowSet<>(_ -> List.of());
   private final List<RowSet<?>> kinds = List.of(nodes, networks, services, members, localNetworks);
 
   /** How many members each node has on each network. */
@@ -250,7 +250,7 @@ final class SwarmTable {
     nodes
         .all()
         .forEach(row ->
-            nodesByAddress.computeIfAbsent(row.address(), key -> new ArrayList<>()).add(row.id()));
+            nodesByAddress.computeIfAbsent(row.address(), _ -> new ArrayList<>()).add(row.id()));
     ObjectRows.DataPath before = path;
     path = ObjectRows.dataPath(state);
     networks.all().stream()
@@ -284,7 +284,7 @@ final class SwarmTable {
     row.filter(latest -> latest.trafficState() == MemberRow.TrafficState.LEAVING)
         .ifPresent(latest ->
             leaving
-                .computeIfAbsent(latest.node(), node -> new TreeMap<>())
+                .computeIfAbsent(latest.node(), _ -> new TreeMap<>())
                 .put(id, new Leaving(latest, since)));
   }
 
@@ -302,7 +302,7 @@ final class SwarmTable {
 
   private void count(MemberRow member, int delta) {
     Map<NetworkId, Integer> counts =
-        memberCounts.computeIfAbsent(member.node(), id -> new HashMap<>());
+        memberCounts.computeIfAbsent(member.node(), _ -> new HashMap<>());
     for (MemberRow.Address at : member.addresses()) {
       counts.merge(at.network(), delta, Integer::sum);
       counts.remove(at.network(), 0);

@@ -38,7 +38,7 @@ final class TableMessages {
   Optional<Networks> change(Set<NetworkId> previous, Set<NetworkId> current) {
     return changes.computeIfAbsent(
         new ChangeKey(previous, current),
-        key -> {
+        _ -> {
           List<String> removed = new ArrayList<>();
           NetworkTable put = table.changes(previous, current, removed);
           return removed.isEmpty() && put.equals(NetworkTable.EMPTY)
@@ -55,7 +55,7 @@ final class TableMessages {
             .orElse(List.of());
     return fullTables.computeIfAbsent(
         new FullKey(current, sameBuckets),
-        key ->
+        _ ->
             new Networks(
                 fence,
                 true,

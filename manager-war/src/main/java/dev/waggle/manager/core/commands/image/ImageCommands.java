@@ -144,7 +144,7 @@ public final class ImageCommands {
   public static Command<String> setHolder(String name, NodeId manager, boolean holds) {
     return Command.of(
         Function.identity(),
-        (draft, context) -> {
+        (draft, _) -> {
           if (holds && draft.state().nodes().get(manager).filter(ImageCopies::mayHold).isEmpty()) {
             return Verdict.refused(
                 Rejection.conflict("node " + manager + " is no longer a manager: use another one"));
@@ -171,7 +171,7 @@ public final class ImageCommands {
   public static Command<String> remove(String name) {
     return Command.of(
         Function.identity(),
-        (draft, context) -> {
+        (draft, _) -> {
           ClusterState state = draft.state();
           Optional<StoredImage> image = state.images().get(name);
           if (image.isEmpty()) {

@@ -119,7 +119,7 @@ record FixedFields(Ownership own) {
 
   private static Mount ofFirstSlot(ServiceSpec spec, Mount mount) {
     return mount.withSource(
-        mount.source().map(any -> LocalData.sourceOf(spec.nameOrEmpty(), mount, 1)));
+        mount.source().map(_ -> LocalData.sourceOf(spec.nameOrEmpty(), mount, 1)));
   }
 
   /** The leader chooses a run's other labels. */

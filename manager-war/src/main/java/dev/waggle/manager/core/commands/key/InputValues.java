@@ -57,7 +57,7 @@ final class InputValues {
   }
 
   private void add(Input input, Payload value) {
-    values.computeIfAbsent(input, any -> new ArrayList<>()).add(value);
+    values.computeIfAbsent(input, _ -> new ArrayList<>()).add(value);
   }
 
   Set<Input> inputs() {

@@ -53,7 +53,7 @@ record ServiceChanges(Ownership own, Set<String> pullable, KeyRefusals refusals)
     if (!isOfStack(old)) {
       refusals.ofService(old.name(), "", "it is not of the key's stack");
     } else if (!fixed.isEmpty()) {
-      refusals.ofService(old.name(), "", "a key cannot remove a service with " + fixed.get(0));
+      refusals.ofService(old.name(), "", "a key cannot remove a service with " + fixed.getFirst());
     }
   }
 

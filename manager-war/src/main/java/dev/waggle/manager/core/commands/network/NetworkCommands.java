@@ -75,7 +75,7 @@ public final class NetworkCommands {
   public static Command<NetworkId> remove(String id) {
     return Command.of(
         NetworkId::new,
-        (draft, context) ->
+        (draft, _) ->
             Optional.of(id)
                 .filter(Ids::isWellFormed)
                 .map(NetworkId::new)
@@ -102,7 +102,7 @@ public final class NetworkCommands {
    * @param filter chooses by the time of creation and the labels
    */
   public static Command<List<String>> prune(BiPredicate<Instant, Map<String, String>> filter) {
-    return (draft, context) -> {
+    return (draft, _) -> {
       NetworkUsers users = new NetworkUsers(draft.state());
       List<Network> unused =
           draft.state().networks().stream()

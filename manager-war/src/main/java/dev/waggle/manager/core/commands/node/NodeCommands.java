@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.commands.node;
 
-import dev.waggle.manager.core.rules.write.PolicyAdmission;
 import dev.waggle.manager.core.membership.cluster.DemotionRule;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.membership.cluster.OlderNodes;
 import dev.waggle.manager.core.membership.cluster.RoleStep;
+import dev.waggle.manager.core.rules.write.PolicyAdmission;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.data.LostData;

@@ -83,7 +83,8 @@ final class NodeRemoval {
               pinned.isEmpty()
                   ? notDown
                   : "%s. It has the pinned %s: first move each with \"%s\""
-                      .formatted(notDown, listed(pinned), NodePins.moveCommand(pinned.get(0)))));
+                      .formatted(
+                          notDown, listed(pinned), NodePins.moveCommand(pinned.getFirst()))));
     }
     return pinned.isEmpty() ? Optional.empty() : Optional.of(pinRefusal(state, node, pinned));
   }

@@ -180,7 +180,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
   Command<I> remove(String reference) {
     return Command.of(
         id,
-        (draft, context) ->
+        (draft, _) ->
             resolve.apply(draft.state(), reference).then(stored -> remove(draft, stored)));
   }
 

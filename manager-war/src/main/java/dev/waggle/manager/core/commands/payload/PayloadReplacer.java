@@ -107,7 +107,7 @@ record PayloadReplacer<I, T extends StoredObject & PayloadObject<T>>(PayloadKind
         same
             ? relabel(draft, stored, next.spec().labelsOrEmpty(), context)
             : supersede(draft, stored, next, context);
-    return written.then(any -> {
+    return written.then(_ -> {
       for (Service service : users) {
         ServiceSpec spec = PayloadReferences.replaceIds(service.spec(), ids, id);
         SpecWrite.of(Cause.REPLACE_SECRET, draft, context, service, spec).store().orThrow();

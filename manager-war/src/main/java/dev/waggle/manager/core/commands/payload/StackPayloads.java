@@ -110,7 +110,7 @@ public final class StackPayloads {
       return sameStack
           ? kind.replacer()
               .relabel(draft, stored, labels, context)
-              .then(same -> Verdict.accepted(kind.idOf(stored)))
+              .then(_ -> Verdict.accepted(kind.idOf(stored)))
           : Verdict.accepted(kind.idOf(stored));
     }
     if (!sameStack && !PayloadReplacer.isEnabledBy(created.spec())) {

@@ -111,7 +111,7 @@ public final class OneOffCommands {
   public static Command<ServiceId> renew(String name) {
     return Command.of(
         ServiceId::new,
-        (draft, context) -> {
+        (draft, _) -> {
           Service job = draft.state().serviceNamed(name).filter(Service::isOneOff).orElse(null);
           if (job == null) {
             return Verdict.refused(Rejection.notFound("run", name));

@@ -79,7 +79,7 @@ public final class ServiceCommands {
   public static Command<ServiceId> remove(String reference) {
     return Command.of(
         ServiceId::new,
-        (draft, context) ->
+        (draft, _) ->
             References.service(draft.state(), reference)
                 .then(service -> {
                   draft.remove(service);

@@ -1,12 +1,12 @@
 package dev.waggle.manager.core.commands.stack;
 
-import dev.waggle.manager.core.rules.diagnosis.Attempt;
-import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
-import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackFields;
 import dev.waggle.manager.core.deciders.update.UpdateLimit;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
+import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.manager.core.state.slot.TaskSlot;

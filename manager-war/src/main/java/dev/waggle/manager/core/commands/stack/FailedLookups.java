@@ -159,7 +159,7 @@ public final class FailedLookups {
 
   /** The CLI reads the names from this message, to build those images. */
   private static RejectedException refusal(List<Miss> fatal) {
-    Miss first = fatal.get(0);
+    Miss first = fatal.getFirst();
     List<Miss> alike = fatal.stream().filter(miss -> miss.answer().equals(first.answer())).toList();
     return new RejectedException(
         Rejection.badParameter(
@@ -177,7 +177,7 @@ public final class FailedLookups {
   }
 
   private static Note warning(List<Miss> alike) {
-    Miss first = alike.get(0);
+    Miss first = alike.getFirst();
     Note warning =
         Note.warning(
             "no registry gave the digest of %s: %s. %s"

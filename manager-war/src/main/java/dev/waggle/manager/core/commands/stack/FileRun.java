@@ -88,7 +88,7 @@ public record FileRun(String stack, DesiredStack wanted, FileRunRequest request)
             .withBookkeeping(Service.Bookkeeping.NONE.withRegistryAuth(login))
             .withPolicyState(state -> state.withPolicies(Labels.policies(spec)));
     return Verdict.of(service, lacks)
-        .then(any ->
+        .then(_ ->
             OneOffCommands.createFrom(
                 service,
                 request.name(),

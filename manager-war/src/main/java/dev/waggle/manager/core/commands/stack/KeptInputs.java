@@ -196,7 +196,7 @@ public final class KeptInputs {
         secrets.put(input, data.get());
       } else if (input.kind() == Input.Kind.FILE) {
         // If the config is gone, drop the file too: the stored copy may have only some lines.
-        files.compute(input.name(), (path, lines) -> data.orElse(null));
+        files.compute(input.name(), (_, _) -> data.orElse(null));
       }
     }
     Set<Input> keep = new HashSet<>(request.keep());

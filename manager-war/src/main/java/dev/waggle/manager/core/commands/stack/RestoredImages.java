@@ -36,7 +36,7 @@ public record RestoredImages(Stack stack, StackPlan plan, SentLogins logins) {
             Optional.of(DeployRequest.ResolveImage.CHANGED),
             Set.of(),
             logins,
-            any -> true)
+            _ -> true)
         .lookups();
   }
 

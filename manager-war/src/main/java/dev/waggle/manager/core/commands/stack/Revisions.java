@@ -211,7 +211,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
         .forEach(draft::remove);
     if (draft.state().revisionBytes() > MAX_BYTES) {
       deletable(draft.state().stackRevisions().stream()).stream()
-          .takeWhile(any -> draft.state().revisionBytes() > MAX_BYTES)
+          .takeWhile(_ -> draft.state().revisionBytes() > MAX_BYTES)
           .forEach(draft::remove);
     }
   }
@@ -221,7 +221,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
     return revisions
         .filter(revision -> {
           List<StackRevision> all = draft.state().revisionsOf(revision.stack());
-          return all.get(0).number() != revision.number()
+          return all.getFirst().number() != revision.number()
               && Stack.lastGood(all)
                   .filter(target -> target.number() == revision.number())
                   .isEmpty();

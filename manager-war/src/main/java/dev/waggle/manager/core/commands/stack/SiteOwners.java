@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
+import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.rules.site.RecipeProxy;
 import dev.waggle.manager.core.rules.site.SiteClash;
-import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Printable;

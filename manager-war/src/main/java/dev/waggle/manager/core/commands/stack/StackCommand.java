@@ -94,7 +94,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
       String name, DesiredStack wanted, Options options, StackCodec codec) {
     return new StackCommand(
         name,
-        any -> wanted,
+        _ -> wanted,
         List.of(
             wanted.services(),
             wanted.networks(),

@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.commands.service.ServiceAdjustment;
-import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackReport;
+import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
 import dev.waggle.manager.core.rules.write.Cause;
 import dev.waggle.manager.core.rules.write.SpecWrite;
 import dev.waggle.manager.core.state.Draft;

@@ -87,7 +87,7 @@ final class VolumeSpecs {
   /** Validates a keyword; the first is the default. Unlike Docker, refuses an unknown one. */
   private static Optional<String> keyword(
       String field, Optional<String> sent, List<String> allowed) {
-    String keyword = nonEmpty(sent).orElse(allowed.get(0));
+    String keyword = nonEmpty(sent).orElse(allowed.getFirst());
     require(allowed.contains(keyword), field + " must be one of " + String.join(", ", allowed));
     return Optional.of(keyword);
   }

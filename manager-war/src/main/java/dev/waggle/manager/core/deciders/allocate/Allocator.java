@@ -274,7 +274,7 @@ public final class Allocator implements Decider {
 
   /** Records the service's shortage. Returns false if it was already recorded. */
   private boolean recordShortage(ServiceId service, Shortage shortage) {
-    return waitingServices.computeIfAbsent(service, id -> new HashSet<>()).add(shortage.space());
+    return waitingServices.computeIfAbsent(service, _ -> new HashSet<>()).add(shortage.space());
   }
 
   /**

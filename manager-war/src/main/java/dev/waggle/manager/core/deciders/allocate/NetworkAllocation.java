@@ -147,7 +147,7 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
       configs.add(config(Optional.empty(), span));
     }
     if (network.spec().asksForIpv6()) {
-      configs.add(Ipv6Allocation.config(network, span, configs.get(0).gateway().orElseThrow()));
+      configs.add(Ipv6Allocation.config(network, span, configs.getFirst().gateway().orElseThrow()));
     }
     return configs;
   }

@@ -161,7 +161,7 @@ final class Pools {
 
   private NumberPool pool(String space, Supplier<LongStream> candidates, LongPredicate isFree) {
     return pools.computeIfAbsent(
-        space, key -> new NumberPool(space, candidates.get(), isFree, quarantine));
+        space, _ -> new NumberPool(space, candidates.get(), isFree, quarantine));
   }
 
   /** Cycles through the range from the last number taken, or else from the highest held. */

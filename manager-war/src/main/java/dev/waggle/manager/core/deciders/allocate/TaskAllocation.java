@@ -152,7 +152,7 @@ record TaskAllocation(
     ClusterState state = draft.state();
     Stream<Optional<String>> ingress =
         endpoint.filter(EndpointSpec::needsIngress).stream()
-            .map(needs ->
+            .map(_ ->
                 fault(
                     state.allocations().ingress(),
                     Features.isEnabled(state, Feature.OVERLAY_NETWORKS)

@@ -107,7 +107,8 @@ public final class VolumeChoice {
     free.ifPresent(picks::add);
     return free.isPresent()
         ? Optional.empty()
-        : refusal(all.get(0)).map(why -> "volume " + all.get(0).volume().name() + " " + why);
+        : refusal(all.getFirst())
+            .map(why -> "volume " + all.getFirst().volume().name() + " " + why);
   }
 
   private Optional<String> refusal(Pick pick) {

@@ -204,7 +204,7 @@ public final class VolumeReconciler implements Decider {
                 pub.node(),
                 pub.inPhase(
                     pub.isLeaving() ? Phase.UNMOUNTING : Phase.REATTACHING, context.freshId())));
-    all.replaceAll((node, pub) ->
+    all.replaceAll((_, pub) ->
         oneWriter && pub.holder().isEmpty()
             ? pub.withHolder(Optional.of(new Holder(Optional.empty(), context.freshId(), true)))
             : pub);

@@ -94,7 +94,7 @@ public record DataCopies(
   }
 
   public static DataCopies of(ClusterState state, Inventory inventory, LocalData data) {
-    return of(state, inventory, data, any -> true);
+    return of(state, inventory, data, _ -> true);
   }
 
   /** Looks the data up in a report. A volume is treated as a path in its engine's storage. */

@@ -143,7 +143,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
       return Optional.empty();
     }
     return Optional.of(
-        task.dataHint().obstacle().orElse(UNDER_WAY + unlocated.get(0).kindAndName()));
+        task.dataHint().obstacle().orElse(UNDER_WAY + unlocated.getFirst().kindAndName()));
   }
 
   public static DataGroup groupOf(ClusterState state, VolumePins pins, Task task) {
@@ -235,9 +235,8 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
         nodes.stream()
             .map(Node::id)
             .filter(isResponsive)
-            .collect(Collectors.toMap(id -> id, id -> emptyReport));
+            .collect(Collectors.toMap(id -> id, _ -> emptyReport));
     new DataSearch(nodes, query, unsearched)
-        .storeResult(
-            draft, now, new Inventory(reports, Map.of()), (any, service, node) -> Optional.empty());
+        .storeResult(draft, now, new Inventory(reports, Map.of()), (_, _, _) -> Optional.empty());
   }
 }

@@ -58,7 +58,7 @@ public final class Locator {
           ? new Location.Nowhere()
           : cache.computeIfAbsent(
               List.of(keys, group.services().stream().map(Service::id).toList()),
-              any -> new Locator(state, pins, inventory, fit, group).locate());
+              _ -> new Locator(state, pins, inventory, fit, group).locate());
     };
   }
 
@@ -79,7 +79,7 @@ public final class Locator {
             "%s share %s, and no node meets the placement constraints of all. Change them"
                 .formatted(
                     Words.names(group.services().stream().map(Service::name).toList()),
-                    sightings.get(0).data().kindAndName()),
+                    sightings.getFirst().data().kindAndName()),
             false));
   }
 
@@ -106,8 +106,8 @@ public final class Locator {
     if (old.isEmpty()) {
       return Optional.empty();
     }
-    List<NodeId> nodes = candidates(old.get(0));
-    String copy = oldCopy(nodes.get(0), old.get(0)).orElseThrow();
+    List<NodeId> nodes = candidates(old.getFirst());
+    String copy = oldCopy(nodes.getFirst(), old.getFirst()).orElseThrow();
     return Optional.of(
         undecided(
             "a move has left an old copy of %s on %s. To start empty: \"%s\". To use it, without what was written since the move, pin it"
@@ -181,7 +181,8 @@ public final class Locator {
     for (DataCopies seen : existing) {
       List<NodeId> candidates = candidates(seen);
       String where = seen.data().kindAndName() + " is on " + names(state, candidates);
-      String other = VolumePins.describe(nodes.get(0), pinnedData.orElse(existing.get(0).data()));
+      String other =
+          VolumePins.describe(nodes.getFirst(), pinnedData.orElse(existing.getFirst().data()));
       nodes.removeIf(node -> !candidates.contains(node.id()));
       if (nodes.isEmpty()) {
         return undecided(
@@ -211,7 +212,7 @@ public final class Locator {
       int most = nodes.stream().mapToInt(node -> dataOn(node).size()).max().orElseThrow();
       nodes.removeIf(node -> dataOn(node).size() < most);
     }
-    Node best = nodes.get(0);
+    Node best = nodes.getFirst();
     if (nodes.size() > 1) {
       // These nodes see the same data, so only the tasks' needs decide.
       Function<Node, List<String>> refusals =
@@ -232,7 +233,9 @@ public final class Locator {
             ReportLimits.text(
                 "no suitable node has %s (%s: %s)"
                     .formatted(
-                        dataOn(best).get(0).kindAndName(), best.displayName(), refused.get(0))),
+                        dataOn(best).getFirst().kindAndName(),
+                        best.displayName(),
+                        refused.getFirst())),
             true);
       }
     }

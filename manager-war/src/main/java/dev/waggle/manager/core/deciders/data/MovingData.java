@@ -73,7 +73,7 @@ public record MovingData(Node from, DataMove move) {
 
   public String waitText() {
     return FrozenText.MOVE_WAIT.text(
-        move.data().get(0).kindAndName(), from.displayName(), move.toName());
+        move.data().getFirst().kindAndName(), from.displayName(), move.toName());
   }
 
   /** Whether a move keeps the task from the scheduler. */

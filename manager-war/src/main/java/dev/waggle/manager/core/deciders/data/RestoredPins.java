@@ -59,7 +59,7 @@ public final class RestoredPins {
                         .isPresent())
                 .toList();
         if (!newer.isEmpty()) {
-          NewerCopy.note(draft, now, holder.id(), key, Optional.of(newer.get(0)));
+          NewerCopy.note(draft, now, holder.id(), key, Optional.of(newer.getFirst()));
         }
         newer.forEach(id -> forgetOldCopy(draft, now, id, key));
       }

@@ -47,7 +47,7 @@ public final class ImageAdmission {
       if (why.isPresent()
           && !NodeConditions.losesTasks(state, node.id())
           && meetsConstraints(node, spec)) {
-        excluded.computeIfAbsent(why.get(), first -> new ArrayList<>()).add(node);
+        excluded.computeIfAbsent(why.get(), _ -> new ArrayList<>()).add(node);
       }
     }
     excluded.forEach((why, nodes) ->

@@ -59,7 +59,7 @@ public final class ImageUsers {
   }
 
   private static void add(Map<String, Set<String>> users, Stream<String> images, String user) {
-    images.forEach(image -> users.computeIfAbsent(image, first -> new TreeSet<>()).add(user));
+    images.forEach(image -> users.computeIfAbsent(image, _ -> new TreeSet<>()).add(user));
   }
 
   private static Stream<String> imagesOf(Service service) {

@@ -69,7 +69,8 @@ public record OneOffNode(ClusterState state, Service service, Optional<Inventory
                 Rejection.conflict(
                     "%s, and may have %s: bring that node back, or remove it"
                         .formatted(
-                            inventory.orElseThrow().whySilent(node), data.get(0).kindAndName()))));
+                            inventory.orElseThrow().whySilent(node),
+                            data.getFirst().kindAndName()))));
   }
 
   private Stream<Node> formerNodes() {

@@ -84,7 +84,7 @@ public record OneOffSpec(ClusterState state, Service service, RunRequest request
   private Map<String, String> labels() {
     Map<String, String> labels = new TreeMap<>(service.spec().labelsOrEmpty());
     Set<String> kept = new HashSet<>();
-    service.policies().run().ifPresent(any -> kept.add(Label.RUN.key()));
+    service.policies().run().ifPresent(_ -> kept.add(Label.RUN.key()));
     if (isFromFile() && service.policies().pinned()) {
       // No deployed service may pin this data yet, and the next run or deploy must find it.
       kept.addAll(List.of(Label.VOLUMES.key(), Label.VOLUMES_BINDS.key()));
@@ -170,8 +170,7 @@ public record OneOffSpec(ClusterState state, Service service, RunRequest request
   }
 
   private Mount ofFirstSlot(Mount mount) {
-    return mount.withSource(
-        mount.source().map(any -> LocalData.sourceOf(service.name(), mount, 1)));
+    return mount.withSource(mount.source().map(_ -> LocalData.sourceOf(service.name(), mount, 1)));
   }
 
   private static Placement placement(Placement own, Optional<Node> node) {

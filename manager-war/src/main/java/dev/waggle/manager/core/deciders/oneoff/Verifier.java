@@ -82,7 +82,7 @@ public final class Verifier implements Decider {
   private static Optional<Verification> known(CronState cron, Instant now) {
     return cron.verification()
         .map(own -> own.countedTo().isAfter(now.plus(MAX_SKEW)) ? own.withCountedTo(now) : own)
-        .or(() -> cron.lastEnd(CronState.Result.COMPLETED).map(any -> Verification.from(now)));
+        .or(() -> cron.lastEnd(CronState.Result.COMPLETED).map(_ -> Verification.from(now)));
   }
 
   private static Verification advance(
@@ -166,7 +166,7 @@ public final class Verifier implements Decider {
                 new OneOffNode(state, job, Optional.empty()).choose().orThrow());
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
     labels.put(OneOff.SCHEDULED, "true");
-    labels.compute(Label.TIMEOUT.key(), (key, none) -> job.spec().labelsOrEmpty().get(key));
+    labels.compute(Label.TIMEOUT.key(), (key, _) -> job.spec().labelsOrEmpty().get(key));
     return SpecNormalizer.service(spec.withLabels(labels), () -> "");
   }
 }

@@ -78,7 +78,7 @@ public final class GlobalOrchestrator implements Decider {
     Map<ServiceId, List<Task>> nodeTasks = new TreeMap<>();
     for (Task task : state.tasksOn(node)) {
       task.serviceId()
-          .ifPresent(id -> nodeTasks.computeIfAbsent(id, s -> new ArrayList<>()).add(task));
+          .ifPresent(id -> nodeTasks.computeIfAbsent(id, _ -> new ArrayList<>()).add(task));
     }
     for (Service service : services) {
       List<Task> tasks = nodeTasks.getOrDefault(service.id(), List.of());

@@ -41,7 +41,7 @@ record NodeSlot(List<Task> all, List<Task> attempts) {
   }
 
   Optional<Task> newest() {
-    return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.get(attempts.size() - 1));
+    return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.getLast());
   }
 
   /** Returns the tasks that occupy the node; empty if it needs a new task. */

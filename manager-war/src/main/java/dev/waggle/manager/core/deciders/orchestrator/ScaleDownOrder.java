@@ -50,6 +50,6 @@ final class ScaleDownOrder {
   }
 
   private static Optional<NodeId> soleNode(List<Task> slot) {
-    return slot.size() == 1 ? slot.get(0).nodeId() : Optional.empty();
+    return slot.size() == 1 ? slot.getFirst().nodeId() : Optional.empty();
   }
 }

@@ -74,7 +74,7 @@ record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> ended
    */
   List<Task> currentTasks(long slot) {
     List<Task> all = tasksIn(slot);
-    Task newest = ended.getOrDefault(slot, all.get(all.size() - 1));
+    Task newest = ended.getOrDefault(slot, all.getLast());
     return all.stream().filter(task -> DesiredState.isWanted(task) || task.equals(newest)).toList();
   }
 

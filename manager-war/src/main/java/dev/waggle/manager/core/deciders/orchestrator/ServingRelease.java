@@ -42,7 +42,7 @@ public record ServingRelease(ClusterState state, Service service) {
   Service forEmpty(TaskSlot taskSlot, List<Task> earlier) {
     return taskSlot
         .node()
-        .flatMap(any -> lastToServe(earlier))
+        .flatMap(_ -> lastToServe(earlier))
         .map(this::after)
         .or(() ->
             lastGood()

@@ -45,7 +45,7 @@ final class SlotRestarter {
         .distinct()
         .forEach(task ->
             task.serviceId()
-                .ifPresent(id -> toReplace.computeIfAbsent(id, s -> new ArrayList<>()).add(task)));
+                .ifPresent(id -> toReplace.computeIfAbsent(id, _ -> new ArrayList<>()).add(task)));
     toReplace.forEach((id, tasks) ->
         managedService(draft.state(), id)
             .ifPresent(service -> replace(draft, context, service, tasks)));

@@ -30,7 +30,7 @@ record SlotView(long number, List<Task> attempts) {
   static SortedMap<Long, SlotView> slotsOf(Collection<Task> tasks) {
     SortedMap<Long, List<Task>> grouped = new TreeMap<>();
     for (Task task : tasks) {
-      grouped.computeIfAbsent(task.slot(), slot -> new ArrayList<>()).add(task);
+      grouped.computeIfAbsent(task.slot(), _ -> new ArrayList<>()).add(task);
     }
     SortedMap<Long, SlotView> slots = new TreeMap<>();
     grouped.forEach((number, attempts) -> slots.put(number, new SlotView(number, attempts)));
@@ -43,6 +43,6 @@ record SlotView(long number, List<Task> attempts) {
   }
 
   Task newest() {
-    return attempts.get(attempts.size() - 1);
+    return attempts.getLast();
   }
 }

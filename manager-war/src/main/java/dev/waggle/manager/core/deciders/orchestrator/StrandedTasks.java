@@ -75,7 +75,7 @@ public final class StrandedTasks implements Decider {
       if (service != null
           && mayReplace(service, task)
           && !new TaskData(state, task).isTiedToNode(pins)
-          && fits.computeIfAbsent(service.id(), id -> fitsAnywhere(state, checks, service))) {
+          && fits.computeIfAbsent(service.id(), _ -> fitsAnywhere(state, checks, service))) {
         replacement.replaceUnstarted(draft, context, service, task);
       }
     }

@@ -134,7 +134,7 @@ public final class CronClock implements Decider {
         schedule
             .after(Collections.max(List.of(countedTo, now.minus(schedule.late()))))
             .takeWhile(instant -> !instant.isAfter(now))
-            .reduce((older, newer) -> newer);
+            .reduce((_, newer) -> newer);
     Service job = due.isPresent() ? withoutStuckRun(state, stored, context) : stored;
     CronState cron =
         CronRuns.advanceTo(
@@ -167,7 +167,7 @@ public final class CronClock implements Decider {
         ? cron
         : cron.plus(
             new CronState.Past(
-                missed.get(0),
+                missed.getFirst(),
                 now,
                 CronState.Result.MISSED,
                 "the swarm had no leader or its clock jumped, for " + count));

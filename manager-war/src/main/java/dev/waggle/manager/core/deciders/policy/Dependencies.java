@@ -94,7 +94,7 @@ public record Dependencies(
                         RestartRule.hasEndedByItself(task)
                             && task.bookkeeping().statusAppliedAtMillis() > since
                             && TaskStaleness.isDirty(state, other, task)))
-        .map(other -> new Unready(name, "its update was rolled back", true));
+        .map(_ -> new Unready(name, "its update was rolled back", true));
   }
 
   private static Instant rolledBackAt(Service service) {
@@ -106,7 +106,7 @@ public record Dependencies(
     return state
         .serviceNamed(name)
         .filter(job -> job.cron().isPresent() && job.hold().isPresent())
-        .map(job -> new Unready(name, "its new spec is held", false));
+        .map(_ -> new Unready(name, "its new spec is held", false));
   }
 
   /** A manual job does not run when it is deployed, so its last run may be of an older release. */
@@ -121,7 +121,7 @@ public record Dependencies(
                     DesiredState.isOfThisRun(job, task)
                         && DesiredState.isJobDone(task)
                         && !hasSpecOf(job, task)))
-        .map(job ->
+        .map(_ ->
             new Unready(
                 name,
                 "its new spec has not run yet: docker service update --force " + name,

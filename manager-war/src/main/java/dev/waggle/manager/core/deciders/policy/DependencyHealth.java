@@ -90,7 +90,7 @@ final class DependencyHealth {
                     .anyMatch(task ->
                         serves(task) && task.bookkeeping().runningSinceMillis() <= sinceMillis))
         .map(Service::name)
-        .reduce((a, b) -> b);
+        .reduce((_, b) -> b);
   }
 
   /** When a dependency's task last became healthy, or its job ended. */

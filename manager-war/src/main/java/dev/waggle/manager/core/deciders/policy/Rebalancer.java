@@ -119,7 +119,7 @@ public final class Rebalancer implements Decider {
               .orElse(null);
       if (eligibility != null
           && balance
-              .of(TaskFactory.retainedSpec(eligibility.service()), any -> true, any -> true)
+              .of(TaskFactory.retainedSpec(eligibility.service()), _ -> true, _ -> true)
               .isPresent()) {
         unchecked.add(id); // a move may become possible just by waiting
         balance =

@@ -94,7 +94,7 @@ public final class StartGate implements Decider {
 
   private record Wait(String why, ToLongFunction<Task> deadline) {
     static Wait endless(String why) {
-      return new Wait(why, task -> Long.MAX_VALUE);
+      return new Wait(why, _ -> Long.MAX_VALUE);
     }
   }
 
@@ -131,7 +131,7 @@ public final class StartGate implements Decider {
         .map(old -> RestartRule.stopDeadline(state, old))
         .max(Long::compare)
         .filter(end -> nowMillis < end)
-        .map(end -> new Wait(why + "stopping", task -> end));
+        .map(end -> new Wait(why + "stopping", _ -> end));
   }
 
   /** Returns when the task stops waiting. Tasks of an update or a move never wait. */

@@ -70,7 +70,7 @@ public final class UnhealthyTasks implements Decider {
       if (service != null && task.status().isUnhealthy() && !isOver(task)) {
         DependencyHealth behind =
             cache.computeIfAbsent(
-                service.id(), id -> new DependencyHealth(state, takesTasks, service, now));
+                service.id(), _ -> new DependencyHealth(state, takesTasks, service, now));
         after = Optional.of(judge(state, service, task, behind, now));
       }
       if (!after.equals(before)) {

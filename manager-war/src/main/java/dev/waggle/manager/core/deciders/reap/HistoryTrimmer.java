@@ -47,7 +47,7 @@ public final class HistoryTrimmer implements Decider {
         .filter(slot -> slot.size() > 1)
         .flatMap(slot -> deletable(state, slot, context.clusterMillis()))
         .limit(BATCH)
-        .takeWhile(task -> isOverThreshold(draft.state()))
+        .takeWhile(_ -> isOverThreshold(draft.state()))
         .forEachOrdered(draft::remove);
   }
 

@@ -41,7 +41,7 @@ public record RestartHistory(List<Task> newestFirst) {
   public List<Task> neededFor(long maxAttempts) {
     List<Task> needed = new ArrayList<>(restarts().limit(maxAttempts).toList());
     if (!needed.isEmpty()) {
-      needed.add(newestFirst.get(newestFirst.indexOf(needed.get(needed.size() - 1)) + 1));
+      needed.add(newestFirst.get(newestFirst.indexOf(needed.getLast()) + 1));
     }
     return needed;
   }

@@ -48,7 +48,7 @@ public final class Balance {
 
   /** Returns the best move among the movable tasks and the allowed target nodes. */
   public Optional<Move> of(RetainedSpec spec, Predicate<Task> mayMove, Predicate<NodeId> mayTake) {
-    return of(spec, mayMove, mayTake, any -> false);
+    return of(spec, mayMove, mayTake, _ -> false);
   }
 
   /**

@@ -80,8 +80,8 @@ final class FailureMemory {
       failures
           .computeIfAbsent(
               new Spec(task.serviceId().get(), task.bookkeeping().specVersion()),
-              spec -> new HashMap<>())
-          .computeIfAbsent(task.nodeId().get(), node -> new Failures())
+              _ -> new HashMap<>())
+          .computeIfAbsent(task.nodeId().get(), _ -> new Failures())
           .put(task.id(), failedAt);
     }
   }

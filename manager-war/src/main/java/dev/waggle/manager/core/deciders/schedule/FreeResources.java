@@ -35,7 +35,7 @@ public final class FreeResources {
 
   private void add(GenericResource resource) {
     if (resource instanceof NamedResourceSpec r) {
-      named.computeIfAbsent(r.resourceKind(), k -> new TreeSet<>()).add(r.value().orElse(""));
+      named.computeIfAbsent(r.resourceKind(), _ -> new TreeSet<>()).add(r.value().orElse(""));
     } else if (resource instanceof DiscreteResourceSpec r) {
       discrete.merge(r.resourceKind(), r.value().orElse(0L), Long::sum);
     }

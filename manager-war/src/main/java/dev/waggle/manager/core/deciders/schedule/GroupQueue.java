@@ -26,8 +26,7 @@ final class GroupQueue {
       Task task = tasks.get(i).task();
       replaced
           .preferredNode(task)
-          .ifPresent(
-              node -> preferring.computeIfAbsent(node, any -> new ArrayDeque<>()).add(index));
+          .ifPresent(node -> preferring.computeIfAbsent(node, _ -> new ArrayDeque<>()).add(index));
       replaced.avoidedNode(task).ifPresent(node -> affinities.put(node, -1));
     }
     preferring.forEach((node, indexes) -> affinities.put(node, indexes.size()));

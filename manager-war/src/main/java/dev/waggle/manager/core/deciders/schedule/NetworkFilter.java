@@ -45,7 +45,7 @@ final class NetworkFilter implements PlacementFilter {
     return node.bookkeeping()
         .network()
         .filter(nodeNet -> isIngress && view.allocations().ingressShare(nodeNet).isEmpty())
-        .map(nodeNet -> subject + " has no address for this node: " + IngressExtensions.ADVICE);
+        .map(_ -> subject + " has no address for this node: " + IngressExtensions.ADVICE);
   }
 
   @Override

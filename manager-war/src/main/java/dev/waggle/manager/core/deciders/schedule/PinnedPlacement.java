@@ -115,7 +115,7 @@ final class PinnedPlacement {
                 VolumePins.describe(holder.node(), data)
                     + (obstacles.isEmpty() || NodeConditions.isLost(state, holder.node().id())
                         ? whyNot(holder, group)
-                        : ", but " + obstacles.get(0)));
+                        : ", but " + obstacles.getFirst()));
       }
     }
     Predicate<NodeView> suitsAll =
@@ -138,7 +138,7 @@ final class PinnedPlacement {
     long limit =
         requirements.hostPorts().isEmpty() ? requirements.placement().maxReplicasOrZero() : 1;
     if (service == null || limit <= 0) {
-      return any -> true;
+      return _ -> true;
     }
     Map<NodeId, Long> slots =
         DataClaims.slots(service.spec())
@@ -178,7 +178,7 @@ final class PinnedPlacement {
   private Predicate<NodeView> suitsAll(
       DataGroup dataGroup, RefusalMemory.Group group, List<String> obstacles) {
     if (dataGroup.services().size() <= 1) {
-      return any -> true;
+      return _ -> true;
     }
     Predicate<Node> allowed = dataGroup.allowed();
     Predicate<NodeView> fitsAll =
@@ -239,7 +239,7 @@ final class PinnedPlacement {
         .filter(old ->
             data.stream().anyMatch(new TaskData(state, old)::mounts) || isUnreported(old, task))
         .findFirst()
-        .map(old -> "an earlier task still uses it");
+        .map(_ -> "an earlier task still uses it");
   }
 
   /** Whether the old task may use the slot's anonymous volumes without having reported them. */

@@ -52,7 +52,7 @@ record ReplacedTasks(ClusterState state, ServiceId service) {
   Optional<NodeId> avoidedNode(Task task) {
     return task.dataHint()
         .lastNode()
-        .flatMap(any -> replacedBy(task))
+        .flatMap(_ -> replacedBy(task))
         .filter(NodeView::isActive)
         .flatMap(Task::nodeId);
   }

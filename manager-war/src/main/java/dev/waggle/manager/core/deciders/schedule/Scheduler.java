@@ -85,13 +85,13 @@ public final class Scheduler implements Decider {
         case SHUT_DOWN -> markShutDown(draft, context, waiting.task());
         case CONFIRM -> round.confirm(waiting);
         case PLACE ->
-            groups.computeIfAbsent(waiting.groupKey(), origin -> new ArrayList<>()).add(waiting);
+            groups.computeIfAbsent(waiting.groupKey(), _ -> new ArrayList<>()).add(waiting);
         case NOTHING -> {}
       }
     }
     if (settled) {
       groups.values().stream()
-          .sorted(Comparator.comparing(group -> group.get(0), WaitingTask.FIRST_OF_GROUP))
+          .sorted(Comparator.comparing(group -> group.getFirst(), WaitingTask.FIRST_OF_GROUP))
           .forEach(round::place);
     }
     round.end(fullCheck, settled);

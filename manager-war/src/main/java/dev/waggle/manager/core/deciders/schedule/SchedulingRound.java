@@ -216,7 +216,7 @@ final class SchedulingRound {
 
   /** Places tasks of one spec as far as there are nodes for them. */
   void place(List<WaitingTask> tasks) {
-    Optional<Group> found = group(tasks.get(0));
+    Optional<Group> found = group(tasks.getFirst());
     if (found.isEmpty()) {
       hasUnknownSpecs = true;
       tasks.forEach(task -> refuse(task, UNKNOWN_SPEC));
@@ -225,7 +225,7 @@ final class SchedulingRound {
     Group group = found.get();
     List<WaitingTask> unpinned = new ArrayList<>();
     List<WaitingTask> withPinnedData = new ArrayList<>();
-    boolean mayHavePinnedData = mayHavePinnedData(tasks.get(0).task());
+    boolean mayHavePinnedData = mayHavePinnedData(tasks.getFirst().task());
     for (WaitingTask task : tasks) {
       if (mayHavePinnedData && pinned().hasPinnedData(task.task())) {
         withPinnedData.add(task);
@@ -314,7 +314,7 @@ final class SchedulingRound {
       waitingSpecs.add(group.spec());
     }
     boolean isHeldBack =
-        tasks.get(0).groupKey().priority() == WaitingTask.Priority.REFUSED_BEFORE
+        tasks.getFirst().groupKey().priority() == WaitingTask.Priority.REFUSED_BEFORE
             && arrivals.holdsBack(group.requirements().service());
     if (!isHeldBack) {
       unplaced.forEach(task -> refuse(task, group, whyUnplaced(group)));

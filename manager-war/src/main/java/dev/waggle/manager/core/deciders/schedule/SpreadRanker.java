@@ -60,7 +60,9 @@ public final class SpreadRanker {
         candidates.stream()
             .collect(
                 Collectors.groupingBy(
-                    c -> levels.get(0).apply(c.view().node()), TreeMap::new, Collectors.toList()));
+                    c -> levels.getFirst().apply(c.view().node()),
+                    TreeMap::new,
+                    Collectors.toList()));
     List<Function<Node, String>> below = levels.subList(1, levels.size());
     return new Fork(
         value,

@@ -36,7 +36,7 @@ final class StackAffinity {
     this.pins = pins;
     for (Service service : pinnedServices) {
       slotsOf(service)
-          .forEach(dataByImage.computeIfAbsent(imageOf(service), any -> new HashSet<>())::add);
+          .forEach(dataByImage.computeIfAbsent(imageOf(service), _ -> new HashSet<>())::add);
     }
     List<Service> alone =
         pinnedServices.stream().filter(service -> peersOf(service).findAny().isEmpty()).toList();

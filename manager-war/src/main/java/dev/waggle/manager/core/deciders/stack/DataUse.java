@@ -61,7 +61,7 @@ public record DataUse(Stack stack) {
     if (!revision.isGood()) {
       StackReport.awaitedServices(revision)
           .filter(name -> !moved.contains(name))
-          .forEach(name -> users.compute(name, (any, next) -> history.users().get(name)));
+          .forEach(name -> users.compute(name, (_, _) -> history.users().get(name)));
     }
     return history.after(users);
   }

@@ -134,7 +134,7 @@ public final class JobSupervisor implements Decider {
       for (Task task : Migrations.stillRunning(state, job)) {
         JobProgress.timeout(state, job, task)
             .filter(timeout -> isOver(task.bookkeeping().runningSinceMillis(), timeout))
-            .ifPresent(any -> stop(task));
+            .ifPresent(_ -> stop(task));
       }
       if (stored.isPresent() && JobProgress.of(state, job, context.clusterMillis()).isOver()) {
         // A global job runs again on a node that joins later.
@@ -163,7 +163,7 @@ public final class JobSupervisor implements Decider {
       OptionalLong since =
           stuck.stream().mapToLong(task -> task.bookkeeping().statusAppliedAtMillis()).max();
       if (since.isPresent() && isOver(since.getAsLong(), CronRuns.schedule(job).late())) {
-        fail(UpdateFailure.ofUnstarted(draft.state(), stuck.get(0)), stuck);
+        fail(UpdateFailure.ofUnstarted(draft.state(), stuck.getFirst()), stuck);
       }
     }
 

@@ -41,7 +41,7 @@ public final class RemovedStacks {
             Optional.of(written(stack))));
     while (all.size() > MAX_STACKS
         || (all.size() > 1 && all.toString().length() > MAX_CHARACTERS)) {
-      all.remove(all.size() - 1);
+      all.removeLast();
     }
     draft
         .state()

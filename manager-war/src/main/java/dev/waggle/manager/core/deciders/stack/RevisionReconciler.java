@@ -41,7 +41,7 @@ public final class RevisionReconciler implements Decider {
       if (!draft.state().hasStack(name) && !revisions.isEmpty()) {
         RemovedStacks.add(draft, new Stack(draft.state(), name));
         revisions.forEach(draft::remove);
-      } else if (!revisions.isEmpty() && !revisions.get(0).isGood()) {
+      } else if (!revisions.isEmpty() && !revisions.getFirst().isGood()) {
         long tasks =
             draft.state().servicesOfStack(name).stream()
                 .mapToLong(service -> draft.state().taskCountOf(service.id()))

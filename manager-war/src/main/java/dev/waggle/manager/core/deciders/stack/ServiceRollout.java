@@ -1,9 +1,5 @@
 package dev.waggle.manager.core.deciders.stack;
 
-import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
-import dev.waggle.manager.core.rules.diagnosis.SpecSlots;
-import dev.waggle.manager.core.rules.diagnosis.SpecSlots.SlotState;
-import dev.waggle.manager.core.rules.diagnosis.Wait;
 import dev.waggle.manager.core.deciders.policy.Dependencies;
 import dev.waggle.manager.core.deciders.policy.UnschedulableSlots;
 import dev.waggle.manager.core.deciders.reap.TaskReaper;
@@ -11,11 +7,15 @@ import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.deciders.restart.Orphaning;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
-import dev.waggle.manager.core.rules.text.TaskErrors;
-import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.deciders.update.RollingUpdater;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateRules;
+import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
+import dev.waggle.manager.core.rules.diagnosis.SpecSlots;
+import dev.waggle.manager.core.rules.diagnosis.SpecSlots.SlotState;
+import dev.waggle.manager.core.rules.diagnosis.Wait;
+import dev.waggle.manager.core.rules.text.TaskErrors;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeConditions;
@@ -148,7 +148,7 @@ public final class ServiceRollout {
 
   /** No deploy waits for a cron job's held spec: its dependency may not run until tomorrow. */
   private Part ofCronJob() {
-    Dependencies dependencies = new Dependencies(state, any -> true, state.clusterMillis());
+    Dependencies dependencies = new Dependencies(state, _ -> true, state.clusterMillis());
     Dependencies.Unready blocker =
         service.previousSpecServes() ? dependencies.blockerOfHold(service).orElse(null) : null;
     if (blocker == null) {

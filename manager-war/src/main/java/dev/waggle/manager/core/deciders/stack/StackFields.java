@@ -76,7 +76,7 @@ public final class StackFields {
   }
 
   public static List<Field> of(ServiceSpec before, ServiceSpec after) {
-    return withEntries(before, after, any -> true);
+    return withEntries(before, after, _ -> true);
   }
 
   /** Names only the keys of the service's labels, which its page shows to viewers, too. */
@@ -197,7 +197,7 @@ public final class StackFields {
 
   private static Stream<Field> entries(Field parent, ServiceSpec before, ServiceSpec after) {
     Function<ServiceSpec, Map<String, ?>> entries =
-        ENTRIES.getOrDefault(parent.name(), any -> Map.of());
+        ENTRIES.getOrDefault(parent.name(), _ -> Map.of());
     Map<String, ?> old = entries.apply(before);
     Map<String, ?> next = entries.apply(after);
     List<Field> changed =
@@ -226,7 +226,7 @@ public final class StackFields {
   }
 
   private static Optional<String> source(@Nullable Object entry) {
-    return entry instanceof List<?> all && all.get(0) instanceof Mount mount
+    return entry instanceof List<?> all && all.getFirst() instanceof Mount mount
         ? mount.source().map(Printable::line)
         : Optional.empty();
   }

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.stack;
 
-import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;

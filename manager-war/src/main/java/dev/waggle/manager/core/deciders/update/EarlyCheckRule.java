@@ -114,7 +114,7 @@ public final class EarlyCheckRule {
   }
 
   private boolean isProven(ClusterState state, Service service) {
-    return proven.computeIfAbsent(service.id(), id -> hasProof(state, service));
+    return proven.computeIfAbsent(service.id(), _ -> hasProof(state, service));
   }
 
   /** During a run, earlier tasks prove nothing: they started with other data, or elsewhere. */
@@ -193,7 +193,7 @@ public final class EarlyCheckRule {
         .filter(task ->
             same.computeIfAbsent(
                 task.bookkeeping().specVersion(),
-                version -> TaskStaleness.isSameButForPlacement(state, service, task)))
+                _ -> TaskStaleness.isSameButForPlacement(state, service, task)))
         .anyMatch(test);
   }
 

@@ -52,7 +52,7 @@ public final class ImagePulls {
     revision++;
     return updates.compute(
         service.id(),
-        (id, known) ->
+        (_, known) ->
             known != null && known.isCurrent(state)
                 ? known
                 : new UpdatePulls(context.freshId(), service, takesTasks).queueOutdated(state));
@@ -156,7 +156,7 @@ public final class ImagePulls {
             update
                 .orders(state, logins)
                 .forEach((node, order) ->
-                    orders.computeIfAbsent(node, any -> new ArrayList<>()).add(order)));
+                    orders.computeIfAbsent(node, _ -> new ArrayList<>()).add(order)));
     return orders;
   }
 }

@@ -140,7 +140,7 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
   private String decoded() {
     try {
       return new String(RegistryAuth.decode(auth.orElse("")), UTF_8);
-    } catch (IllegalArgumentException notBase64) {
+    } catch (IllegalArgumentException _) {
       return "";
     }
   }

@@ -228,8 +228,7 @@ public final class RollingUpdater implements Decider {
       return; // the next round counts the failure
     }
     Function<SlotUpdate, Optional<DataHint>> search =
-        slot ->
-            pulls.flatMap(any -> Successors.search(draft, this::owners, slot, monitored.rules()));
+        slot -> pulls.flatMap(_ -> Successors.search(draft, this::owners, slot, monitored.rules()));
     boolean isLate = now > run.begunAtMillis().orElse(0) + SILENCE_MILLIS;
     Optional<String> obstacle =
         Successors.obstacle(draft.state(), this::owners, next, monitored.rules())

@@ -93,8 +93,8 @@ public final class Successors {
     }
     Successors successors = new Successors(state, stopping);
     return stopping.stream()
-        .flatMap(
-            old -> successors.obstacle(owners.apply(state), slots.get(0).service(), old).stream())
+        .flatMap(old ->
+            successors.obstacle(owners.apply(state), slots.getFirst().service(), old).stream())
         .findFirst();
   }
 
@@ -111,7 +111,7 @@ public final class Successors {
         return Optional.of(
             "%s may be on %s, which is Down. Start that node, or name the node for the data: %s"
                 .formatted(
-                    unlocated.get(0).kindAndName(),
+                    unlocated.getFirst().kindAndName(),
                     node.displayName(),
                     NodePins.command(unlocated)));
       }
@@ -159,7 +159,7 @@ public final class Successors {
     trial.state().tasksOn(node.id()).stream()
         .filter(task -> !task.state().isTerminal() && givesWay(task, service))
         .forEach(trial::remove);
-    return new NodeChecks(trial.state(), any -> true)
+    return new NodeChecks(trial.state(), _ -> true)
         .of(TaskFactory.retainedSpec(service))
         .apply(
             NodeConditions.isLost(state, node.id())

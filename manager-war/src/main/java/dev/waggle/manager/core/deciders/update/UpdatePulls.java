@@ -225,7 +225,7 @@ final class UpdatePulls {
 
   /** Returns the node's recent result. Without one, orders a pull past the queue. */
   Optional<PullReport> await(ClusterState state, NodeId node, long nowMillis) {
-    NodePull pull = nodes.computeIfAbsent(node, any -> new NodePull());
+    NodePull pull = nodes.computeIfAbsent(node, _ -> new NodePull());
     pull.awaited = true;
     if (!pull.open && nowMillis >= pull.expiryMillis()) {
       pull.open = true;

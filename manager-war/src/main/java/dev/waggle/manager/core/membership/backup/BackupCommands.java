@@ -28,7 +28,7 @@ public final class BackupCommands {
         ClusterId::new,
         (draft, context) ->
             secret(request, draft.state())
-                .then(secret ->
+                .then(_ ->
                     updateBookkeeping(
                         draft,
                         internal ->
@@ -44,7 +44,7 @@ public final class BackupCommands {
   public static Command<ClusterId> confirmWritten() {
     return Command.of(
         ClusterId::new,
-        (draft, context) ->
+        (draft, _) ->
             updateBookkeeping(draft, internal -> internal.withEarlierBackupAt(Optional.empty())));
   }
 
@@ -105,7 +105,7 @@ public final class BackupCommands {
 
   /** Notes that the backup's swarm still runs, with a manager at that host and port. */
   public static Command<ClusterId> recordOriginalRunning(String addr) {
-    return (draft, context) -> {
+    return (draft, _) -> {
       Restorations.update(draft, was -> was.withOriginalManager(Optional.of(addr)));
       return Verdict.accepted(draft.state().cluster().orElseThrow().id());
     };

@@ -28,10 +28,10 @@ public record OldSwarmSigns(Optional<String> managerWithLeader, Optional<String>
     Optional<EpochStatus> status =
         Optional.of(answer).filter(peer -> isOwnEpoch.test(peer.count()));
     return new OldSwarmSigns(
-        status.filter(EpochStatus::hasLeader).map(any -> addr),
+        status.filter(EpochStatus::hasLeader).map(_ -> addr),
         status
             .filter(peer -> peer.lastIndex() > 0)
-            .map(any -> "its manager " + addr + " is online, and waits for a quorum"));
+            .map(_ -> "its manager " + addr + " is online, and waits for a quorum"));
   }
 
   /** Evaluates a locked manager. Without an epoch, it counts as part of the node's swarm. */

@@ -174,7 +174,7 @@ public record RejoinRule(
     Optional<RestoredManager> next = Optional.of(restored);
     return new Decision(
         false,
-        earlier.map(any -> refused.without(restored.epoch())),
+        earlier.map(_ -> refused.without(restored.epoch())),
         acceptedCall.equals(next) ? Optional.empty() : next,
         Optional.empty());
   }

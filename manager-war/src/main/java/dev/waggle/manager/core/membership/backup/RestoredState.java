@@ -1,11 +1,11 @@
 package dev.waggle.manager.core.membership.backup;
 
 import dev.waggle.manager.core.deciders.data.DataHints;
-import dev.waggle.manager.core.rules.write.CronRuns;
 import dev.waggle.manager.core.membership.cluster.Admitted;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.NewNode;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
+import dev.waggle.manager.core.rules.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;

@@ -58,7 +58,7 @@ public final class Autolock {
 
   /** Records that the operator has this key, which invalidates all earlier keys. */
   public static Command<ClusterId> recordFetch(String key) {
-    return (draft, context) ->
+    return (draft, _) ->
         ClusterCommands.withCluster(
             draft,
             cluster -> {

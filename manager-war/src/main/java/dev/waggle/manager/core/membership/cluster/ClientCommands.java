@@ -63,7 +63,7 @@ public final class ClientCommands {
                   Instant end =
                       now.plus(request.lifetime().orElse(DEFAULT_LIFETIME))
                           .truncatedTo(ChronoUnit.SECONDS);
-                  String root = ClientRules.roots(cluster).get(0).digest();
+                  String root = ClientRules.roots(cluster).getFirst().digest();
                   List<String> hosts = request.hosts().stream().distinct().toList();
                   return withClient(
                           cluster,

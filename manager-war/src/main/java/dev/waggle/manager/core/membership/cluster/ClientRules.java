@@ -115,7 +115,7 @@ public final class ClientRules {
 
   /** Detaches clients from the old root, so they stay invalid even if that root is reused. */
   static List<RemoteClient> afterRotation(Cluster rotating) {
-    String next = roots(rotating).get(0).digest();
+    String next = roots(rotating).getFirst().digest();
     return rotating.bookkeeping().clients().stream()
         .map(client -> client.root().equals(next) ? client : client.withoutRoot())
         .toList();

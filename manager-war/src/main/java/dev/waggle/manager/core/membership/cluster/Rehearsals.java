@@ -18,7 +18,7 @@ public final class Rehearsals {
 
   /** The {@link #NOTICE}; empty in any other swarm. */
   public static Optional<String> notice(ClusterState state) {
-    return state.cluster().filter(Cluster::isRehearsal).map(any -> NOTICE);
+    return state.cluster().filter(Cluster::isRehearsal).map(_ -> NOTICE);
   }
 
   public static Rejection refusal(String consequence) {

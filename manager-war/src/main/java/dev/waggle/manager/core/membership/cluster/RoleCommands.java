@@ -109,7 +109,7 @@ public final class RoleCommands {
     Optional<Cluster.Restoration> restarted =
         internal
             .restoration()
-            .map(was -> was.withRestoredAt(was.restoredAt().map(then -> context.wallClock())))
+            .map(was -> was.withRestoredAt(was.restoredAt().map(_ -> context.wallClock())))
             .map(was -> was.withOriginalManager(Optional.empty()));
     return internal.withEpoch(epoch).withRestoration(restarted);
   }

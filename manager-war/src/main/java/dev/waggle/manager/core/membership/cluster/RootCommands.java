@@ -34,8 +34,7 @@ public final class RootCommands {
       Command<ClusterId> update, Cluster current, long version, ClusterSpec sent, RootMaker maker) {
     if (current.version().index() != Autolock.effectiveVersion(current, version)) {
       // Do not throw: a retried request must reach the leader, which answers it from the state.
-      return Command.of(
-          ClusterId::new, (draft, context) -> Verdict.refused(Rejection.outOfSequence()));
+      return Command.of(ClusterId::new, (_, _) -> Verdict.refused(Rejection.outOfSequence()));
     }
     CaConfig requested = sent.caConfig().orElse(CaConfig.DEFAULT);
     if (requested.signingCaCert().orElse("").isEmpty()

@@ -44,7 +44,7 @@ public final class UnlockKeys {
     }
     try {
       return Optional.of(Base64.getDecoder().decode(text.substring(PREFIX.length())));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }

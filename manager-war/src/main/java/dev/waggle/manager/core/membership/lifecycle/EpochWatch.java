@@ -55,7 +55,7 @@ final class EpochWatch implements Flows.Watch {
     // The query caches its result, from which the "no leader" error takes its advice.
     return (node.facts().hasLeader()
             ? flow()
-            : flow().ask(new PollManagers(node.self()), found -> flow()))
+            : flow().ask(new PollManagers(node.self()), _ -> flow()))
         .then(() -> checkSuperseded(node, this::stopIfSuperseded));
   }
 

@@ -100,7 +100,7 @@ final class RenewalRound {
       timing.onFailure(node.facts().nanos());
       return flow();
     }
-    ManagerAddress first = managers.get(0);
+    ManagerAddress first = managers.getFirst();
     Supplier<Flow> tryNext = () -> request(managers.subList(1, managers.size()), key);
     return flow()
         .ask(
@@ -155,7 +155,7 @@ final class RenewalRound {
     }
     return flow()
         .ask(
-            new TryCertificate(peers.get(0), next.credentials()),
+            new TryCertificate(peers.getFirst(), next.credentials()),
             accepted -> accepted ? accept(next) : tryAt(peers.subList(1, peers.size()), next));
   }
 

@@ -45,7 +45,7 @@ final class RenewalTriggers {
                 .map(stored -> "seen " + stored.role() + " " + stored.bookkeeping().raftId()),
             listed
                 .filter(stored -> isUncertified(stored, self))
-                .map(stored -> "not certified in " + self.epoch().count()))
+                .map(_ -> "not certified in " + self.epoch().count()))
         .flatMap(Optional::stream)
         .reduce((one, another) -> one + ", " + another);
   }

@@ -45,7 +45,7 @@ final class SoleLeadership {
 
   private static Flow submit(LocalNode node, Command<?> command, int attempt) {
     return await(node)
-        .ask(new Submit(command), done -> flow())
+        .ask(new Submit(command), _ -> flow())
         .onFailure(failure ->
             failure instanceof RejectedException rejected
                     && LeaderErrors.contains(rejected.rejection())

@@ -1,11 +1,11 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.rules.diagnosis.Health;
-import dev.waggle.manager.core.rules.write.CronRuns;
 import dev.waggle.manager.core.reading.health.CronAge;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
+import dev.waggle.manager.core.rules.diagnosis.Health;
+import dev.waggle.manager.core.rules.write.CronRuns;
 import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.object.service.Verification;
 import java.time.Instant;
@@ -88,7 +88,7 @@ public record JobsView(
         cron.next(),
         age.overdueAt(),
         CronRuns.verifySchedule(job.service())
-            .map(any ->
+            .map(_ ->
                 new Verified(
                     cron.verification().flatMap(Verification::lastSuccess),
                     job.service().failedVerification().isPresent(),

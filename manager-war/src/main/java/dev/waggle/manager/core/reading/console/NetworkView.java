@@ -1,11 +1,11 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.NetworkUse;
 import dev.waggle.manager.core.reading.health.NodeHealth;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.lookup.References;

@@ -1,11 +1,11 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.rules.diagnosis.Health;
-import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.NodeHealth;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
+import dev.waggle.manager.core.rules.diagnosis.Health;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;

@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.rules.diagnosis.Attempt;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Some;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.network.PublishMode;
@@ -49,7 +49,7 @@ public record OpenPort(
             ? "Not open on any node"
             : "Open on "
                 + port.hostIp().map(ip -> ip + " of ").orElse("")
-                + (open.total() == 1 ? open.names().get(0) : where)
+                + (open.total() == 1 ? open.names().getFirst() : where)
                 + (inMesh && service.replicas().running() == 0 ? ", but no task runs" : ""));
   }
 

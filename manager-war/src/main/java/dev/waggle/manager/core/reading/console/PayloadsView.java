@@ -1,12 +1,12 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.rules.diagnosis.Health;
-import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.PayloadUse;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Some;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
+import dev.waggle.manager.core.rules.diagnosis.Health;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
 import java.time.Instant;

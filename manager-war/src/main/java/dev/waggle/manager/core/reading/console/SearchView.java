@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

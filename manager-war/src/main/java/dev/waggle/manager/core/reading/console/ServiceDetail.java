@@ -1,14 +1,14 @@
 package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.deciders.restart.RestartRule;
-import dev.waggle.manager.core.rules.text.Texts;
-import dev.waggle.manager.core.rules.write.PolicyRules;
 import dev.waggle.manager.core.reading.health.PayloadUse;
 import dev.waggle.manager.core.reading.health.PendingReasons;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.reading.history.SpecChanges;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
+import dev.waggle.manager.core.rules.text.Texts;
+import dev.waggle.manager.core.rules.write.PolicyRules;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.container.ContainerSpec;

@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.rules.diagnosis.Attempt;
-import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.reading.health.NodeRefusals;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
@@ -9,6 +7,8 @@ import dev.waggle.manager.core.reading.health.SlotChain;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.reading.policy.AutoscaleReport;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.ServiceId;

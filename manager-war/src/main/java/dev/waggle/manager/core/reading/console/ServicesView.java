@@ -1,14 +1,14 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.deciders.restart.Failing;
-import dev.waggle.manager.core.rules.text.Texts;
-import dev.waggle.manager.core.rules.write.PolicyRules;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.StackHealth;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.reading.health.UpdateProgress;
+import dev.waggle.manager.core.rules.diagnosis.Health;
+import dev.waggle.manager.core.rules.text.Texts;
+import dev.waggle.manager.core.rules.write.PolicyRules;
 import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;

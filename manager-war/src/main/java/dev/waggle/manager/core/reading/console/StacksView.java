@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.NetworkUse;
 import dev.waggle.manager.core.reading.health.PayloadUse;
@@ -8,6 +7,7 @@ import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Some;
 import dev.waggle.manager.core.reading.health.StackHealth;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -58,7 +58,7 @@ public record StacksView(long index, Frame frame, SiteList sites, Window window,
     return new StacksView(
         swarmHealth.index(),
         swarmHealth.frame(),
-        SiteList.of(isOne ? page.elements().get(0).sites() : List.of()),
+        SiteList.of(isOne ? page.elements().getFirst().sites() : List.of()),
         page.window(),
         page.rows(StacksView::row));
   }

@@ -1,12 +1,12 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.rules.diagnosis.Attempt;
-import dev.waggle.manager.core.rules.diagnosis.Health;
-import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.SlotChain;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
+import dev.waggle.manager.core.rules.diagnosis.Health;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Task;
@@ -95,7 +95,7 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
         Map<Optional<NodeId>, String> names = new HashMap<>();
         yield Comparator.comparing(one ->
             names.computeIfAbsent(
-                one.attempt().task().nodeId(), id -> nodeName(swarmHealth, one.attempt().task())));
+                one.attempt().task().nodeId(), _ -> nodeName(swarmHealth, one.attempt().task())));
       }
       case "since" ->
           Comparator.<SwarmHealth.Placed, Instant>comparing(one -> one.attempt().since())

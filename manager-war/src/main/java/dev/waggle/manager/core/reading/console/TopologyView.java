@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.NodeHealth;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.model.id.NodeId;
 import java.util.Comparator;
 import java.util.List;

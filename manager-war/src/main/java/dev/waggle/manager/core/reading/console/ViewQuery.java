@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.console;
 
+import dev.waggle.manager.core.reading.health.NodeHealth;
 import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.rules.text.Texts;
-import dev.waggle.manager.core.reading.health.NodeHealth;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Printable;

@@ -64,19 +64,20 @@ final class VolumeRows {
         found.stream().filter(place -> place.presence == Presence.PRESENT).count() > 1
             && services.stream().anyMatch(service -> service.dataPolicy().followsPins());
     CopyAges ages = new CopyAges(inventory, data, holder);
-    List<DataPlace> old = found.stream().filter(place -> ages.isOld(place.nodes.get(0))).toList();
+    List<DataPlace> old =
+        found.stream().filter(place -> ages.isOld(place.nodes.getFirst())).toList();
     List<Copy> rows = new ArrayList<>();
     for (DataPlace place : places) {
       Optional<Node> pin = holder.filter(place::isOn);
       Optional<Advice> advice;
       if (old.contains(place) && pin.isEmpty() && place.services.isEmpty()) {
-        advice = Optional.of(oldCopyAdvice(ages, place.nodes.get(0)));
+        advice = Optional.of(oldCopyAdvice(ages, place.nodes.getFirst()));
       } else if (holder.isPresent() && pin.isEmpty()) {
         advice = strayCopyAdvice(place, holder.get(), services);
       } else {
         place.services.addAll(idle);
         advice =
-            pin.map(node -> pinAdvice(data, place, services))
+            pin.map(_ -> pinAdvice(data, place, services))
                 .orElseGet(() ->
                     hasSeveralCopies && place.presence == Presence.PRESENT
                         ? Optional.of(chooseCopyAdvice(data, place))
@@ -160,7 +161,7 @@ final class VolumeRows {
   private Advice chooseCopyAdvice(LocalData data, DataPlace place) {
     String command =
         NodePins.command(List.of(data))
-            .replaceFirst("NODE$", NodePins.argument(state, place.nodes.get(0)));
+            .replaceFirst("NODE$", NodePins.argument(state, place.nodes.getFirst()));
     return new Advice(
         "Several nodes have a copy. If this one counts, pin it", Optional.of(command));
   }

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 /** Lists the local data of a swarm: builds the query for the nodes and evaluates the answers. */
 public final class VolumeScan {
   private static final Comparator<Copy> BY_NAME =
-      Comparator.comparing(Copy::name).thenComparing(row -> row.nodes().names().get(0));
+      Comparator.comparing(Copy::name).thenComparing(row -> row.nodes().names().getFirst());
   private static final Comparator<Copy> BY_IMPORTANCE =
       Comparator.<Copy, Boolean>comparing(row -> row.advice().isEmpty())
           .thenComparing(row -> !row.pinned())
@@ -64,7 +64,7 @@ public final class VolumeScan {
       for (LocalData data : DataClaims.mounted(service.spec())) {
         if (!data.isBind() || pins.isPinned(data)) {
           remember(data);
-          servicesByKey.computeIfAbsent(data.key(), any -> new ArrayList<>()).add(service);
+          servicesByKey.computeIfAbsent(data.key(), _ -> new ArrayList<>()).add(service);
         }
       }
     }
@@ -170,8 +170,8 @@ public final class VolumeScan {
   private static DataPlace place(
       Map<String, Map<String, DataPlace>> places, String key, String storage, boolean empty) {
     return places
-        .computeIfAbsent(key, any -> new LinkedHashMap<>())
-        .computeIfAbsent(storage, any -> new DataPlace(empty ? Presence.EMPTY : Presence.PRESENT));
+        .computeIfAbsent(key, _ -> new LinkedHashMap<>())
+        .computeIfAbsent(storage, _ -> new DataPlace(empty ? Presence.EMPTY : Presence.PRESENT));
   }
 
   private Stream<LocalData> paths() {

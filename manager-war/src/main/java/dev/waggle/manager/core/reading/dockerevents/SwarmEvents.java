@@ -175,7 +175,7 @@ public final class SwarmEvents {
     Map<String, String> attributes = new TreeMap<>(changes);
     attributes.put("name", name);
     attributes.replaceAll(
-        (key, value) -> value.substring(0, Math.min(value.length(), LONGEST_VALUE)));
+        (_, value) -> value.substring(0, Math.min(value.length(), LONGEST_VALUE)));
     // Space events a nanosecond apart, so that a client can resume after any of them.
     events.add(
         new SwarmEvent(type, action, object.key(), attributes, time.plusNanos(events.size())));

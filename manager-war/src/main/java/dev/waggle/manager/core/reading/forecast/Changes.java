@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.forecast;
 
-import dev.waggle.manager.core.rules.text.SpecDifference;
 import dev.waggle.manager.core.reading.forecast.Plan.PlannedChange;
+import dev.waggle.manager.core.rules.text.SpecDifference;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -130,7 +130,7 @@ public final class Changes {
     if (after instanceof Service service && service.isRollingBack()) {
       return "Roll back";
     }
-    String only = fields.size() == 1 ? fields.get(0).name() : "";
+    String only = fields.size() == 1 ? fields.getFirst().name() : "";
     if (after instanceof Node node && only.equals(SpecDifference.AVAILABILITY)) {
       return switch (node.spec().availabilityOrDefault()) {
         case ACTIVE -> "Activate";
@@ -204,7 +204,7 @@ public final class Changes {
     }
     return switch (titles.size()) {
       case 0 -> "No change";
-      case 1 -> titles.get(0);
+      case 1 -> titles.getFirst();
       default -> titles.size() + " changes";
     };
   }

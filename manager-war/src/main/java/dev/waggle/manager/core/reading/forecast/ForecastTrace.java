@@ -189,7 +189,7 @@ public final class ForecastTrace {
       if (ServiceTrace.isPending(task)) {
         task.serviceId()
             .filter(id -> of(id).filter(trace -> trace.countsAsRunning(task)).isEmpty())
-            .ifPresent(id -> waiting.computeIfAbsent(id, first -> new ArrayList<>()).add(task));
+            .ifPresent(id -> waiting.computeIfAbsent(id, _ -> new ArrayList<>()).add(task));
       }
     }
     return waiting;

@@ -70,7 +70,7 @@ public final class IdealAgents {
             case COMPLETE -> JOB_MILLIS;
             default -> STOP_MILLIS;
           };
-      steps.computeIfAbsent(nowMillis + duration, at -> new ArrayList<>()).add(step.get());
+      steps.computeIfAbsent(nowMillis + duration, _ -> new ArrayList<>()).add(step.get());
     }
   }
 
@@ -79,7 +79,7 @@ public final class IdealAgents {
         .flatMap(state.services()::get)
         .map(service ->
             startTimes
-                .computeIfAbsent(service.id(), id -> StartTimes.of(real, service))
+                .computeIfAbsent(service.id(), _ -> StartTimes.of(real, service))
                 .forTask(state, task, earlyCheckRule))
         .orElse(Task.Bookkeeping.QUICK_START_MILLIS);
   }

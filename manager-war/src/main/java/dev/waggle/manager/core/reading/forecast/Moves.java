@@ -33,6 +33,6 @@ record Moves(List<Move> starts, List<Move> stops) {
 
   /** Whether the task that runs in the end is on another node than the one that ran at first. */
   boolean changeNode() {
-    return isReplacement() && !stops.get(0).node().equals(starts.get(starts.size() - 1).node());
+    return isReplacement() && !stops.getFirst().node().equals(starts.getLast().node());
   }
 }

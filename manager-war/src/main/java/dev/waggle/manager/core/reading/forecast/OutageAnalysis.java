@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.forecast;
 
+import dev.waggle.manager.core.reading.forecast.Outage.Affected;
 import dev.waggle.manager.core.rules.site.RecipeProxy;
 import dev.waggle.manager.core.rules.text.Texts;
-import dev.waggle.manager.core.reading.forecast.Outage.Affected;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.TaskData;
@@ -201,7 +201,7 @@ public final class OutageAnalysis {
     Map<String, List<Service>> dependents = new HashMap<>();
     for (Service service : state.servicesWithPolicies()) {
       for (String name : service.policies().dependsOn()) {
-        dependents.computeIfAbsent(name, any -> new ArrayList<>()).add(service);
+        dependents.computeIfAbsent(name, _ -> new ArrayList<>()).add(service);
       }
     }
     Set<String> seen = new HashSet<>();

@@ -133,7 +133,7 @@ final class ServiceTrace {
   }
 
   private Moves movesOf(Task task) {
-    return moves.computeIfAbsent(TaskSlot.of(service, task), taskSlot -> Moves.none());
+    return moves.computeIfAbsent(TaskSlot.of(service, task), _ -> Moves.none());
   }
 
   /** Called after the last change of a transaction. */
@@ -184,7 +184,7 @@ final class ServiceTrace {
       } else {
         long step = 1 + replaced++ / parallelismOf(service);
         long done = nowMillis + Math.min(step * (duration + delay), ForecastTrace.HORIZON_MILLIS);
-        Task old = outdated.get(0);
+        Task old = outdated.getFirst();
         outdated.forEach(task -> stop(task, done));
         Task.Bookkeeping fresh = Task.Bookkeeping.of(service.bookkeeping().specVersion(), done);
         start(old.withBookkeeping(fresh), old.nodeId().orElseThrow(), done);

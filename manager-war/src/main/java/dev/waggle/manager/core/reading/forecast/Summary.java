@@ -106,10 +106,10 @@ final class Summary {
         effects.services().stream()
             .filter(effect -> effect.moves().stream().anyMatch(Moves::isReplacement))
             .toList();
-    if (replaced == 1 || rolling.size() != 1 || rolling.get(0).service().spec().isJob()) {
+    if (replaced == 1 || rolling.size() != 1 || rolling.getFirst().service().spec().isJob()) {
       return "";
     }
-    long atOnce = rolling.get(0).trace().parallelism();
+    long atOnce = rolling.getFirst().trace().parallelism();
     if (atOnce >= replaced) {
       return ", all at once";
     }

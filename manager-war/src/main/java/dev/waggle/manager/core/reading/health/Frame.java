@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.health;
 
+import dev.waggle.manager.core.membership.cluster.Rehearsals;
 import dev.waggle.manager.core.rules.diagnosis.Attempt;
 import dev.waggle.manager.core.rules.diagnosis.Health;
-import dev.waggle.manager.core.membership.cluster.Rehearsals;
 import dev.waggle.model.meta.Words;
 import java.time.Instant;
 import java.util.List;

@@ -35,7 +35,7 @@ public record NetworkUse(
     Map<String, List<Service>> users = new HashMap<>();
     for (Service service : state.services()) {
       targets(service)
-          .forEach(id -> users.computeIfAbsent(id, first -> new ArrayList<>()).add(service));
+          .forEach(id -> users.computeIfAbsent(id, _ -> new ArrayList<>()).add(service));
     }
     return state.networks().stream()
         .filter(network ->

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.health;
 
-import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.SecretId;
@@ -48,7 +48,7 @@ public record PayloadUse(
     for (Service service : state.services()) {
       RegistrySecrets.of(state, service.spec().taskTemplateOrEmpty())
           .ifPresent(secret ->
-              registryUsers.computeIfAbsent(secret.id(), first -> new ArrayList<>()).add(service));
+              registryUsers.computeIfAbsent(secret.id(), _ -> new ArrayList<>()).add(service));
     }
     Set<String> ofVolumes =
         state.volumes().stream()
@@ -92,7 +92,7 @@ public record PayloadUse(
       BiFunction<T, List<Service>, PayloadUse> use) {
     Map<String, Map<ServiceId, Service>> users = new HashMap<>();
     for (T one : all) {
-      Map<ServiceId, Service> ofName = users.computeIfAbsent(one.name(), first -> new TreeMap<>());
+      Map<ServiceId, Service> ofName = users.computeIfAbsent(one.name(), _ -> new TreeMap<>());
       usersOf.apply(one).forEach(service -> ofName.put(service.id(), service));
     }
     return all.stream()

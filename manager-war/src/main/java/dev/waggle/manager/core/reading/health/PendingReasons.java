@@ -1,12 +1,12 @@
 package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.deciders.data.DataSearch;
-import dev.waggle.manager.core.rules.diagnosis.Attempt;
-import dev.waggle.manager.core.rules.diagnosis.Memo;
 import dev.waggle.manager.core.deciders.schedule.FreeResources;
 import dev.waggle.manager.core.deciders.schedule.NodeChecks;
-import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.deciders.update.UpdateRules;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
+import dev.waggle.manager.core.rules.diagnosis.Memo;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;

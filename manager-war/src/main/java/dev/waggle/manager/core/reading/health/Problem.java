@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.health;
 
+import dev.waggle.manager.core.reading.data.DataLoss;
 import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.rules.text.Texts;
-import dev.waggle.manager.core.reading.data.DataLoss;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

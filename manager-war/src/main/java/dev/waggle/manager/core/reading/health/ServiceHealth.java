@@ -1,11 +1,11 @@
 package dev.waggle.manager.core.reading.health;
 
+import dev.waggle.manager.core.deciders.image.ImageCopies;
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.rules.diagnosis.Attempt;
 import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
 import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.rules.diagnosis.Replicas;
-import dev.waggle.manager.core.deciders.image.ImageCopies;
-import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
@@ -123,7 +123,7 @@ public final class ServiceHealth {
     List<LocalData> pinned = swarmHealth.pins().pinnedData(task);
     return waiting.computeIfAbsent(
         Map.entry(task.bookkeeping().specVersion(), pinned),
-        key -> new PendingReasons(swarmHealth, this, task, pinned));
+        _ -> new PendingReasons(swarmHealth, this, task, pinned));
   }
 
   /** Returns the nodes' refusals for a task in the first pending slot, or else in a new slot. */
@@ -159,17 +159,17 @@ public final class ServiceHealth {
           "Run it again: docker service update --force " + name());
     }
     return Stream.of(
-            diagnosis.lostImage().map(any -> ImageCopies.REMEDY).stream(),
-            replicas().failing().flatMap(any -> logHint()).stream(),
+            diagnosis.lostImage().map(_ -> ImageCopies.REMEDY).stream(),
+            replicas().failing().flatMap(_ -> logHint()).stream(),
             diagnosis
                 .lostRun()
-                .map(any -> "Begin a new run now: docker service update --force " + name())
+                .map(_ -> "Begin a new run now: docker service update --force " + name())
                 .stream(),
-            service.failedVerification().stream().flatMap(any -> verifyHints()),
+            service.failedVerification().stream().flatMap(_ -> verifyHints()),
             diagnosis.remedies().stream(),
             replicas().inPhase(Attempt.Phase.UNHEALTHY).stream()
                 .limit(1)
-                .flatMap(any ->
+                .flatMap(_ ->
                     Stream.of(
                         "See what its health check says: docker service ps --no-trunc " + name(),
                         "If it hangs, replace its tasks now: docker service update --force "
@@ -197,7 +197,7 @@ public final class ServiceHealth {
     return diagnosis
         .lastFailed()
         .filter(task -> task.state() != TaskState.REJECTED)
-        .map(any -> "Look for the cause: docker service logs " + name());
+        .map(_ -> "Look for the cause: docker service logs " + name());
   }
 
   /** Explains the service's health, if there is anything to explain. */

@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.reading.health;
 
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.rules.diagnosis.Attempt;
 import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
 import dev.waggle.manager.core.rules.diagnosis.Replicas;
 import dev.waggle.manager.core.rules.text.Texts;
-import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.service.UpdateState;
@@ -52,7 +52,7 @@ final class ServiceReasons {
     }
     return Optional.of(
         Stream.of(
-                diagnosis.lostImage().map(any -> "No manager has a copy of its image"),
+                diagnosis.lostImage().map(_ -> "No manager has a copy of its image"),
                 pauseText(),
                 crashLoopText(),
                 diagnosis.sentence(),

@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.agents.dispatch.LiveStatus;
+import dev.waggle.manager.core.deciders.schedule.NodeChecks;
 import dev.waggle.manager.core.rules.diagnosis.Attempt;
 import dev.waggle.manager.core.rules.diagnosis.Memo;
-import dev.waggle.manager.core.deciders.schedule.NodeChecks;
 import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.VolumePins;
@@ -145,7 +145,7 @@ public final class SwarmHealth {
   }
 
   private ServiceHealth of(Service service) {
-    return healthById.computeIfAbsent(service.id(), id -> new ServiceHealth(this, service));
+    return healthById.computeIfAbsent(service.id(), _ -> new ServiceHealth(this, service));
   }
 
   private List<ServiceHealth> computeServices() {
@@ -162,7 +162,7 @@ public final class SwarmHealth {
               .nodeId()
               .ifPresent(node ->
                   byNode
-                      .computeIfAbsent(node, first -> new ArrayList<>())
+                      .computeIfAbsent(node, _ -> new ArrayList<>())
                       .add(new Placed(service, attempt)));
         }
       }

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.health;
 
-import dev.waggle.manager.core.rules.diagnosis.Attempt;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.object.Service;

@@ -61,7 +61,7 @@ final class PolicyActions {
                 .move()
                 .map(move ->
                     FrozenText.MOVE.text(move.dataAndTarget())
-                        + (NodePins.has(after, move.data().get(0).key())
+                        + (NodePins.has(after, move.data().getFirst().key())
                             ? " was taken back"
                             : " ended")));
   }

@@ -49,7 +49,7 @@ public record PolicyRow(HistoryRow row) {
     }
     return FrozenText.RUN_LOST
         .findAll(message())
-        .reduce((older, newer) -> newer)
+        .reduce((_, newer) -> newer)
         .map(found ->
             new CronState.Past(
                 row.at(),

@@ -27,7 +27,7 @@ final class BoundedMatch implements CharSequence {
   static boolean finds(String regex, String text) {
     try {
       return Pattern.compile(regex).matcher(new BoundedMatch(text)).find();
-    } catch (PatternSyntaxException e) {
+    } catch (PatternSyntaxException _) {
       return false;
     }
   }

@@ -46,12 +46,13 @@ public final class PruneFilter {
     if (times.size() > 1) {
       return Verdict.refused(Rejection.badParameter("more than one until filter specified"));
     }
-    Optional<Instant> until = times.isEmpty() ? Optional.of(Instant.MAX) : time(times.get(0), now);
+    Optional<Instant> until =
+        times.isEmpty() ? Optional.of(Instant.MAX) : time(times.getFirst(), now);
     return until.isPresent()
         ? Verdict.accepted(new PruneFilter(filters, until.get()))
         : Verdict.refused(
             Rejection.badParameter(
-                "failed to parse value as time or duration: \"" + times.get(0) + "\""));
+                "failed to parse value as time or duration: \"" + times.getFirst() + "\""));
   }
 
   /** Whether an unused object with this creation time and these labels is pruned. */
@@ -84,7 +85,7 @@ public final class PruneFilter {
       return Optional.of(
           OffsetDateTime.parse(date.group(1) + clock + (clock.contains(":") ? "" : ":00") + zone)
               .toInstant());
-    } catch (DateTimeException e) {
+    } catch (DateTimeException _) {
       return Optional.empty();
     }
   }

@@ -3,8 +3,6 @@ package dev.waggle.manager.core.reading.monitor;
 import static dev.waggle.manager.core.reading.monitor.Metric.gauge;
 
 import dev.waggle.manager.core.agents.dispatch.LiveStatus;
-import dev.waggle.manager.core.rules.diagnosis.Attempt;
-import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
@@ -15,6 +13,8 @@ import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.reading.monitor.Metric.Sample;
+import dev.waggle.manager.core.rules.diagnosis.Attempt;
+import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NetworkId;

@@ -164,7 +164,7 @@ public record PolicyReport(
     String summary =
         service
             .hold()
-            .flatMap(any -> dependencies.blockerOfHold(service))
+            .flatMap(_ -> dependencies.blockerOfHold(service))
             .or(() -> dependencies.blockerOfRun(service))
             .map(Dependencies.Unready::text)
             .orElse("waits for nothing now");
@@ -251,7 +251,7 @@ public record PolicyReport(
                     .map(move ->
                         "next move: %s.%d from %s to %s, once task and node have been steady for a minute"
                             .formatted(move.service(), move.slot(), move.from(), move.to())))
-            .orElseGet(() -> "its tasks stay: " + plan.staying().get(0).why());
+            .orElseGet(() -> "its tasks stay: " + plan.staying().getFirst().why());
     return of(
         Label.REBALANCE,
         summary,

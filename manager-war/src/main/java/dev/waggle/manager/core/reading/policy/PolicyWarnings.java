@@ -5,10 +5,10 @@ import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
 import dev.waggle.manager.core.deciders.policy.Dependencies;
 import dev.waggle.manager.core.deciders.policy.MoveEligibility;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
+import dev.waggle.manager.core.reading.data.DataLoss;
 import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.rules.write.CronRuns;
 import dev.waggle.manager.core.rules.write.PolicyAdmission;
-import dev.waggle.manager.core.reading.data.DataLoss;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.slot.Unavailability;
@@ -148,14 +148,14 @@ public final class PolicyWarnings {
         .policies()
         .rebalance()
         .filter(auto -> auto && !service.policies().pinned())
-        .flatMap(any -> MoveEligibility.risk(service))
+        .flatMap(_ -> MoveEligibility.risk(service))
         .map(risk -> Label.REBALANCE.key() + "=auto moves its tasks although " + risk);
   }
 
   private static Stream<String> troubles(ClusterState state, Service service, Instant now) {
     Stream<String> missing =
         service.hold().filter(hold -> hold.since().plus(MISSING_GRACE).isBefore(now)).stream()
-            .flatMap(any -> service.policies().dependsOn().stream())
+            .flatMap(_ -> service.policies().dependsOn().stream())
             .filter(name -> state.serviceNamed(name).isEmpty())
             .map(name ->
                 "it waits for "
@@ -166,8 +166,8 @@ public final class PolicyWarnings {
         service
             .hold()
             .filter(hold -> service.isUpdatePaused() || hold.since().plus(LONG_WAIT).isBefore(now))
-            .flatMap(any ->
-                new Dependencies(state, node -> true, state.clusterMillis()).blockerOfHold(service))
+            .flatMap(_ ->
+                new Dependencies(state, _ -> true, state.clusterMillis()).blockerOfHold(service))
             .filter(unready -> state.serviceNamed(unready.name()).isPresent())
             .map(unready -> (service.cron().isPresent() ? "its new spec " : "it ") + unready.text())
             .stream();

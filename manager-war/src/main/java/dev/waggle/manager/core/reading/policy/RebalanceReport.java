@@ -63,7 +63,7 @@ public record RebalanceReport(
       Optional<Balance.Move> better =
           why.isPresent()
               ? Optional.empty()
-              : balance.of(spec, any -> true, node -> !avoided.contains(node));
+              : balance.of(spec, _ -> true, node -> !avoided.contains(node));
       better.ifPresentOrElse(
           move ->
               next.add(
@@ -89,7 +89,7 @@ public record RebalanceReport(
 
   private static String whyNoTarget(Balance balance, RetainedSpec spec, Set<NodeId> avoided) {
     Optional<Balance.Move> move =
-        avoided.isEmpty() ? Optional.empty() : balance.of(spec, task -> true, avoided::contains);
+        avoided.isEmpty() ? Optional.empty() : balance.of(spec, _ -> true, avoided::contains);
     return move.isEmpty()
         ? "no move would spread it better"
         : move.get().target().displayName()

@@ -47,7 +47,7 @@ final class Routers {
       Rule rule = new Rule(text.getValue());
       for (String host : rule.hosts().isEmpty() ? List.of("") : rule.hosts()) {
         byHost
-            .computeIfAbsent(host, first -> new ArrayList<>())
+            .computeIfAbsent(host, _ -> new ArrayList<>())
             .add(new Router(service, labels, text.getKey(), rule, priority));
       }
     }

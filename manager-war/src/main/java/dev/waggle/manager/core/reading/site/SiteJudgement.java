@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.site;
 
-import dev.waggle.manager.core.rules.site.RecipeProxy;
 import dev.waggle.manager.core.reading.site.Answer.Grade;
 import dev.waggle.manager.core.reading.site.Answer.Kind;
+import dev.waggle.manager.core.rules.site.RecipeProxy;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.site.SiteStatus.State;
 import dev.waggle.model.site.TraefikLabels;

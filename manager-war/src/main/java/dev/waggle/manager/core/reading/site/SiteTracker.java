@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.reading.site;
 
-import dev.waggle.manager.core.rules.site.RecipeProxy;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.reading.site.Answer.Kind;
 import dev.waggle.manager.core.reading.site.Watched.Trigger;
+import dev.waggle.manager.core.rules.site.RecipeProxy;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.site;
 
-import dev.waggle.manager.core.rules.site.RecipeProxy;
 import dev.waggle.manager.core.reading.site.Answer.Kind;
+import dev.waggle.manager.core.rules.site.RecipeProxy;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.SiteLabels;
 import dev.waggle.model.site.Site;
@@ -103,7 +103,7 @@ public final class Visit {
   }
 
   private Response send(Sender sender, Page page) {
-    Map<String, String> own = cookies.computeIfAbsent(page.host(), first -> new TreeMap<>());
+    Map<String, String> own = cookies.computeIfAbsent(page.host(), _ -> new TreeMap<>());
     Response response =
         sender.send(page, proxy.port(page.secure()).orElseThrow(), List.copyOf(own.values()));
     response.header("set-cookie").stream()

@@ -245,7 +245,7 @@ public final class Watched {
   /** A replica that only starts slowly does not make its site down. */
   boolean hasListenedElsewhereForLong() {
     return elsewhereMillis <= askedMillis
-        && askedMillis - elsewhereMillis >= graceMillis(name -> false);
+        && askedMillis - elsewhereMillis >= graceMillis(_ -> false);
   }
 
   boolean isUnproved(String name) {

@@ -67,7 +67,7 @@ record Hints(
             ? 0
             : Math.min(
                 rounded(measure, limit * LIMIT_FACTOR),
-                minOverNodes((node, count) -> measure.of(node.description().resources())));
+                minOverNodes((node, _) -> measure.of(node.description().resources())));
     if (raised <= limit || used < limit * Measure.NEAR_LIMIT) {
       return Optional.empty();
     }

@@ -43,7 +43,7 @@ public final class UsageView {
     if (!query.stack().isEmpty() && !state.hasStack(query.stack())) {
       throw new RejectedException(Rejection.notFound("stack", query.stack()));
     }
-    UsageRows rows = new UsageRows(state, new NodeChecks(state, any -> true), usage, now);
+    UsageRows rows = new UsageRows(state, new NodeChecks(state, _ -> true), usage, now);
     List<Node> chosen = resolve(query.nodes(), state.nodes(), name -> References.node(state, name));
     Set<NodeId> nodeIds = chosen.stream().map(Node::id).collect(Collectors.toSet());
     List<Ranked<Service>> services = new ArrayList<>();
@@ -86,7 +86,7 @@ public final class UsageView {
         Math.max(0, services.size() - query.limit()),
         topRows(nodes, query, (row, chart) -> rows.node(row.object(), row.tasks(), chart)),
         Math.max(0, nodes.size() - query.limit()),
-        topRows(tasks, query, (row, chart) -> rows.task(row.object())),
+        topRows(tasks, query, (row, _) -> rows.task(row.object())),
         Math.max(0, tasks.size() - query.limit()));
   }
 
@@ -107,7 +107,7 @@ public final class UsageView {
             .map(Verdict::orThrow)
             .distinct()
             .toList();
-    return found.isEmpty() ? List.of(find.apply(names.get(0)).orThrow()) : found;
+    return found.isEmpty() ? List.of(find.apply(names.getFirst()).orThrow()) : found;
   }
 
   private static <T, R> List<R> topRows(

@@ -142,8 +142,8 @@ public record Attempt(Task task, Phase phase, List<Task> earlier, Optional<Failu
     }
     boolean failedBefore =
         !earlier.isEmpty()
-            && hasFailed(earlier.get(0))
-            && earlier.get(0).bookkeeping().specVersion() == task.bookkeeping().specVersion();
+            && hasFailed(earlier.getFirst())
+            && earlier.getFirst().bookkeeping().specVersion() == task.bookkeeping().specVersion();
     return (followsFailure || failedBefore) && !isMoveTarget(task) ? Phase.RETRIES : Phase.STARTS;
   }
 

@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.rules.diagnosis;
 
-import dev.waggle.manager.core.rules.diagnosis.Attempt.Phase;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.schedule.FreeResources;
 import dev.waggle.manager.core.deciders.update.UpdateLimit;
+import dev.waggle.manager.core.rules.diagnosis.Attempt.Phase;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.slot.NodeConditions;

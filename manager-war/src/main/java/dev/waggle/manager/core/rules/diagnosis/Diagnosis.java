@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.rules.diagnosis;
 
 import dev.waggle.manager.core.deciders.image.ImageCopies;
-import dev.waggle.manager.core.rules.text.TaskErrors;
 import dev.waggle.manager.core.deciders.update.WaitMessage;
+import dev.waggle.manager.core.rules.text.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Node;
@@ -211,7 +211,7 @@ public final class Diagnosis {
     return service.cron().stream()
         .flatMap(cron -> cron.past().stream())
         .filter(run -> run.result() != CronState.Result.MISSED)
-        .reduce((older, newer) -> newer)
+        .reduce((_, newer) -> newer)
         .filter(run -> run.result() == CronState.Result.FAILED);
   }
 

@@ -43,7 +43,7 @@ public final class Replicas {
               () -> isNeeded(state, slot.getKey(), liveSlots),
               isBlocked)) {
         attempts.add(attempt);
-        byPhase.computeIfAbsent(attempt.phase(), first -> new ArrayList<>()).add(attempt);
+        byPhase.computeIfAbsent(attempt.phase(), _ -> new ArrayList<>()).add(attempt);
         counted |= attempt.isCurrent() && attempt.phase() != Attempt.Phase.STOPS;
         if (attempt.isRunning()) {
           runningIn.add(slot.getKey());
@@ -115,6 +115,6 @@ public final class Replicas {
   }
 
   boolean hasProblem() {
-    return byPhase.values().stream().anyMatch(some -> some.get(0).health().isProblem());
+    return byPhase.values().stream().anyMatch(some -> some.getFirst().health().isProblem());
   }
 }

@@ -5,10 +5,10 @@ import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
-import dev.waggle.manager.core.rules.text.TaskErrors;
-import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateRetry;
+import dev.waggle.manager.core.rules.text.TaskErrors;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeConditions;
@@ -40,7 +40,7 @@ public final class SpecSlots {
    */
   public record SlotState(List<Task> tasks, boolean isReady) {
     public Task newest() {
-      return tasks.get(tasks.size() - 1);
+      return tasks.getLast();
     }
   }
 

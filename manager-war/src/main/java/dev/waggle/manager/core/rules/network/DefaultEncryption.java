@@ -27,7 +27,7 @@ public final class DefaultEncryption {
 
   public static ClusterSpec set(ClusterSpec spec, boolean on) {
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
-    labels.compute(OverlayLabels.ENCRYPT, (key, old) -> on ? "on" : null);
+    labels.compute(OverlayLabels.ENCRYPT, (_, _) -> on ? "on" : null);
     return spec.withLabels(Optional.of(labels));
   }
 

@@ -44,13 +44,13 @@ public record SiteClash(
     // Other stacks come first, so that the limit never hides their claims.
     proxy.state().services().stream()
         .sorted(
-            Comparator.comparing((Service other) -> other.stack().equals(served.get(0).stack()))
+            Comparator.comparing((Service other) -> other.stack().equals(served.getFirst().stack()))
                 .thenComparing(Service::name))
         .forEach(other ->
             SiteClaim.of(other.spec())
                 .forEach(claim ->
                     claimsById
-                        .computeIfAbsent(claim.id(), any -> new ArrayList<>())
+                        .computeIfAbsent(claim.id(), _ -> new ArrayList<>())
                         .add(new OwnedClaim(other, claim))));
     List<SiteClash> clashes = new ArrayList<>();
     for (Service service : served) {

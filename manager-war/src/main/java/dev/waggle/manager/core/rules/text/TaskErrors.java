@@ -83,7 +83,7 @@ public final class TaskErrors {
     }
     String text =
         STAT.matcher(Credentials.redactMountAndUrl(message)).replaceFirst("$1" + ELLIPSIS + "$2");
-    text = redactQuoted(text, any -> true);
+    text = redactQuoted(text, _ -> true);
     return ANY_VALUE.matcher(text).replaceAll("=" + ELLIPSIS);
   }
 

@@ -44,7 +44,7 @@ public final class DataClaims {
     claim
         .data()
         .forEach(
-            data -> bySource.computeIfAbsent(data.source(), any -> new ArrayList<>()).add(claim));
+            data -> bySource.computeIfAbsent(data.source(), _ -> new ArrayList<>()).add(claim));
   }
 
   /** Returns the slot's mounts that these policies pin. */

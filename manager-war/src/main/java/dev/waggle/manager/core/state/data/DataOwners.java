@@ -105,7 +105,7 @@ public final class DataOwners {
                 .isPresent();
         Optional<NodeId> where = follows ? pins.holder(data).map(Node::id) : Optional.of(node);
         byLocation
-            .computeIfAbsent(data.location(), any -> new LinkedHashSet<>())
+            .computeIfAbsent(data.location(), _ -> new LinkedHashSet<>())
             .add(new Owner(spec.serviceId(), spec.serviceName(), identity(spec, data), where));
       }
     }
@@ -123,9 +123,7 @@ public final class DataOwners {
       return Optional.empty();
     }
     Optional<String> why =
-        state
-            .specOf(task)
-            .flatMap(spec -> duplicate(service, spec, task.slot(), node, any -> true));
+        state.specOf(task).flatMap(spec -> duplicate(service, spec, task.slot(), node, _ -> true));
     if (why.isEmpty()) {
       add(task, node.id());
     }
@@ -183,7 +181,7 @@ public final class DataOwners {
   private List<Set<String>> filesOf(String stack) {
     return files.computeIfAbsent(
         stack,
-        any ->
+        _ ->
             state.revisionsOf(stack).stream()
                 .filter(revision -> revision.summary().origin() != Origin.FOUND)
                 .map(DataOwners::servicesInFile)

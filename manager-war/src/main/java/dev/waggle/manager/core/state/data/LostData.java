@@ -52,9 +52,8 @@ public final class LostData {
   public static void accept(Draft draft, String key) {
     change(
         draft,
-        (node, notes) ->
-            notes.computeIfPresent(
-                key, (same, old) -> old.movedAway() ? old : old.asGivenUp(true)));
+        (_, notes) ->
+            notes.computeIfPresent(key, (_, old) -> old.movedAway() ? old : old.asGivenUp(true)));
   }
 
   /** Keeps the old copies and the written pins of a node that is being removed. */
@@ -71,7 +70,7 @@ public final class LostData {
         new LeftData(
             node.id(), node.displayName(), certificates, ranUntil(draft.state(), node), notes));
     while (all.size() > MAX_NODES || (all.size() > 1 && all.toString().length() > MAX_CHARACTERS)) {
-      all.remove(all.size() - 1);
+      all.removeLast();
     }
     store(draft, all);
   }

@@ -131,7 +131,7 @@ public final class NodePins {
             .filter(key -> !has(before, key) && !isOfScaledToZero(state, key))
             .collect(
                 Collectors.toMap(
-                    key -> key, key -> new PinNote(Optional.empty(), true, true, false))));
+                    key -> key, _ -> new PinNote(Optional.empty(), true, true, false))));
   }
 
   private static boolean isOfScaledToZero(ClusterState state, String key) {

@@ -16,7 +16,7 @@ public final class RejectedException extends RuntimeException {
 
   /** Refuses a stack's files because of one or more lines. */
   public RejectedException(List<Note> errors) {
-    this(Rejection.badParameter(errors.get(0).format()), errors);
+    this(Rejection.badParameter(errors.getFirst().format()), errors);
   }
 
   private RejectedException(Rejection rejection, List<Note> errors) {

@@ -40,7 +40,7 @@ public final class NetworkTargets {
       ClusterState state, NetworkAttachmentConfig config) {
     List<Network> matches = matches(state, config);
     return matches.size() == 1
-        ? config.withTarget(Optional.of(matches.get(0).id().value()))
+        ? config.withTarget(Optional.of(matches.getFirst().id().value()))
         : config;
   }
 
@@ -87,11 +87,11 @@ public final class NetworkTargets {
     } else if (matches.isEmpty()) { // Docker answers this with 500, not with 404.
       return Optional.of(Rejection.system("network " + target + " not found"));
     }
-    return matches.get(0).spec().isIngress()
+    return matches.getFirst().spec().isIngress()
         ? Optional.of(
             Rejection.invalidArgument(
                 "Service cannot be explicitly attached to the ingress network \""
-                    + matches.get(0).name()
+                    + matches.getFirst().name()
                     + "\""))
         : Optional.empty();
   }

@@ -94,7 +94,7 @@ public final class PayloadReferences {
 
   /** Replaces each of the {@code former} ids in the spec by {@code successor}. */
   public static ServiceSpec replaceIds(ServiceSpec spec, Set<String> former, String successor) {
-    NewId next = (id, name) -> id.map(old -> former.contains(old) ? successor : old);
+    NewId next = (id, _) -> id.map(old -> former.contains(old) ? successor : old);
     return mapContainer(
         mapIds(spec, next, next),
         container ->

@@ -109,7 +109,7 @@ public final class References {
       }
       return found.isEmpty()
           ? Verdict.refused(Rejection.notFound(kind, reference))
-          : Verdict.accepted(found.get(0));
+          : Verdict.accepted(found.getFirst());
     }
 
     private List<V> beginningWith(String prefix) {

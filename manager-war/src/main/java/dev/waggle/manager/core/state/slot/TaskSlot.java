@@ -46,7 +46,7 @@ public record TaskSlot(long slot, Optional<NodeId> node) implements Comparable<T
   public static SortedMap<TaskSlot, List<Task>> group(Service service, Collection<Task> tasks) {
     SortedMap<TaskSlot, List<Task>> taskSlots = new TreeMap<>();
     for (Task task : tasks) {
-      taskSlots.computeIfAbsent(of(service, task), taskSlot -> new ArrayList<>()).add(task);
+      taskSlots.computeIfAbsent(of(service, task), _ -> new ArrayList<>()).add(task);
     }
     return taskSlots;
   }

@@ -99,7 +99,7 @@ public record Unavailability(
    * against each other, that node could never be drained.
    */
   private Stream<Long> suspectBeside(List<Task> tasks) {
-    Task first = tasks.get(0);
+    Task first = tasks.getFirst();
     return isSuspect(state, first)
             && tasks.stream().allMatch(task -> task.nodeId().equals(first.nodeId()))
         ? state
@@ -137,7 +137,7 @@ public record Unavailability(
         && task.status().err().isPresent()
         && task.bookkeeping()
             .monitorPeriod()
-            .flatMap(any -> task.bookkeeping().awaits())
+            .flatMap(_ -> task.bookkeeping().awaits())
             .flatMap(state.tasks()::get)
             .flatMap(Task::nodeId)
             .filter(node -> !NodeConditions.losesTasks(state, node))

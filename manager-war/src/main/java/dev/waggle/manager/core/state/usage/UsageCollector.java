@@ -45,10 +45,10 @@ public final class UsageCollector {
   public void record(ClusterState state, NodeId node, UsageReport report, long nowMillis) {
     List<NodeSample> all = new ArrayList<>(samples.get(node).orElse(List.of()));
     if (!all.isEmpty()) {
-      if (nowMillis - all.get(0).atMillis() < PERIOD_MILLIS / 4) {
+      if (nowMillis - all.getFirst().atMillis() < PERIOD_MILLIS / 4) {
         return;
       }
-      all.set(0, all.get(0).autoscaledOnly(state));
+      all.set(0, all.getFirst().autoscaledOnly(state));
     }
     all.add(0, NodeSample.of(state, node, report, nowMillis));
     samples = samples.with(node, all.stream().limit(KEPT_SAMPLES).toList());

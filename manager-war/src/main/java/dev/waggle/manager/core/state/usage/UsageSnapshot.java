@@ -36,7 +36,7 @@ public record UsageSnapshot(
   }
 
   public Optional<NodeSample> newest(NodeId node) {
-    return samples.get(node).map(all -> all.get(0)).filter(this::isFresh);
+    return samples.get(node).map(all -> all.getFirst()).filter(this::isFresh);
   }
 
   public Use use(Task task) {

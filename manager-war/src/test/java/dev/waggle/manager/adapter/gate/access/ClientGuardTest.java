@@ -113,7 +113,7 @@ class ClientGuardTest {
   }
 
   private void engineEchoesAtTheEnd() {
-    node.engine.script((head, wire) -> {
+    node.engine.script((_, wire) -> {
       wire.send(UPGRADED).send(new String(wire.in.readAllBytes(), UTF_8));
       return false;
     });
@@ -141,7 +141,7 @@ class ClientGuardTest {
   @Test
   void a_slow_reader_that_still_sends_gets_the_end_of_the_output() throws Exception {
     int much = 400_000;
-    node.engine.script((head, wire) -> {
+    node.engine.script((_, wire) -> {
       wire.send(UPGRADED).send("x".repeat(much));
       return false;
     });

@@ -63,7 +63,7 @@ class AssignmentStreamsTest {
     node.tls = Optional.of(ca.manager("m".repeat(25)));
     address = node.openCluster();
     node.assignments =
-        (from, session, stream, known) -> {
+        (from, _, stream, known) -> {
           known.accept(from.equals(NODE));
           streams.add(stream);
         };
@@ -131,7 +131,7 @@ class AssignmentStreamsTest {
   @Test
   void a_table_is_compact_only_for_who_asks() throws Exception {
     Networks table = new Networks(TABLE.fence(), true, NetworkFixtures.tableOfOneTask(), List.of());
-    TableBase base = new TableBase(List.of(table.put().nodes().get(0).id()), Map.of());
+    TableBase base = new TableBase(List.of(table.put().nodes().getFirst().id()), Map.of());
     try (Wire older = asking(PATH + "?packed=1");
         Wire newer = asking(PATH + Packing.QUERY)) {
       for (Stream stream : List.of(streams.take(), streams.take())) {
@@ -185,7 +185,7 @@ class AssignmentStreamsTest {
         wire.request("GET", PATH + "?packed=1", relay);
         Stream stream = streams.take();
         stream.offer(TABLE);
-        ManagerMessage packed = events(wire, 1).get(0);
+        ManagerMessage packed = events(wire, 1).getFirst();
         assertThat(packed).isInstanceOf(ManagerMessage.Packed.class);
         assertThat(Packing.unpack(packed)).isEqualTo(TABLE);
         stream.close();

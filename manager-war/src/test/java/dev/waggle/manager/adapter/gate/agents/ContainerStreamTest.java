@@ -82,7 +82,7 @@ class ContainerStreamTest {
     manager = new TestNode("m", limits);
     manager.tls = Optional.of(ca.manager("m"));
     manager.gate.setStateSource(() -> Optional.of(STATE));
-    manager.engine.script((head, wire) -> {
+    manager.engine.script((_, wire) -> {
       wire.send("HTTP/1.1 404 No\r\nContent-Length: 3\r\n\r\nown");
       return true;
     });
@@ -262,7 +262,7 @@ class ContainerStreamTest {
   @Test
   void without_word_from_the_own_engine_a_short_prefix_may_be_one_of_its_names()
       throws IOException {
-    manager.engine.script((head, wire) -> false);
+    manager.engine.script((_, _) -> false);
     assertAnswer(client.get("/containers/abcdef02/top"), 502, "the engine");
     assertAnswer(client.get("/containers/abcdef02abcd/top"), 503, "is down");
   }
@@ -379,7 +379,7 @@ class ContainerStreamTest {
             await()
                 .atMost(Duration.ofMinutes(1))
                 .ignoreExceptions()
-                .until(this::standby, any -> true);
+                .until(this::standby, _ -> true);
         Wire fresh = manager.connect()) {
       assertAnswer(fresh.post(WEB + "/kill?signal=HUP", ""), 503, "has not answered for 1 s");
       assertThat(frozen.wire().in.readAllBytes())

@@ -143,7 +143,7 @@ class DataRoundTest {
     List<Node> nodes = IntStream.range(0, 1000).mapToObj(i -> node("n" + i + "x")).toList();
     assertThat(ask(nodes, report("a\nb", PATHS), PATIENT).reports().values())
         .hasSize(1000)
-        .allMatch(report -> report.volumes().get(0).name().equals("a b"));
+        .allMatch(report -> report.volumes().getFirst().name().equals("a b"));
     assertThat(peak).isEqualTo(DataRound.MAX_CALLS);
   }
 

@@ -85,7 +85,7 @@ class HeartbeatHandlerTest {
 
   /** Sends a heartbeat, waits until the gate dispatches it, and returns the response callback. */
   private Consumer<HeartbeatResult> unanswered(Wire wire) throws Exception {
-    node.heartbeats = (from, session, heartbeat, answer) -> answers.add(answer);
+    node.heartbeats = (_, _, _, answer) -> answers.add(answer);
     wire.request("POST", PATH, "Content-Length: " + BODY.length()).send(BODY);
     Consumer<HeartbeatResult> answer = answers.poll(30, TimeUnit.SECONDS);
     assertThat(answer).isNotNull();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class NodeCallsTest {
   private static final Caller SOCKET = new Caller.Local(0, 1);
   private static final IntFunction<NodeId> EACH_NODE = i -> nodeId("w" + i);
-  private static final IntFunction<NodeId> ONE_NODE = i -> nodeId("w");
+  private static final IntFunction<NodeId> ONE_NODE = _ -> nodeId("w");
 
   private final NodeCalls calls = new NodeCalls(500);
   private final List<NodeCall> taken = new ArrayList<>();
@@ -39,7 +39,7 @@ class NodeCallsTest {
         Proxy.newProxyInstance(
             ClientConnection.class.getClassLoader(),
             new Class<?>[] {ClientConnection.class},
-            (proxy, method, args) -> method.getName().equals("channel") ? channel : null);
+            (_, method, _) -> method.getName().equals("channel") ? channel : null);
   }
 
   /** Opens calls until one is refused, and returns how many succeeded. */

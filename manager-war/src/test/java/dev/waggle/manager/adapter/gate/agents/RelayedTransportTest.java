@@ -40,7 +40,7 @@ class RelayedTransportTest {
     try (DataTransport.StagedCopy copy = copy()) {
       assertThat(target.received).isEqualTo(ExecFrame.MAX_BYTES);
       assertThat(target.steps).containsExactly(Kind.RECEIVE, Kind.DIGEST);
-      assertThat(copy.install((phase, bytes) -> {})).containsExactly("old name");
+      assertThat(copy.install((_, _) -> {})).containsExactly("old name");
     }
     assertThat(source.steps).containsExactly(Kind.SEND, Kind.DIGEST);
   }
@@ -54,7 +54,7 @@ class RelayedTransportTest {
 
   @Test
   void a_mark_that_stalls_ends_before_the_client_gives_up() {
-    IntStream.range(0, 50).forEach(second -> source.queue(ExecFrame.ALIVE.encodeEmpty()));
+    IntStream.range(0, 50).forEach(_ -> source.queue(ExecFrame.ALIVE.encodeEmpty()));
     assertThatThrownBy(
             () -> transport.markOld(source.node, target.node, List.of(LocalData.volume("db"))))
         .hasMessageContaining("too long");
@@ -81,22 +81,21 @@ class RelayedTransportTest {
 
   @Test
   void a_long_step_of_a_living_node_is_no_failure() {
-    IntStream.range(0, 100).forEach(second -> target.queue(ExecFrame.ALIVE.encodeEmpty()));
+    IntStream.range(0, 100).forEach(_ -> target.queue(ExecFrame.ALIVE.encodeEmpty()));
     copy().close();
   }
 
   @Test
   void a_copy_that_stalls_on_a_living_node_ends() {
-    IntStream.range(0, 1_000).forEach(second -> target.queue(ExecFrame.ALIVE.encodeEmpty()));
+    IntStream.range(0, 1_000).forEach(_ -> target.queue(ExecFrame.ALIVE.encodeEmpty()));
     assertFails(target.node.displayName() + ": no progress");
   }
 
   @Test
   void a_sync_that_stalls_ends() {
     try (DataTransport.StagedCopy copy = copy()) {
-      IntStream.range(0, 1_000).forEach(second -> target.queue(ExecFrame.ALIVE.encodeEmpty()));
-      assertThatThrownBy(() -> copy.install((phase, bytes) -> {}))
-          .hasMessageContaining("no progress");
+      IntStream.range(0, 1_000).forEach(_ -> target.queue(ExecFrame.ALIVE.encodeEmpty()));
+      assertThatThrownBy(() -> copy.install((_, _) -> {})).hasMessageContaining("no progress");
     }
   }
 
@@ -118,7 +117,7 @@ class RelayedTransportTest {
         source.node,
         target.node,
         List.of(LocalData.path("/a"), LocalData.path("/a/b")),
-        (phase, bytes) -> {});
+        (_, _) -> {});
   }
 
   private void assertFails(String reason) {
@@ -127,15 +126,14 @@ class RelayedTransportTest {
   }
 
   private DataTransport.StagedCopy copy() {
-    return transport.copy(
-        source.node, target.node, List.of(LocalData.volume("db")), (phase, bytes) -> {});
+    return transport.copy(source.node, target.node, List.of(LocalData.volume("db")), (_, _) -> {});
   }
 
   private static final class Agent implements Calls.Call {
     final Node node;
     final List<Kind> steps = new ArrayList<>();
     final Deque<byte[]> output = new ArrayDeque<>();
-    Consumer<byte[]> manager = bytes -> {};
+    Consumer<byte[]> manager = _ -> {};
     final Deque<String> realPaths = new ArrayDeque<>();
     String digest = "same";
     int received;

@@ -54,14 +54,14 @@ class HistoryEventsTest {
     List<Consumer<HistoryTail.ReadResult>> reads = new CopyOnWriteArrayList<>();
     try (TestNode node = new TestNode().openLocal();
         Wire client = node.connect()) {
-      node.history = (wanted, answer) -> reads.add(answer);
+      node.history = (_, answer) -> reads.add(answer);
       for (int i = 0; i < EventSources.MAX_FOLLOWERS; i++) {
         node.connect().request("GET", PATH).close();
       }
       Eventually.holds(() -> reads.size() == EventSources.MAX_FOLLOWERS);
       assertThat(client.get(PATH).status()).isEqualTo(503);
       HistoryTail.ReadResult gone = new HistoryTail.Gone("too old");
-      node.history = (wanted, answer) -> answer.accept(gone);
+      node.history = (_, answer) -> answer.accept(gone);
       reads.forEach(read -> read.accept(gone));
       Eventually.holds(() -> client.get(PATH).status() == 410);
     }

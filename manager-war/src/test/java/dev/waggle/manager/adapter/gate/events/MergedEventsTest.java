@@ -39,7 +39,7 @@ class MergedEventsTest {
   @BeforeEach
   void open() throws IOException {
     node = new TestNode().openLocal();
-    node.engine.script((head, wire) -> engines.add(wire.send(HEAD)));
+    node.engine.script((_, wire) -> engines.add(wire.send(HEAD)));
     client = node.connect();
   }
 
@@ -175,7 +175,7 @@ class MergedEventsTest {
   @Test
   void the_engines_refusal_is_the_answer() throws IOException {
     node.engine.script(
-        (head, wire) -> engines.add(wire.send("HTTP/1.1 403 No\r\nContent-Length: 2\r\n\r\nno")));
+        (_, wire) -> engines.add(wire.send("HTTP/1.1 403 No\r\nContent-Length: 2\r\n\r\nno")));
     assertThat(client.get("/events").text()).isEqualTo("no");
   }
 

@@ -167,7 +167,7 @@ class ViewStreamsTest {
       }
       assertThat(computed).hasSizeLessThan(ViewStreams.MAX_STREAMS / 2);
 
-      readers.get(0).close();
+      readers.getFirst().close();
 
       Eventually.holds(() -> status(node, "frame") == 200);
     } finally {
@@ -198,7 +198,7 @@ class ViewStreamsTest {
     try {
       client.send("\r\n");
       return false;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return true;
     }
   }

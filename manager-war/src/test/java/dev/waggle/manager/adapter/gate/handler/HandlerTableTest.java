@@ -97,7 +97,7 @@ class HandlerTableTest {
   @Test
   void a_refusal_is_the_answer_and_no_later_handler_runs() {
     Handler refusing =
-        request -> {
+        _ -> {
           throw new Refusal(409, "no");
         };
 

@@ -43,7 +43,7 @@ class BuildWatchTest implements NoImages {
       throws Exception {
     boolean isTunnel = path.equals("/grpc");
     free = freeMb * MB;
-    node.engine.script((head, wire) -> {
+    node.engine.script((_, wire) -> {
       wire.send(
           isTunnel
               ? "HTTP/1.1 101 UPGRADED\r\nConnection: Upgrade\r\nUpgrade: h2c\r\n\r\n"
@@ -69,7 +69,7 @@ class BuildWatchTest implements NoImages {
 
   @Test
   void the_connection_of_a_finished_build_stays() throws Exception {
-    node.engine.script((head, wire) -> {
+    node.engine.script((_, wire) -> {
       wire.send("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}");
       return true;
     });

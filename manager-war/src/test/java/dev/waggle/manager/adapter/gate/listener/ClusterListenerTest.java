@@ -510,7 +510,7 @@ class ClusterListenerTest {
     Eventually.holds(() -> {
       try (Wire wire = as(ca.manager("node2"))) {
         return wire.get("/services").status() == 200;
-      } catch (IOException stillFull) {
+      } catch (IOException _) {
         return false;
       }
     });

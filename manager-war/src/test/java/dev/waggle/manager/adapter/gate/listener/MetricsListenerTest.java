@@ -92,9 +92,9 @@ class MetricsListenerTest {
     AtomicLong nanos = new AtomicLong();
     MonitoringPages pages =
         new MonitoringPages(
-            path -> {
+            _ -> {
               fetches.add(new CompletableFuture<>());
-              return fetches.get(fetches.size() - 1);
+              return fetches.getLast();
             },
             nanos::get);
     HttpRequest scrape = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/metrics");
@@ -102,7 +102,7 @@ class MetricsListenerTest {
     assertThat(pages.answer(scrape)).isNotDone();
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(5));
     assertThat(pages.answer(scrape)).isNotDone();
-    fetches.get(0).complete(new DockerAnswer(200, "up 1"));
+    fetches.getFirst().complete(new DockerAnswer(200, "up 1"));
     assertThat(pages.answer(scrape)).isDone();
     assertThat(fetches).hasSize(1);
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));

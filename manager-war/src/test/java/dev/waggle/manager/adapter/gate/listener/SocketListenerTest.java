@@ -74,7 +74,7 @@ class SocketListenerTest {
     try {
       Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
       return java.util.Optional.of(PosixFilePermissions.toString(permissions));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return java.util.Optional.empty();
     } catch (IOException e) {
       throw new AssertionError(e);
@@ -201,7 +201,7 @@ class SocketListenerTest {
     node.engine.script((head, wire) -> {
       byte[] body = wire.in.readNBytes(FakeEngine.contentLength(head));
       bodies.add(new String(body, StandardCharsets.ISO_8859_1));
-      boolean unseen = bodies.get(bodies.size() - 1).contains(hidden.get());
+      boolean unseen = bodies.getLast().contains(hidden.get());
       int made = unseen ? 400 : 201;
       int status = head.startsWith("POST") ? made : head.startsWith("PUT") ? linked.get() : 204;
       String id = status == 204 ? "" : "{\"Id\":\"c1\"}";

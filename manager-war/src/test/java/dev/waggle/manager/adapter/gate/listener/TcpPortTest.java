@@ -20,8 +20,7 @@ class TcpPortTest {
   void the_kernel_soon_probes_every_idle_connection() throws Exception {
     CompletableFuture<Channel> accepted = new CompletableFuture<>();
     TcpPort port =
-        new TcpPort(
-            new UnauthenticatedLimit(10, 10), (channel, peer) -> accepted.complete(channel));
+        new TcpPort(new UnauthenticatedLimit(10, 10), (channel, _) -> accepted.complete(channel));
     EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
     try (Socket client = new Socket()) {
       port.bind(new InetSocketAddress("127.0.0.1", 0), "--listen", loops, loops);

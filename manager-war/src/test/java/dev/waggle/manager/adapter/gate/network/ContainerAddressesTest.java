@@ -44,7 +44,7 @@ class ContainerAddressesTest {
   @BeforeEach
   void agent() {
     node.manager = false;
-    node.writes = request -> Optional.of(new DockerAnswer(200, "{}"));
+    node.writes = _ -> Optional.of(new DockerAnswer(200, "{}"));
     node.agent =
         (path, body) -> {
           if (body instanceof Attach attach) {
@@ -119,7 +119,7 @@ class ContainerAddressesTest {
   @Test
   void a_failed_create_ends_its_ticket_unless_the_engine_may_still_be_at_work() {
     for (int status : List.of(404, 502)) {
-      node.writes = request -> Optional.of(DockerAnswer.error(status, "no"));
+      node.writes = _ -> Optional.of(DockerAnswer.error(status, "no"));
       assertThat(post("/containers/create", "{'HostConfig':{'NetworkMode':'ov'}}"))
           .startsWith(status + " ");
     }

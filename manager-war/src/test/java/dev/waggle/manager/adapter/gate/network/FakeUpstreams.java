@@ -32,7 +32,7 @@ public final class FakeUpstreams implements Upstreams {
   final List<String> asked = new ArrayList<>();
   final List<String> sent = new ArrayList<>();
   final Map<String, String> inspected = new HashMap<>();
-  Function<String, Optional<DockerAnswer>> writes = request -> Optional.empty();
+  Function<String, Optional<DockerAnswer>> writes = _ -> Optional.empty();
   boolean manager = true;
   boolean starting;
   boolean leaderAnswers = true;
@@ -40,7 +40,7 @@ public final class FakeUpstreams implements Upstreams {
   boolean engineAnswers = true;
   boolean engine = true;
   Runnable meanwhile = () -> {};
-  BiFunction<String, Object, DockerAnswer> agent = (path, body) -> DockerAnswer.error(502, "away");
+  BiFunction<String, Object, DockerAnswer> agent = (_, _) -> DockerAnswer.error(502, "away");
 
   static Map<String, Object> own(String name, String id) {
     return new HashMap<>(
@@ -126,7 +126,7 @@ public final class FakeUpstreams implements Upstreams {
   public CompletableFuture<DockerAnswer> engine(
       HttpMethod method, String target, String type, byte[] body) {
     sent.add(target + " " + new String(body, StandardCharsets.UTF_8).replace('"', '\''));
-    Optional<DockerAnswer> own = writes.apply(sent.get(sent.size() - 1));
+    Optional<DockerAnswer> own = writes.apply(sent.getLast());
     return own.isPresent() ? completedFuture(own.get()) : engine(method, target);
   }
 

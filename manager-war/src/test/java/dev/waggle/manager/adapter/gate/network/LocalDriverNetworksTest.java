@@ -41,7 +41,7 @@ class LocalDriverNetworksTest {
     backingNetwork.putAll(Map.of("Driver", "macvlan", "ConfigFrom", Map.of("Network", "config")));
     node.manager = false;
     node.agent =
-        (path, body) -> {
+        (path, _) -> {
           if (path.equals(AgentSocket.PROVIDE)) {
             if (refusal.isPresent()) {
               return DockerAnswer.error(500, refusal.get());

@@ -180,7 +180,7 @@ class NetworkRequestTest {
                     List.of())),
             List.of(
                 task, task.withId("t2").withTrafficState(MemberRow.TrafficState.NOT_YET_SERVING)));
-    node.agent = (path, body) -> new DockerAnswer(200, EngineJson.log().toJson(table));
+    node.agent = (_, _) -> new DockerAnswer(200, EngineJson.log().toJson(table));
 
     assertThat(ask("GET", "/shop", ""))
         .contains("'Options':{'encrypted':''},'Labels':{'team':'a'}", "'IP':'192.0.2.7'")

@@ -97,7 +97,7 @@ class ForwardingTest {
       while (!wire.get("/networks").text().contains("fresh")) {
         // On a busy machine the leader may be too late once.
       }
-      leader.server.on("/networks", unanswered -> {});
+      leader.server.on("/networks", _ -> {});
       assertThat(wire.get("/networks").text()).contains("stale");
       follower.leaders.nobody();
       assertThat(wire.get("/networks").text()).contains("stale");
@@ -260,10 +260,10 @@ class ForwardingTest {
                 "{\"message\":\"rpc error: code = DeadlineExceeded desc = context deadline"
                     + " exceeded\"}\n");
       }
-      assertThat(requests(breaking)).hasSize(4).startsWith(requests(breaking).get(0));
+      assertThat(requests(breaking)).hasSize(4).startsWith(requests(breaking).getFirst());
       assertThat(Set.copyOf(requests(breaking).subList(1, 4)))
           .as("the same id, and that it may have come before")
-          .containsExactly(requests(breaking).get(0) + " repeated");
+          .containsExactly(requests(breaking).getFirst() + " repeated");
       try (Wire wire = follower.connect()) {
         assertThat(wire.get("/services").status()).isEqualTo(500);
       }
@@ -312,7 +312,7 @@ class ForwardingTest {
         assertThat(write.answer().text())
             .startsWith("server two")
             .contains("body 2")
-            .containsIgnoringCase("X-Waggle-Request: " + requests(silent).get(0) + " repeated");
+            .containsIgnoringCase("X-Waggle-Request: " + requests(silent).getFirst() + " repeated");
       }
     }
     assertThat(leader.server.seen)
@@ -345,7 +345,7 @@ class ForwardingTest {
         follower.leaders.thisNode();
         assertThat(wire.answer().text())
             .startsWith("server one")
-            .containsIgnoringCase("X-Waggle-Request: " + requests(silent).get(0) + " repeated");
+            .containsIgnoringCase("X-Waggle-Request: " + requests(silent).getFirst() + " repeated");
       }
     }
   }
@@ -460,7 +460,7 @@ class ForwardingTest {
       out.write('.');
       out.flush();
       return false;
-    } catch (IOException closed) {
+    } catch (IOException _) {
       return true;
     }
   }
@@ -537,7 +537,7 @@ class ForwardingTest {
           heads.add(head.toString());
           afterHead(socket);
         }
-      } catch (IOException over) {
+      } catch (IOException _) {
         // The test is over.
       }
     }

@@ -298,7 +298,7 @@ class GateHttpTest {
           wire.out.write(chunk);
           wire.send("\r\n");
         }
-      } catch (IOException refused) {
+      } catch (IOException _) {
         // The gate may have stopped reading by then; its answer is here all the same.
       }
       Answer answer = wire.answer();
@@ -430,7 +430,7 @@ class GateHttpTest {
 
   @Test
   void an_engine_that_answers_early_and_hangs_up_is_heard() throws IOException {
-    node.engine.script((head, wire) -> {
+    node.engine.script((_, wire) -> {
       wire.send("HTTP/1.1 400 Bad\r\nContent-Length: 4\r\nConnection: close\r\n\r\nstop");
       return false;
     });
@@ -442,7 +442,7 @@ class GateHttpTest {
           wire.out.write(new byte[1 << 20]);
           wire.send("\r\n");
         }
-      } catch (IOException stopped) {
+      } catch (IOException _) {
         // The rest of the body is no longer read.
       }
       Answer answer = wire.answer();
@@ -454,7 +454,7 @@ class GateHttpTest {
   @Test
   void an_engine_that_breaks_off_is_asked_again_for_a_read_and_never_for_a_write()
       throws IOException {
-    node.engine.script((head, wire) -> false);
+    node.engine.script((_, _) -> false);
     try (Wire wire = node.connect()) {
       assertThat(wire.get("/containers/json").status()).isEqualTo(502);
       assertThat(wire.post("/containers/x/start", "{}").status()).isEqualTo(502);

@@ -79,7 +79,7 @@ class StreamsTest {
     int streams = 500;
     AtomicInteger open = new AtomicInteger();
     AtomicInteger began = new AtomicInteger();
-    node.engine.script((head, wire) -> {
+    node.engine.script((_, wire) -> {
       open.incrementAndGet();
       began.incrementAndGet();
       wire.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
@@ -114,7 +114,7 @@ class StreamsTest {
   @Test
   void a_client_that_does_not_read_stops_the_writer_and_not_the_others() throws Exception {
     AtomicLong written = new AtomicLong();
-    node.engine.script((head, wire) -> {
+    node.engine.script((_, wire) -> {
       wire.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
       byte[] block = new byte[1 << 16];
       for (int i = 0; i < 4096; i++) {

@@ -72,7 +72,7 @@ class TunnelTest {
   @Test
   void input_after_the_end_of_output_arrives_whole() throws Exception {
     CompletableFuture<Long> taken = new CompletableFuture<>();
-    node.engine.script((head, wire) -> {
+    node.engine.script((_, wire) -> {
       wire.send(UPGRADED);
       wire.send("done");
       wire.halfClose();
@@ -92,7 +92,7 @@ class TunnelTest {
   @Test
   void both_directions_flow_at_once() throws Exception {
     CompletableFuture<Long> taken = new CompletableFuture<>();
-    node.engine.script((head, wire) -> {
+    node.engine.script((_, wire) -> {
       wire.send(UPGRADED);
       Thread reader = new Thread(() -> taken.complete(countOrFail(wire.in)));
       reader.start();
@@ -120,7 +120,7 @@ class TunnelTest {
 
   @Test
   void input_that_does_not_wait_for_the_upgrade_arrives_and_so_does_the_next() throws IOException {
-    node.engine.script((head, wire) -> {
+    node.engine.script((_, wire) -> {
       wire.send(UPGRADED + "ready\n");
       wire.send(Answer.readLine(wire.in) + Answer.readLine(wire.in));
       return false;
@@ -140,7 +140,7 @@ class TunnelTest {
 
   @Test
   void an_old_hijack_without_an_upgrade_is_a_tunnel_too() throws IOException {
-    node.engine.script((head, wire) -> {
+    node.engine.script((_, wire) -> {
       wire.send("HTTP/1.1 200 OK\r\nContent-Type: application/vnd.docker.raw-stream\r\n\r\nhi\n");
       byte[] input = wire.in.readAllBytes();
       wire.send("got " + input.length);
@@ -158,7 +158,7 @@ class TunnelTest {
 
   @RepeatedTest(20)
   void output_is_not_lost_when_the_engine_stops_taking_input() throws IOException {
-    node.engine.script((head, wire) -> {
+    node.engine.script((_, wire) -> {
       wire.send(UPGRADED);
       Answer.readLine(wire.in);
       pour(wire, 1 << 20);
@@ -173,7 +173,7 @@ class TunnelTest {
               while (true) {
                 wire.send("y\n".repeat(1000));
               }
-            } catch (IOException refused) {
+            } catch (IOException _) {
               // Expected once the peer has stopped reading.
             }
           });
@@ -186,7 +186,7 @@ class TunnelTest {
 
   @Test
   void a_client_that_leaves_ends_the_connection_to_the_engine() throws IOException {
-    node.engine.script((head, wire) -> {
+    node.engine.script((_, wire) -> {
       wire.send(UPGRADED);
       wire.in.readAllBytes();
       return false;
@@ -199,7 +199,7 @@ class TunnelTest {
 
   @Test
   void an_upgrade_that_the_engine_declines_leaves_the_connection_in_use() throws IOException {
-    node.engine.script((head, wire) -> {
+    node.engine.script((_, wire) -> {
       String text = "{\"message\":\"No such container: c\"}\n";
       wire.send("HTTP/1.1 404 Not Found\r\nContent-Length: " + text.length() + "\r\n\r\n" + text);
       return true;

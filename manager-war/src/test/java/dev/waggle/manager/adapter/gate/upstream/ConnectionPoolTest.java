@@ -63,7 +63,7 @@ class ConnectionPoolTest {
           asked.release();
           try {
             left.await();
-          } catch (InterruptedException e) {
+          } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
           }
           FakeServer.answer(exchange, 200, "for the one that left");

@@ -52,7 +52,7 @@ class EngineVersionsTest {
     EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
     EnginePing ping =
         new EnginePing(
-            () -> Optional.of(socket).filter(there -> engineThere.get()),
+            () -> Optional.of(socket).filter(_ -> engineThere.get()),
             loops.next(),
             Duration.ofMillis(20));
     try {
@@ -66,7 +66,7 @@ class EngineVersionsTest {
       Files.deleteIfExists(socket);
       try (FakeEngine silent = new FakeEngine(socket)) {
         AtomicInteger asked = new AtomicInteger();
-        silent.onPing((head, wire) -> asked.incrementAndGet() < 0);
+        silent.onPing((_, _) -> asked.incrementAndGet() < 0);
         Eventually.holds(() -> asked.get() > 3);
       }
       assertThat(ping.dialect().highest()).hasToString("1.47");

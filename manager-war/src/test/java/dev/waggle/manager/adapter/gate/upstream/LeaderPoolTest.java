@@ -97,7 +97,7 @@ class LeaderPoolTest {
   @Test
   void a_read_on_a_pooled_connection_goes_to_the_next_leader() throws Exception {
     Semaphore arrived = new Semaphore(0);
-    leader.server.on("/nodes", unanswered -> arrived.release());
+    leader.server.on("/nodes", _ -> arrived.release());
     connectionsOfReads();
 
     try (Wire wire = follower.connect()) {

@@ -48,7 +48,7 @@ final class Link implements AutoCloseable {
           closedByDialer.incrementAndGet();
         });
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Closed.
     }
   }
@@ -62,7 +62,7 @@ final class Link implements AutoCloseable {
           to.getOutputStream().write(buffer, 0, read);
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // One side has closed.
     }
   }

@@ -70,7 +70,7 @@ final class Network {
   /** Installs a view only {@code at} some members: the others have not heard of it yet. */
   void install(String at, String view) {
     List<Address> addresses = members(view).stream().map(Member::address).toList();
-    View next = new View(addresses.get(0), ++lastView, addresses);
+    View next = new View(addresses.getFirst(), ++lastView, addresses);
     members(at).forEach(member -> views.put(member, next));
     members(at).forEach(member -> member.receive(next));
   }
@@ -142,7 +142,7 @@ final class Network {
   }
 
   private Line line(Member from, Member to) {
-    return lines.computeIfAbsent(from.id + to.id, any -> new Line(from, to, new ArrayDeque<>()));
+    return lines.computeIfAbsent(from.id + to.id, _ -> new Line(from, to, new ArrayDeque<>()));
   }
 
   private record Line(Member from, Member to, Queue<Message> messages) {

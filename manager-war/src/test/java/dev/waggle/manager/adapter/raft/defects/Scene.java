@@ -46,7 +46,7 @@ abstract class Scene {
   /** Partitions the network so that the first side elects, and checks who wins. */
   final void elect(Member winner, String... sides) {
     net.partition(sides);
-    Member coordinator = net.members(sides[0]).get(0);
+    Member coordinator = net.members(sides[0]).getFirst();
     for (int round = 0; round < ROUNDS && coordinator.collectsVotes(); round++) {
       coordinator.collectVotes();
     }

@@ -88,7 +88,7 @@ class SnapshotDefectsTest extends Scene {
     c.idle();
 
     assertThat(net.inFlight("C", "B")).hasSize(1);
-    LogEntries sent = net.inFlight("C", "B").get(0).getObject();
+    LogEntries sent = net.inFlight("C", "B").getFirst().getObject();
     assertThat(sent).singleElement().matches(entry -> entry.command() == null);
   }
 

@@ -176,7 +176,7 @@ class LogContractTest {
           }
           assertThat(opened.currentTerm()).isEqualTo(3);
           lost += opened.lostRecord().isPresent() ? 1 : 0;
-        } catch (DamagedLogException e) {
+        } catch (DamagedLogException _) {
           refused++;
         }
       }
@@ -452,7 +452,7 @@ class LogContractTest {
         victim.commitIndex(2);
         compact(victim, new StoredSnapshot(2, 1, List.of("a.1"), new byte[9]), 1);
         victim.install(new StoredSnapshot(9, 2, List.of("a.1"), new byte[9]));
-      } catch (LogFailedException e) {
+      } catch (LogFailedException _) {
         assertThat(fresh.hasPower()).isFalse();
       }
       fresh.powerBack();

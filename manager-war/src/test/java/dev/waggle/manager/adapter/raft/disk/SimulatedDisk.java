@@ -23,7 +23,7 @@ public final class SimulatedDisk implements LogFiles {
   private boolean appendsLinger;
   private String forgotten = "";
   private int writesLeft = Integer.MAX_VALUE;
-  private UnaryOperator<byte[]> tear = written -> new byte[0];
+  private UnaryOperator<byte[]> tear = _ -> new byte[0];
   private boolean killed;
   private boolean forcesAtStart = true;
   private long forces;

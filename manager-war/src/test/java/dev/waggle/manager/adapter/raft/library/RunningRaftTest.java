@@ -66,10 +66,10 @@ class RunningRaftTest {
             new RaftMember("a.1", List.of("b.1"), RaftTuning.DEFAULT),
             ChecksummedLog.open(new SimulatedDisk(), SimulatedDisk.CIPHER),
             new RecordingMachine(),
-            (work, then) -> {});
-    RunningRaft raft = new RunningRaft(replica, (to, message) -> {}, false, failure::complete);
+            (_, _) -> {});
+    RunningRaft raft = new RunningRaft(replica, (_, _) -> {}, false, failure::complete);
     raft.start();
-    raft.submit((node, now) -> {
+    raft.submit((_, _) -> {
       raft.submit(new Next());
       throw cause;
     });

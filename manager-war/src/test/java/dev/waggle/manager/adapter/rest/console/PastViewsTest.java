@@ -61,8 +61,7 @@ class PastViewsTest {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {HistoryReader.class},
-                (proxy, method, arguments) ->
-                    release.join() ? method.invoke(log, arguments) : null);
+                (_, method, arguments) -> release.join() ? method.invoke(log, arguments) : null);
     PastViews busy = new PastViews(slow, InstantSource.fixed(EntryLog.START));
     Map<String, List<String>> at = Map.of("at", List.of("2026-11-24T07:00:01Z"));
     ExecutorService threads = Executors.newCachedThreadPool();

@@ -27,7 +27,7 @@ class CachedListTest {
     return new CachedList<>(
         cache,
         stored,
-        service -> name,
+        _ -> name,
         (service, its) -> {
           computed.incrementAndGet();
           return service.withSpec(service.spec().withName(its));
@@ -46,7 +46,8 @@ class CachedListTest {
   }
 
   private JsonCache cacheFor(int elements) {
-    int one = EngineJson.api().toJsonBytes(list(services, "x").get(0)).length + JsonCache.OVERHEAD;
+    int one =
+        EngineJson.api().toJsonBytes(list(services, "x").getFirst()).length + JsonCache.OVERHEAD;
     return new JsonCache((long) elements * one + 10, nanos::get);
   }
 
@@ -61,7 +62,7 @@ class CachedListTest {
   /** A restored swarm reuses version numbers. */
   @Test
   void another_object_with_the_same_id_and_version_is_encoded_anew() throws IOException {
-    Service first = services.get(0);
+    Service first = services.getFirst();
     misses(services, "x");
 
     assertThat(misses(List.of(first.withPreviousSpec(first.spec())), "x")).isEqualTo(1);

@@ -60,7 +60,7 @@ class NetworkPoolsTest {
     byte[] recorded =
         Files.readAllBytes(Path.of("src/test/resources/networks/docker-28-two-subnets.json"));
     assertThat(shown("a").ipam())
-        .isEqualTo(EngineJson.api().listFromJson(recorded, NetworkInspect.class).get(0).ipam());
+        .isEqualTo(EngineJson.api().listFromJson(recorded, NetworkInspect.class).getFirst().ipam());
     assertThat(addressesOfTasks(6))
         .containsExactlyInAnyOrder(
             "10.10.0.3/29",
@@ -108,7 +108,7 @@ class NetworkPoolsTest {
     swarm.write(draft ->
         draft.put(node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.of(4)))));
     addressesOfTasks(1);
-    assertThat(swarm.tasks("web").get(0).status().err().orElse("")).contains("upgrade it");
+    assertThat(swarm.tasks("web").getFirst().status().err().orElse("")).contains("upgrade it");
   }
 
   @Test

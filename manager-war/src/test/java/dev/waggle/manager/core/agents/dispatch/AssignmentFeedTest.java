@@ -87,8 +87,8 @@ class AssignmentFeedTest {
 
     assertThat(set.tasks()).extracting(AssignedTask::id).containsExactly(mine.id(), finished.id());
     assertThat(set.tasks()).allMatch(told -> told.task().spec().isPresent());
-    assertThat(set.tasks().get(0).serviceName()).isEqualTo("web");
-    assertThat(set.tasks().get(0).registryAuth()).contains("secret-auth");
+    assertThat(set.tasks().getFirst().serviceName()).isEqualTo("web");
+    assertThat(set.tasks().getFirst().registryAuth()).contains("secret-auth");
     assertThat(set.sequence()).isEqualTo(1);
     assertThat(set.fence().term()).isEqualTo(TERM);
     assertThat(set.fence().index()).isEqualTo(world.state.appliedIndex());
@@ -210,9 +210,9 @@ class AssignmentFeedTest {
     AssignmentSet set = feed.completeSet(world.state).set();
 
     assertThat(set.secrets()).extracting(Secret::id).containsExactly(used);
-    assertThat(set.secrets().get(0).spec().data()).contains(Payloads.bytes("bytes of s"));
+    assertThat(set.secrets().getFirst().spec().data()).contains(Payloads.bytes("bytes of s"));
     assertThat(set.configs()).extracting(Config::id).containsExactly(config);
-    assertThat(set.tasks().get(0).serviceLabels()).isEqualTo(Map.of("tier", "front"));
+    assertThat(set.tasks().getFirst().serviceLabels()).isEqualTo(Map.of("tier", "front"));
     assertThat(set.toString()).doesNotContain("bytes of s", "text");
 
     Task stored = world.stored(mine);

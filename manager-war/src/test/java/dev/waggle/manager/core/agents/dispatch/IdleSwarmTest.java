@@ -80,7 +80,7 @@ class IdleSwarmTest {
     assertThat(keepAlivesInSixSeconds(ONE)).isEqualTo(2);
     assertThat(keepAlivesInSixSeconds("n1")).isEqualTo(6);
 
-    swarm.write(draft -> {});
+    swarm.write(_ -> {});
     assertThat(keepAlivesInSixSeconds(ONE)).isEqualTo(6);
   }
 

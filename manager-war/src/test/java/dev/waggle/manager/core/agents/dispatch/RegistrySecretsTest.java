@@ -59,7 +59,7 @@ class RegistrySecretsTest {
   }
 
   private void store(StoredObject object) {
-    runner.done((draft, context) -> {
+    runner.done((draft, _) -> {
       draft.put(object);
       return Verdict.accepted("");
     });
@@ -78,7 +78,7 @@ class RegistrySecretsTest {
     assertThat(sent).allMatch(one -> one.task().slot() == 1);
     return sent.isEmpty()
         ? ""
-        : new String(RegistryAuth.decode(sent.get(0).registryAuth().orElseThrow()), UTF_8);
+        : new String(RegistryAuth.decode(sent.getFirst().registryAuth().orElseThrow()), UTF_8);
   }
 
   @Test
@@ -175,7 +175,7 @@ class RegistrySecretsTest {
     runner.done(SecretCommands.create(login("all", "r.test", "me:pw")));
     assertThat(
             PolicyReport.of(
-                runner.state(), runner.state().serviceNamed("web").orElseThrow(), any -> true))
+                runner.state(), runner.state().serviceNamed("web").orElseThrow(), _ -> true))
         .extracting(PolicyReport::summary)
         .containsExactly("its image is pulled with the secret all");
   }

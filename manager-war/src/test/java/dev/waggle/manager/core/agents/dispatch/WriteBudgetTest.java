@@ -41,7 +41,7 @@ class WriteBudgetTest {
 
   @Test
   void new_texts_and_empty_reports_are_written_at_the_budgets_pace() {
-    Task task = tasks(1).get(0);
+    Task task = tasks(1).getFirst();
     exhaust(task);
     swarm.pass(1);
     long index = swarm.state().appliedIndex();
@@ -73,7 +73,7 @@ class WriteBudgetTest {
   @Test
   void hundreds_of_tasks_start_and_fail_at_once_with_a_new_text_at_each_step() {
     List<Task> all = tasks(201);
-    exhaust(all.get(0));
+    exhaust(all.getFirst());
     swarm.pass(1);
     List<Task> tasks = all.subList(1, all.size());
     for (TaskState state :
@@ -94,18 +94,18 @@ class WriteBudgetTest {
 
   @Test
   void reports_on_networks_wait_and_the_newest_is_written() {
-    exhaust(tasks(1).get(0));
+    exhaust(tasks(1).getFirst());
     long index = swarm.state().appliedIndex();
     IntStream.range(1_400, 1_420).forEach(mtu -> swarm.reports("n1", said -> said.withMtu(mtu)));
     assertThat(swarm.state().appliedIndex()).isEqualTo(index);
 
     swarm.pass(1);
-    assertThat(swarm.agent("n1").table.networks().get(0).mtu()).isEqualTo(1_419 - 50);
+    assertThat(swarm.agent("n1").table.networks().getFirst().mtu()).isEqualTo(1_419 - 50);
   }
 
   @Test
   void a_reserve_is_left_for_sessions_and_renewals_and_other_nodes_have_their_own() {
-    exhaust(tasks(1).get(0));
+    exhaust(tasks(1).getFirst());
     swarm.with("n2");
 
     assertThat(granted("n1", Cost.CHANGE)).isZero();
@@ -125,6 +125,6 @@ class WriteBudgetTest {
   }
 
   private long granted(String node, Cost cost) {
-    return IntStream.range(0, 20).filter(i -> !swarm.submitNoOp(node, cost).equals(SPENT)).count();
+    return IntStream.range(0, 20).filter(_ -> !swarm.submitNoOp(node, cost).equals(SPENT)).count();
   }
 }

@@ -324,7 +324,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
   public Optional<Calls.Call> call(NodeId node, Calls.Listener hearer) {
     return absent.contains(node)
         ? Optional.empty()
-        : Optional.of(called.compute(node, (id, old) -> new Played(hearer)));
+        : Optional.of(called.compute(node, (_, _) -> new Played(hearer)));
   }
 
   @Override

@@ -185,7 +185,7 @@ class DataPathConflictsTest {
   @Test
   void two_machines_in_local_mode_may_have_the_same_address() {
     NetworkReport local = report("n2").withMode(Optional.of(NetworkMode.LOCAL));
-    swarm.reports("n2", said -> local);
+    swarm.reports("n2", _ -> local);
     join("n3", "n3", local);
 
     assertThat(at(ADDRESS)).containsExactly(nodeId("n2"), nodeId("n3"));

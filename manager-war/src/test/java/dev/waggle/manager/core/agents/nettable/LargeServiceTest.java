@@ -84,7 +84,7 @@ class LargeServiceTest {
 
     deploy();
     swarm.tasks("web").stream()
-        .collect(Collectors.partitioningBy(task -> random.nextBoolean()))
+        .collect(Collectors.partitioningBy(_ -> random.nextBoolean()))
         .values()
         .forEach(half -> swarm.write(draft -> half.forEach(task -> draft.put(running(task)))));
 
@@ -100,17 +100,17 @@ class LargeServiceTest {
     swarm.create(overlay("front", "10.96.0.0/15"));
     swarm.create(on("web", TASKS, "front"));
     swarm.write(draft -> swarm.tasks("web").forEach(task -> draft.put(unhealthy(task))));
-    Task one = swarm.tasks("web").get(0);
+    Task one = swarm.tasks("web").getFirst();
 
     long bytes = swarm.costOf(() -> swarm.write(draft -> draft.put(unhealthy(one))));
 
     assertThat(bytes / TASKS).isLessThan(2_000);
     assertThat(serving()).isEqualTo(TASKS);
 
-    swarm.write(draft -> draft.put(running(swarm.tasks("web").get(0))));
+    swarm.write(draft -> draft.put(running(swarm.tasks("web").getFirst())));
     assertThat(serving()).isOne();
 
-    swarm.write(draft -> draft.put(unhealthy(swarm.tasks("web").get(0))));
+    swarm.write(draft -> draft.put(unhealthy(swarm.tasks("web").getFirst())));
     assertThat(serving()).isEqualTo(TASKS);
   }
 
@@ -170,7 +170,7 @@ class LargeServiceTest {
     reports.onReport(node, NetworkFixtures.report("n1"));
     TableFeeds feeds =
         new TableFeeds(reports, new Impairments(new Unheard()), new Dispatcher(node));
-    Fence fence = swarm.agent("n1").tableMessages.get(0).fence();
+    Fence fence = swarm.agent("n1").tableMessages.getFirst().fence();
     feeds.onOpened(node, Optional.empty());
 
     assertThat(feeds.deliveries(swarm.state(), fence, 0)).isEmpty();

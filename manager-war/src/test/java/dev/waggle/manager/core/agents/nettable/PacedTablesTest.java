@@ -40,8 +40,8 @@ class PacedTablesTest {
     List.of(1, 2, 3).forEach(n -> swarm.create(publishing(on("s" + n, 0), 8080 + n, 80)));
     swarm.passQuietly(50);
 
-    List<Networks> told = agents.get(0).tableMessages;
-    Networks last = told.get(told.size() - 1);
+    List<Networks> told = agents.getFirst().tableMessages;
+    Networks last = told.getLast();
     assertThat(last.put().services()).map(ServiceRow::name).contains("s2", "s3");
     assertThat(last.unhurried()).isTrue();
     assertThat(agents).allMatch(agent -> agent.tableMessages.get(told.size() - 1) == last);
@@ -73,8 +73,8 @@ class PacedTablesTest {
     List<Task> tasks = ClusterState.of(read).tasks().stream().toList();
 
     assertThat(tasks).isEqualTo(swarm.state().tasks().stream().toList());
-    assertThat(tasks.get(0).attachmentsOrEmpty().get(0).network())
-        .isSameAs(tasks.get(1).attachmentsOrEmpty().get(0).network());
+    assertThat(tasks.get(0).attachmentsOrEmpty().getFirst().network())
+        .isSameAs(tasks.get(1).attachmentsOrEmpty().getFirst().network());
   }
 
   private List<TrafficState> trafficStates() {

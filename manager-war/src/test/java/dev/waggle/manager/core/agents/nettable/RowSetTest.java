@@ -23,7 +23,7 @@ class RowSetTest {
   private final RowSet<MemberRow> rows =
       new RowSet<>(row -> {
         visits++;
-        return List.of(row.addresses().get(0).network());
+        return List.of(row.addresses().getFirst().network());
       });
 
   private void change(int count, int among) {
@@ -33,7 +33,7 @@ class RowSetTest {
               random.nextInt(among),
               random.nextBoolean() ? OWN : OTHER,
               "10.0.0." + random.nextInt(3));
-      rows.set(row.id(), Optional.of(row).filter(any -> random.nextInt(4) > 0));
+      rows.set(row.id(), Optional.of(row).filter(_ -> random.nextInt(4) > 0));
     }
   }
 

@@ -58,7 +58,7 @@ class TableFeedsTest {
   }
 
   private TrafficState trafficState(String node) {
-    return table(node).members().get(0).trafficState();
+    return table(node).members().getFirst().trafficState();
   }
 
   private boolean isReachable() {
@@ -231,7 +231,7 @@ class TableFeedsTest {
   @Test
   void a_drained_member_stays_so_on_its_node_when_its_row_changes() {
     serve();
-    String member = table("n1").members().get(0).id();
+    String member = table("n1").members().getFirst().id();
     swarm.reports("n1", said -> said.withStopping(List.of(member)));
     swarm.sendHeartbeats();
     swarm.agent("n1").tableMessages.clear();
@@ -262,7 +262,7 @@ class TableFeedsTest {
     swarm.agent("n2").runs = true;
     swarm.sendHeartbeats();
 
-    assertThat(swarm.agent("n2").tableMessages.get(0).put().members()).hasSizeLessThan(10);
+    assertThat(swarm.agent("n2").tableMessages.getFirst().put().members()).hasSizeLessThan(10);
     assertThat(WholeTables.undrained(table("n2")))
         .isEqualTo(WholeTables.of(swarm.state(), Clusters.nodeId("n2")));
     assertThat(table("n2").services()).map(ServiceRow::name).containsOnly("web", "new");
@@ -284,7 +284,7 @@ class TableFeedsTest {
   @Test
   void only_its_own_node_can_say_that_it_stops_a_task() {
     serve();
-    List<String> task = List.of(table("n1").members().get(0).id());
+    List<String> task = List.of(table("n1").members().getFirst().id());
     swarm.reports("n2", report -> report.withStopping(task));
     assertThat(trafficState("n1")).isEqualTo(TrafficState.SERVING);
 
@@ -375,7 +375,7 @@ class TableFeedsTest {
         .containsExactly("192.0.2.3", Optional.empty(), List.of("198.51.100.3"));
     assertThat(swarm.remark("n3")).contains("--data-path-addr");
     swarm.done(swarm.updateTo(on("web", 1, "ov")));
-    assertThat(addresses(swarm.tasks("web").get(0))).containsExactly("10.0.4.4/22");
+    assertThat(addresses(swarm.tasks("web").getFirst())).containsExactly("10.0.4.4/22");
   }
 
   @Test
@@ -391,7 +391,7 @@ class TableFeedsTest {
             .withStandaloneContainers(Collections.nCopies(5_000, standalone(1, ov, "10.0.4.9")));
     assertThat(EngineJson.log().toJson(ReportLimits.network(whole)).length()).isLessThan(200_000);
 
-    swarm.reports("n1", report -> whole);
+    swarm.reports("n1", _ -> whole);
     assertThat(swarm.remark("n1")).startsWith("other nodes know only");
   }
 
@@ -454,12 +454,12 @@ class TableFeedsTest {
     swarm.create(publishing(on("web", 1), 80, 80));
     assertThat(swarm.remark("n1")).isEqualTo("no nft");
     swarm.reports("n1", report -> report.withWhyNotReady(Optional.of("no dnsmasq")));
-    assertThat(swarm.tasks("web").get(0).status().err())
+    assertThat(swarm.tasks("web").getFirst().status().err())
         .contains("no dnsmasq (n1): no suitable node (missing plugin on 3 nodes)");
 
     swarm.reports(
         "n1",
-        old ->
+        _ ->
             report("n1")
                 .withMode(Optional.of(NetworkMode.LOCAL))
                 .withTroubles(List.of("port 80 is used")));
@@ -470,14 +470,14 @@ class TableFeedsTest {
   void a_loopback_port_is_hidden_from_older_nodes_and_its_task_never_serves_a_public_one() {
     ServiceSpec open = publishing(on("web", 1), 8080, 80);
     PortConfig port =
-        open.portsOrEmpty().get(0).withName(Optional.of(PortConfig.HOST_IP + "127.0.0.1"));
+        open.portsOrEmpty().getFirst().withName(Optional.of(PortConfig.HOST_IP + "127.0.0.1"));
     swarm.create(open.withEndpointSpec(Optional.of(EndpointSpec.EMPTY.withPorts(List.of(port)))));
     swarm.work();
     swarm.sendHeartbeats();
-    MemberRow first = table("n2").members().get(0);
+    MemberRow first = table("n2").members().getFirst();
     assertThat(Features.isEnabled(swarm.state(), Feature.LOOPBACK_PORTS)).isTrue();
-    assertThat(table("n2").services().get(0).ports()).isEmpty();
-    assertThat(first.ports()).hasSize(1).isEqualTo(table("n2").services().get(0).allPorts());
+    assertThat(table("n2").services().getFirst().ports()).isEmpty();
+    assertThat(first.ports()).hasSize(1).isEqualTo(table("n2").services().getFirst().allPorts());
 
     swarm.done(swarm.updateTo(open));
     swarm.sendHeartbeats();

@@ -549,7 +549,7 @@ class KeyRuleTest {
   @Test
   void a_key_reads_its_tasks_without_their_values_and_no_others() {
     TasksResource tasks = new TasksResource(key.proposals);
-    String foreign = shop.world.tasks("shop_old_db").get(0).key();
+    String foreign = shop.world.tasks("shop_old_db").getFirst().key();
 
     assertThat(EngineJson.api().toJson(tasks.list("")))
         .contains("app:1")

@@ -45,11 +45,11 @@ final class ShopKey implements RequestProposals.Manager {
               Optional.empty(),
               Optional.of(KEY),
               false),
-          any -> {});
+          _ -> {});
   final RunsResource runs = new RunsResource(proposals, shop.disks);
   private final Forecaster forecaster =
-      standIn(Forecaster.class, (any, method, arguments) -> dryRun((Command<?>) arguments[0]));
-  private final SiteSource sites = standIn(SiteSource.class, (any, method, arguments) -> null);
+      standIn(Forecaster.class, (_, _, arguments) -> dryRun((Command<?>) arguments[0]));
+  private final SiteSource sites = standIn(SiteSource.class, (_, _, _) -> null);
   private final StackWrites writes =
       new StackWrites(proposals, forecaster, shop.registry, shop.disks, shop.layers, sites);
   final StacksResource stacks =
@@ -145,7 +145,7 @@ final class ShopKey implements RequestProposals.Manager {
   public <R> R submit(Command<R> command) {
     List<R> result = new ArrayList<>();
     shop.world.change(draft -> result.add(command.decide(draft, shop.world.now()).orThrow()));
-    return result.get(0);
+    return result.getFirst();
   }
 
   @Override

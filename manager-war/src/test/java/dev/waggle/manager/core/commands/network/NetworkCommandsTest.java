@@ -197,7 +197,7 @@ class NetworkCommandsTest {
     swarm.create(other);
     swarm.create(publishing(on("web", 1), 8080, 80));
 
-    assertThat(NetworkFixtures.addresses(swarm.tasks("web").get(0)))
+    assertThat(NetworkFixtures.addresses(swarm.tasks("web").getFirst()))
         .singleElement()
         .asString()
         .startsWith("10.9.0.");
@@ -210,7 +210,7 @@ class NetworkCommandsTest {
     swarm.create(overlay("idle"));
     swarm.create(overlay("kept").withLabels(Optional.of(Map.of("keep", ""))));
 
-    assertThat(swarm.done(NetworkCommands.prune((created, labels) -> !labels.containsKey("keep"))))
+    assertThat(swarm.done(NetworkCommands.prune((_, labels) -> !labels.containsKey("keep"))))
         .containsExactly("idle");
     assertThat(swarm.state().networks().stream().map(Network::name))
         .containsExactlyInAnyOrder("bridge", "host", "ingress", "used", "kept");

@@ -101,9 +101,9 @@ class DrivenSecretTest {
                   .secrets())
           .hasSize(format == 5 ? 1 : 0);
       assertThat(
-              PlacementReport.of(state, find(state, "new"), any -> true)
+              PlacementReport.of(state, find(state, "new"), _ -> true)
                   .nodes()
-                  .get(0)
+                  .getFirst()
                   .refusal()
                   .map(PlacementReport.Refusal::reason)
                   .orElse(""))

@@ -62,7 +62,7 @@ class PayloadReplacerTest {
   void a_swarm_of_the_format_before() {
     Cluster cluster = runner.state().cluster().orElseThrow();
     Cluster before = cluster.withBookkeeping(cluster.bookkeeping().withFormat(2));
-    decide((draft, context) -> draft.put(before));
+    decide((draft, _) -> draft.put(before));
   }
 
   private SecretId created(String name) {
@@ -152,7 +152,7 @@ class PayloadReplacerTest {
     created("pw");
     Node node = Clusters.node("old").build();
     Node older = node.withSpec(node.spec().withRole(Role.MANAGER));
-    decide((draft, context) -> draft.put(older));
+    decide((draft, _) -> draft.put(older));
 
     assertThat(runner.refused(() -> replace("pw", "new")))
         .contains("replacing a secret needs", "old");
@@ -161,7 +161,7 @@ class PayloadReplacerTest {
 
     Node.Bookkeeping reported =
         older.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT));
-    decide((draft, context) -> draft.put(older.withBookkeeping(reported)));
+    decide((draft, _) -> draft.put(older.withBookkeeping(reported)));
     runner.done(replace("pw", "new"));
     assertThat(runner.state().cluster().orElseThrow().bookkeeping().format()).isEqualTo(3);
   }
@@ -172,7 +172,7 @@ class PayloadReplacerTest {
     create(user("web", created("pw")));
     runner.done(replace("pw", "wrong"));
     UpdateStatus status = new UpdateStatus(state, Optional.empty(), Optional.empty(), "");
-    decide((draft, context) -> draft.put(service("web").withUpdateStatus(status)));
+    decide((draft, _) -> draft.put(service("web").withUpdateStatus(status)));
 
     assertThat(runner.refused(() -> replace("pw", "right")))
         .contains("service web", "roll it back");
@@ -355,7 +355,7 @@ class PayloadReplacerTest {
         .contains(third)
         .doesNotContain(old);
 
-    Task task = runner.state().tasksOf(service("web").id()).get(0);
+    Task task = runner.state().tasksOf(service("web").id()).getFirst();
     TaskStatus ended = TaskStatus.of(Instant.EPOCH, TaskState.SHUTDOWN, "");
     decide((draft, context) -> draft.put(TaskTransitions.observed(task, ended, context)));
     decide(new PayloadReaper());

@@ -146,7 +146,7 @@ class OperatorChangesTest {
     long first = created(spec("web:1")).version().index();
     runner.done(image("web:2"));
     long seen = version();
-    runner.done((draft, context) -> {
+    runner.done((draft, _) -> {
       draft.put(web().withUpdatedAt(Instant.EPOCH));
       return Verdict.accepted("progress");
     });

@@ -24,7 +24,7 @@ class AutoscaledStackTest {
     shop.rollOut(FILE);
     String next = FILE.replace("web:1", "web:2");
     String check = shop.plan(next).check();
-    shop.world.use(task -> Use.of(100_000_000, 1));
+    shop.world.use(_ -> Use.of(100_000_000, 1));
     shop.world.pass(60);
     shop.world.stopMeasuring();
 
@@ -50,7 +50,7 @@ class AutoscaledStackTest {
   void replicas_without_room_hold_up_no_deploy_of_another_service() {
     String tight = FILE + "      placement: {max_replicas_per_node: 1}\n";
     shop.rollOut(tight);
-    shop.world.use(task -> Use.of(100_000_000, 1));
+    shop.world.use(_ -> Use.of(100_000_000, 1));
     shop.world.pass(60);
     shop.rollOut(tight + "  db: {image: db}\n");
     assertThat(shop.world.stored("shop_web").spec().replicas()).isEqualTo(4);

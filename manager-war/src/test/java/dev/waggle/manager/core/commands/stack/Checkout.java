@@ -152,7 +152,7 @@ public final class Checkout {
                 path -> describe(path, bind.use().orElseThrow()).orElse(null)));
     return DeployRequest.of(source.withFiles(read))
         .withRules(Optional.of(rules))
-        .withDirectories(Optional.of(found).filter(any -> !found.isEmpty()))
+        .withDirectories(Optional.of(found).filter(_ -> !found.isEmpty()))
         .withImages(loaded.builds().isEmpty() ? Optional.empty() : Optional.of(build(loaded)));
   }
 

@@ -103,7 +103,7 @@ class ClusteredStackTest {
     shop.deploy(FILE.replace(":1", ":2"));
     assertThat(pass(120)).isEqualTo(2);
     assertThat(world.starts()).contains("web:2").doesNotContain("pg:2");
-    assertThat(shop.status().services().get(0).text())
+    assertThat(shop.status().services().getFirst().text())
         .startsWith(
             "the update waits, because shop_pg.3 is unavailable, and dev.waggle.max-unavailable is 1: ")
         .endsWith("and is Down");
@@ -133,7 +133,7 @@ class ClusteredStackTest {
         .isEqualTo(
             "update in progress; waiting, because shop_pg.3 is unavailable, and dev.waggle.max-unavailable is 1");
 
-    world.hang(task -> true);
+    world.hang(_ -> true);
     world.set(away, NodeState.READY);
     world.pass(5);
     assertThat(updateMessage()).isEqualTo("update in progress");
@@ -154,7 +154,7 @@ class ClusteredStackTest {
     shop.deploy(file.replace(":1", ":2"));
     world.pass(30);
     assertThat(world.starts()).doesNotContain("web:2");
-    assertThat(shop.status().services().get(0).text()).doesNotContain("max-unavailable");
+    assertThat(shop.status().services().getFirst().text()).doesNotContain("max-unavailable");
   }
 
   @Test
@@ -184,7 +184,7 @@ class ClusteredStackTest {
         TaskState.FAILED);
     world.pass(10);
     assertThat(world.stored(PG).isUpdatePaused()).isTrue();
-    world.set(nodeOf(world.running(PG).get(0).slot()), NodeState.DOWN);
+    world.set(nodeOf(world.running(PG).getFirst().slot()), NodeState.DOWN);
     world.pass(60);
     assertThat(world.starts()).doesNotContain("web:2");
   }
@@ -218,7 +218,7 @@ class ClusteredStackTest {
     world.set(second, Availability.DRAIN);
     world.newLeader(Duration.ZERO);
     assertThat(pass(200)).isEqualTo(2);
-    assertThat(world.warnings().get(0))
+    assertThat(world.warnings().getFirst())
         .contains("the drain of " + second + " waits, because shop_pg.1");
     assertThat(world.explain(PG))
         .anyMatch(line -> line.startsWith("updates, drains and moves wait"));
@@ -233,10 +233,10 @@ class ClusteredStackTest {
     deploy(
         "services: {pg: {image: 'pg:1', deploy: {%s replicas: 3, update_config: {order: start-first}}}}"
             .formatted(LIMIT));
-    world.hang(task -> true);
+    world.hang(_ -> true);
     List.of(nodeOf(1), nodeOf(2)).forEach(node -> world.set(node, Availability.DRAIN));
     assertThat(pass(300)).isEqualTo(2);
-    world.hang(task -> false);
+    world.hang(_ -> false);
     world.pass(30);
     assertThat(Set.copyOf(world.nodesOf(PG))).hasSize(1);
   }
@@ -321,7 +321,7 @@ class ClusteredStackTest {
     shop.deploy(FILE.replace(":1", ":2"));
     assertThat(pass(60)).isEqualTo(3);
     assertThat(world.starts()).contains("web:2");
-    assertThat(shop.status().services().get(0).text()).startsWith("the update waits, because");
+    assertThat(shop.status().services().getFirst().text()).startsWith("the update waits, because");
 
     silent.forEach(node -> world.set(node, NodeState.READY));
     assertThat(pass(60)).isEqualTo(2);
@@ -334,7 +334,7 @@ class ClusteredStackTest {
         "services: {pg: {image: 'pg:1', deploy: {%s replicas: 3, update_config: {order: start-first, failure_action: pause}}}}"
             .formatted(LIMIT);
     deploy(file);
-    world.hang(task -> true);
+    world.hang(_ -> true);
     shop.deploy(file.replace("pg:1", "pg:2"));
     world.pass(2);
     world.end(
@@ -343,7 +343,7 @@ class ClusteredStackTest {
     world.pass(30);
     List<String> nodes = List.of("n1", "n2", "n3");
     nodes.forEach(node -> setEngineUnreachable(node, true));
-    world.hang(task -> false);
+    world.hang(_ -> false);
     world.pass(10);
     assertThat(serving()).isEqualTo(4);
     nodes.forEach(node -> setEngineUnreachable(node, false));

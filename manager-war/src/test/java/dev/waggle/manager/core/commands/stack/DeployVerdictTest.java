@@ -273,7 +273,7 @@ class DeployVerdictTest {
     String web =
         "web: {image: 'web:1', deploy: {placement: {max_replicas_per_node: 1}, resources: {limits: {cpus: '1'}}, labels: {dev.waggle.autoscale: 2-3, dev.waggle.autoscale.cpu: 70%}}}";
     begin(file(web));
-    world.use(task -> Use.of(1_000_000_000, 0));
+    world.use(_ -> Use.of(1_000_000_000, 0));
     world.pass(300);
     assertThat(world.running("shop_web")).hasSize(3);
     switchOff();

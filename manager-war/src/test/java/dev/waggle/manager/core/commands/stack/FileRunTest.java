@@ -78,7 +78,7 @@ class FileRunTest {
     world.submit(create);
     world.submit(create);
     shop.disks.settle(world);
-    world.submit(OneOffCommands.start("once", world.tasks("once").get(0).id().value()));
+    world.submit(OneOffCommands.start("once", world.tasks("once").getFirst().id().value()));
     world.pass(2);
   }
 
@@ -92,7 +92,8 @@ class FileRunTest {
   }
 
   private Secret secretOfRun() {
-    return UsedPayloads.secret(world.state(), container().secretsOrEmpty().get(0)).orElseThrow();
+    return UsedPayloads.secret(world.state(), container().secretsOrEmpty().getFirst())
+        .orElseThrow();
   }
 
   @Test
@@ -186,7 +187,7 @@ class FileRunTest {
     deploy(file(WEB));
 
     run(file(WEB, TOOL.formatted("own")), "tool");
-    shop.disks.fill("shop_own", world.nodesOf("once").get(0));
+    shop.disks.fill("shop_own", world.nodesOf("once").getFirst());
     end();
 
     assertThat(Labels.pins(world.node(node).spec())).contains("shop_own");

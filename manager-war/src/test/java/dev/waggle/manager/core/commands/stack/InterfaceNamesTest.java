@@ -48,7 +48,7 @@ class InterfaceNamesTest extends MovedProject {
     deploy(WEB);
     var web = world.stored("shop_web");
     var task = web.spec().taskTemplateOrEmpty();
-    var unnamed = task.networksOrEmpty().get(0).withDriverOpts(Optional.empty());
+    var unnamed = task.networksOrEmpty().getFirst().withDriverOpts(Optional.empty());
     var released = web.spec().withTaskTemplate(task.withNetworks(Optional.of(List.of(unnamed))));
     world.deploy(released);
     disks.settle(world);

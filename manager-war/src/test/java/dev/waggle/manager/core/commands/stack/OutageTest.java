@@ -92,7 +92,7 @@ class OutageTest {
   }
 
   private Outage outage(String node) {
-    return world.forecast().outages(node, false, log).nodes().get(0);
+    return world.forecast().outages(node, false, log).nodes().getFirst();
   }
 
   private List<String> lines(String node) {
@@ -100,7 +100,7 @@ class OutageTest {
   }
 
   private String nodeOf(String service) {
-    return world.nodesOf("shop_" + service).get(0);
+    return world.nodesOf("shop_" + service).getFirst();
   }
 
   @Test
@@ -201,7 +201,7 @@ class OutageTest {
     String node = nodeOf("pinned");
     log = new LogMembers(List.of(node), Set.of(node));
 
-    Outage drain = world.forecast().outages(node, true, log).nodes().get(0);
+    Outage drain = world.forecast().outages(node, true, log).nodes().getFirst();
 
     assertThat(drain.leaveData()).containsExactly("shop_loose");
     assertThat(drain.affected())

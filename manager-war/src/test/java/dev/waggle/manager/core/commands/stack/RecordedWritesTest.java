@@ -81,7 +81,7 @@ class RecordedWritesTest {
     scene.world.pass(30);
     recordCommands(title, scene, first);
     if (second.equals(AUTOSCALE)) {
-      scene.world.use(task -> Use.of(100_000_000, 1));
+      scene.world.use(_ -> Use.of(100_000_000, 1));
       recordDecider("autoscale", scene, () -> scene.world.pass(60));
       recordCommands(title + ", autoscaled", scene, first);
     }

@@ -117,7 +117,7 @@ class ReleasedStacksTest {
   void the_present_stacks_are_written_down(String name) throws IOException {
     Shop shop = swarm(name);
     // Skip the ids that the test that loads this snapshot will generate.
-    IntStream.range(0, 10_000).forEach(any -> shop.world.now().freshId());
+    IntStream.range(0, 10_000).forEach(_ -> shop.world.now().freshId());
     for (Project project : PROJECTS) {
       DeployRequest first =
           request(shop, name, project).withDialect(Optional.of(project.dialect()));

@@ -53,7 +53,7 @@ class RevisionDifferenceTest {
 
   @Test
   void a_viewer_reads_only_the_keys_of_labels() {
-    assertThat(Shop.lines(afterSecondDeploy(false).get(0).changes()))
+    assertThat(Shop.lines(afterSecondDeploy(false).getFirst().changes()))
         .contains("update shop_web Labels.owner Image Env Secrets");
   }
 

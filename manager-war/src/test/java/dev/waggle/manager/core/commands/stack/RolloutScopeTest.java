@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.deciders.data.Disks;
-import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
+import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;

@@ -195,7 +195,7 @@ public final class Shop {
   public StackCommand.Done submit(StackCommand command) {
     List<StackCommand.Done> done = new ArrayList<>();
     world.change(draft -> done.add(decide(command.by("anna @ " + Clusters.nodeId("n1")), draft)));
-    return done.get(0);
+    return done.getFirst();
   }
 
   /** Whichever test provokes a refusal, it must say what resolves it. */

@@ -66,7 +66,12 @@ class SiteCheckTest extends SiteDeploys {
     deploy(DECLARED, http(200));
     ClusterState state = shop.world.state();
     Node node =
-        shop.world.running("shop_web").get(0).nodeId().flatMap(state.nodes()::get).orElseThrow();
+        shop.world
+            .running("shop_web")
+            .getFirst()
+            .nodeId()
+            .flatMap(state.nodes()::get)
+            .orElseThrow();
     Draft draft = Clusters.draftOf(state);
     draft.put(node.withStatus(node.status().withState(NodeState.DOWN)));
 
@@ -77,7 +82,7 @@ class SiteCheckTest extends SiteDeploys {
   void a_task_that_starts_beside_one_that_listens_casts_no_doubt_on_the_port() {
     deploy(DECLARED.replace("replicas: 1", "replicas: 2"), http(200));
     listenOn(8000);
-    Task task = shop.world.running("shop_web").get(0);
+    Task task = shop.world.running("shop_web").getFirst();
     Draft draft = Clusters.draftOf(shop.world.state());
     draft.put(task.withStatus(task.status().withState(TaskState.STARTING)));
 
@@ -90,7 +95,7 @@ class SiteCheckTest extends SiteDeploys {
       tracker.update(state, now);
       tracker.due(now).forEach(this::record);
     }
-    return tracker.statuses().get(0).cause().orElseThrow();
+    return tracker.statuses().getFirst().cause().orElseThrow();
   }
 
   @Test
@@ -218,15 +223,15 @@ class SiteCheckTest extends SiteDeploys {
     shop.rollOut(DECLARED);
     answer = answer(Kind.NO_ROUTE, 404);
     watch(10);
-    assertThat(tracker.statuses().get(0).state()).isEqualTo(SiteStatus.State.UNKNOWN);
+    assertThat(tracker.statuses().getFirst().state()).isEqualTo(SiteStatus.State.UNKNOWN);
     answer = http(200);
     watch(1);
-    assertThat(tracker.statuses().get(0).state()).isEqualTo(SiteStatus.State.UP);
+    assertThat(tracker.statuses().getFirst().state()).isEqualTo(SiteStatus.State.UP);
 
     answer = http(503);
     watch(31);
-    assertThat(tracker.statuses().get(0).state()).isEqualTo(SiteStatus.State.DOWN);
-    assertThat(SiteMetrics.of(tracker.statuses()).get(0).samples())
+    assertThat(tracker.statuses().getFirst().state()).isEqualTo(SiteStatus.State.DOWN);
+    assertThat(SiteMetrics.of(tracker.statuses()).getFirst().samples())
         .extracting(Metric.Sample::value)
         .containsExactly(0.0);
   }
@@ -279,7 +284,7 @@ class SiteCheckTest extends SiteDeploys {
     SiteCheck.Request request = rollOut(DECLARED.replace("web:1", "web:2"));
     shop.setImage("shop_web", "web:broken");
 
-    assertThat(follow(request, second -> http(500))).isEqualTo(Outcome.WARNING);
+    assertThat(follow(request, _ -> http(500))).isEqualTo(Outcome.WARNING);
   }
 
   @Test
@@ -313,12 +318,12 @@ class SiteCheckTest extends SiteDeploys {
     deploy(DECLARED, http(200));
     now += 60_000;
     long sent = now++;
-    SiteTracker.Probe hanging = tracker.due(sent).get(0);
+    SiteTracker.Probe hanging = tracker.due(sent).getFirst();
 
     assertThat(deploy(DECLARED.replace("web:1", "web:2"), http(200))).isEqualTo(Outcome.PASSED);
     assertThat(took).isZero();
     tracker.record(hanging, sent, answer(Kind.TIMEOUT, 0));
-    assertThat(tracker.statuses().get(0).state()).isEqualTo(SiteStatus.State.UP);
+    assertThat(tracker.statuses().getFirst().state()).isEqualTo(SiteStatus.State.UP);
   }
 
   /** Traefik drops the routers of a service without a task, and each certificate restarts certs. */
@@ -357,8 +362,8 @@ class SiteCheckTest extends SiteDeploys {
 
     assertThat(follow(start("shop_web"), second -> http(second < 40 ? 502 : 200)))
         .isEqualTo(Outcome.PASSED);
-    assertThat(follow(start("shop_web"), second -> http(502))).isEqualTo(Outcome.FAILED);
-    assertThat(follow(start("shop_db"), second -> http(502))).isEqualTo(Outcome.WARNING);
+    assertThat(follow(start("shop_web"), _ -> http(502))).isEqualTo(Outcome.FAILED);
+    assertThat(follow(start("shop_db"), _ -> http(502))).isEqualTo(Outcome.WARNING);
     assertThat(shop.history()).containsExactly("1 deploy converged");
   }
 }

@@ -36,14 +36,14 @@ class SiteComparisonTest extends SiteDeploys {
   }
 
   private SiteStatus listed() {
-    return tracker.statuses().get(0);
+    return tracker.statuses().getFirst();
   }
 
   /** Deploys a release whose tasks listen on this port. */
   private Outcome deployListening(String yaml, int port, Answer next) {
     SiteCheck.Request request = rollOut(yaml);
     listenOn(port);
-    return follow(request, second -> next);
+    return follow(request, _ -> next);
   }
 
   private void send(StackSwitch verb, String service) {
@@ -123,13 +123,13 @@ class SiteComparisonTest extends SiteDeploys {
   void an_answer_that_comes_after_the_write_excuses_nothing() {
     deploy(DECLARED, http(200));
     long sent = ++now;
-    SiteTracker.Probe slow = tracker.dueBefore("shop", sent).get(0);
+    SiteTracker.Probe slow = tracker.dueBefore("shop", sent).getFirst();
     assertThat(tracker.lacksAnswers("shop", sent)).isTrue();
     shop.rollOut(release(DECLARED, 2));
     tracker.update(shop.world.state(), ++now);
     tracker.record(slow, sent, http(502));
 
-    assertThat(follow(new SiteCheck.Request(2, "c", true, List.of()), second -> http(502)))
+    assertThat(follow(new SiteCheck.Request(2, "c", true, List.of()), _ -> http(502)))
         .isEqualTo(Outcome.FAILED);
   }
 
@@ -143,7 +143,7 @@ class SiteComparisonTest extends SiteDeploys {
     watch(40);
 
     send(StackSwitch.START, service);
-    assertThat(follow(start(service), second -> http(503))).isEqualTo(Outcome.FAILED);
+    assertThat(follow(start(service), _ -> http(503))).isEqualTo(Outcome.FAILED);
   }
 
   @ParameterizedTest
@@ -164,12 +164,12 @@ class SiteComparisonTest extends SiteDeploys {
     deploy(DECLARED, http(200));
     answer = http(503);
     send(StackSwitch.RESTART, "shop_web");
-    assertThat(follow(start("shop_web"), second -> http(503))).isEqualTo(Outcome.WARNING);
+    assertThat(follow(start("shop_web"), _ -> http(503))).isEqualTo(Outcome.WARNING);
 
     answer = http(200);
     for (int run = 0; run < 2; run++) {
       send(StackSwitch.RESTART, "shop_web");
-      assertThat(follow(start("shop_web"), second -> http(500))).isEqualTo(Outcome.FAILED);
+      assertThat(follow(start("shop_web"), _ -> http(500))).isEqualTo(Outcome.FAILED);
     }
   }
 
@@ -191,7 +191,7 @@ class SiteComparisonTest extends SiteDeploys {
     deploy(both, http(200));
     fixed.put("shop.test", http(200));
     assertThat(deploy(release(both, 2), http(400))).isEqualTo(Outcome.WARNING);
-    assertThat(SiteMetrics.of(tracker.statuses()).get(0).samples())
+    assertThat(SiteMetrics.of(tracker.statuses()).getFirst().samples())
         .extracting(Metric.Sample::value)
         .containsExactly(0.0, 1.0);
   }
@@ -220,7 +220,7 @@ class SiteComparisonTest extends SiteDeploys {
     SiteCheck.Request request = rollOut(release(file, 2));
     redirects.putAll(Map.of("shop.test/", to, "shop.test/a", "?b", "shop.test/a?b", "a"));
 
-    assertThat(follow(request, second -> http(500))).isEqualTo(outcome);
+    assertThat(follow(request, _ -> http(500))).isEqualTo(outcome);
     assertThat(listed().answer()).isEqualTo(text);
     assertThat(requested).noneMatch(address -> address.startsWith("elsewhere"));
   }
@@ -245,7 +245,7 @@ class SiteComparisonTest extends SiteDeploys {
     assertThat(cause()).startsWith("shop_web listens on port 80, not on 8000");
     assertThat(listed().state()).isEqualTo(State.DOWN);
     assertThat(deployListening(release(LOCKED, 4), 8000, http(401))).isEqualTo(Outcome.PASSED);
-    assertThat(shop.history().get(0)).endsWith("converged");
+    assertThat(shop.history().getFirst()).endsWith("converged");
   }
 
   @Test

@@ -129,7 +129,7 @@ abstract class SiteDeploys {
   }
 
   Outcome deploy(String yaml, Answer next) {
-    return deploy(yaml, second -> next);
+    return deploy(yaml, _ -> next);
   }
 
   /** Returns the outcome of the first site. The proxy answers by the seconds since the rollout. */
@@ -204,13 +204,13 @@ abstract class SiteDeploys {
       ask(request);
       if (last.with(Outcome.PENDING).isEmpty()) {
         SiteVerdict.of(shop.stack().newest().orElseThrow(), request, last).ifPresent(this::store);
-        return last.sites().isEmpty() ? Outcome.PASSED : last.sites().get(0).outcome();
+        return last.sites().isEmpty() ? Outcome.PASSED : last.sites().getFirst().outcome();
       }
     }
   }
 
   String cause() {
-    return last.sites().get(0).site().cause().orElse("");
+    return last.sites().getFirst().site().cause().orElse("");
   }
 
   SiteCheck.Request start(String service) {

@@ -101,7 +101,7 @@ class SiteVerdictTest extends SiteDeploys {
     SiteCheck.Request request = rollOut(file);
     listenOn(80);
 
-    assertThat(follow(request, second -> http(301))).isEqualTo(Outcome.WARNING);
+    assertThat(follow(request, _ -> http(301))).isEqualTo(Outcome.WARNING);
     assertThat(cause()).startsWith("the middleware www answers");
   }
 
@@ -112,7 +112,7 @@ class SiteVerdictTest extends SiteDeploys {
     tracker = new SiteTracker();
 
     assertThat(deploy(DECLARED, http(400))).isEqualTo(Outcome.WARNING);
-    assertThat(tracker.statuses().get(0).state()).isEqualTo(SiteStatus.State.UP);
+    assertThat(tracker.statuses().getFirst().state()).isEqualTo(SiteStatus.State.UP);
   }
 
   @ParameterizedTest
@@ -173,7 +173,7 @@ class SiteVerdictTest extends SiteDeploys {
     shop.deploy(shop.request(renamed).withPrune(true));
     shop.converge();
 
-    Outcome outcome = follow(new SiteCheck.Request(2, "c", true, List.of()), second -> http(502));
+    Outcome outcome = follow(new SiteCheck.Request(2, "c", true, List.of()), _ -> http(502));
     assertThat(last.sites()).hasSize(1);
     assertThat(outcome).isEqualTo(Outcome.FAILED);
   }
@@ -204,7 +204,7 @@ class SiteVerdictTest extends SiteDeploys {
     SiteCheck.Request request = rollOut(release(file, 2));
     listenOn(80);
 
-    assertThat(follow(request, second -> http(401))).isEqualTo(Outcome.FAILED);
+    assertThat(follow(request, _ -> http(401))).isEqualTo(Outcome.FAILED);
   }
 
   /** The alert takes the average of the managers, so one without a proxy must be outvoted. */
@@ -212,9 +212,9 @@ class SiteVerdictTest extends SiteDeploys {
   void a_site_behind_a_password_has_a_sample_while_it_is_well() {
     SiteCheck.Request request = rollOut(labelled(ROUTER + "middlewares: login", PASSWORD));
     listenOn(8000);
-    assertThat(follow(request, second -> http(401))).isEqualTo(Outcome.PASSED);
+    assertThat(follow(request, _ -> http(401))).isEqualTo(Outcome.PASSED);
 
-    assertThat(SiteMetrics.of(tracker.statuses()).get(0).samples()).isNotEmpty();
+    assertThat(SiteMetrics.of(tracker.statuses()).getFirst().samples()).isNotEmpty();
   }
 
   /** An application below a path forgets that path in the redirect to its login. */
@@ -225,7 +225,7 @@ class SiteVerdictTest extends SiteDeploys {
     SiteCheck.Request request = rollOut(release(file, 2));
     redirects.put("shop.test/app", "/login");
 
-    assertThat(follow(request, second -> answer(Kind.NO_ROUTE, 404))).isEqualTo(Outcome.FAILED);
+    assertThat(follow(request, _ -> answer(Kind.NO_ROUTE, 404))).isEqualTo(Outcome.FAILED);
     assertThat(cause()).startsWith("shop_web redirects to a path that has no route");
 
     // A proxy in front may serve another name, and a router of another provider the same one.
@@ -280,6 +280,6 @@ class SiteVerdictTest extends SiteDeploys {
     deploy(release(DECLARED, 3), http(400));
     deploy(release(DECLARED, 4), http(400));
 
-    assertThat(tracker.statuses().get(0).state()).isEqualTo(SiteStatus.State.UP);
+    assertThat(tracker.statuses().getFirst().state()).isEqualTo(SiteStatus.State.UP);
   }
 }

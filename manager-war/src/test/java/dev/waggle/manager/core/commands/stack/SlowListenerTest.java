@@ -52,7 +52,7 @@ class SlowListenerTest extends SiteDeploys {
       long timeout, int status, Outcome outcome, long seconds, String state) {
     SiteCheck.Request request = silentRelease(DECLARED).withTimeoutSeconds(Optional.of(timeout));
 
-    assertThat(follow(request, second -> http(status))).isEqualTo(outcome);
+    assertThat(follow(request, _ -> http(status))).isEqualTo(outcome);
     assertThat(took).isBetween(seconds - 1, seconds + 2);
     assertThat(cause()).startsWith("shop_web listens on no port");
     assertThat(shop.history()).startsWith("2 deploy " + state);
@@ -60,7 +60,7 @@ class SlowListenerTest extends SiteDeploys {
 
   @Test
   void a_repeated_deploy_waits_for_it_again() {
-    follow(silentRelease(DECLARED).withTimeoutSeconds(Optional.of(0L)), second -> http(200));
+    follow(silentRelease(DECLARED).withTimeoutSeconds(Optional.of(0L)), _ -> http(200));
 
     assertThat(deploy(release(DECLARED, 2), http(200))).isEqualTo(Outcome.TIMED_OUT);
     listenOn(8000);
@@ -72,7 +72,7 @@ class SlowListenerTest extends SiteDeploys {
     SiteCheck.Request request = silentRelease(DECLARED);
     listenOn(80);
 
-    assertThat(follow(request, second -> http(502))).isEqualTo(Outcome.FAILED);
+    assertThat(follow(request, _ -> http(502))).isEqualTo(Outcome.FAILED);
     assertThat(took).isBetween(59L, 62L);
   }
 
@@ -84,7 +84,7 @@ class SlowListenerTest extends SiteDeploys {
     shop.world.pass(15);
     listenOn();
 
-    assertThat(follow(request, second -> http(502))).isEqualTo(Outcome.FAILED);
+    assertThat(follow(request, _ -> http(502))).isEqualTo(Outcome.FAILED);
     assertThat(took).isBetween(59L, 62L);
   }
 
@@ -92,7 +92,7 @@ class SlowListenerTest extends SiteDeploys {
   void a_health_check_that_has_passed_says_that_the_start_is_over() {
     String file = DECLARED.replace("image: web:1", "image: web:1\n    healthcheck: {test: 'true'}");
 
-    assertThat(follow(silentRelease(file), second -> http(502))).isEqualTo(Outcome.FAILED);
+    assertThat(follow(silentRelease(file), _ -> http(502))).isEqualTo(Outcome.FAILED);
     assertThat(took).isBetween(19L, 22L);
   }
 
@@ -100,7 +100,7 @@ class SlowListenerTest extends SiteDeploys {
   void a_grace_period_in_the_file_is_the_limit() {
     String file = labelled("dev.waggle.site.grace: 30s");
 
-    assertThat(follow(silentRelease(file), second -> http(502))).isEqualTo(Outcome.FAILED);
+    assertThat(follow(silentRelease(file), _ -> http(502))).isEqualTo(Outcome.FAILED);
     assertThat(took).isBetween(29L, 32L);
   }
 }

@@ -151,7 +151,7 @@ class StackCopyTest {
         .map(ServiceRow::name)
         .containsExactlyInAnyOrder("copy_app", "copy_db", "once", "copy-run");
     assertThat(rowsOfCopy())
-        .filteredOn(row -> row.networks().get(0).aliases().contains("db"))
+        .filteredOn(row -> row.networks().getFirst().aliases().contains("db"))
         .map(ServiceRow::name)
         .containsExactly("copy_db");
     assertThat(world.state().servicesOfStack("copy")).hasSize(2);

@@ -48,7 +48,7 @@ class StackDeployTest {
             "create shop_web Image Replicas");
     Stack first = new Stack(world.entries().get(1).state(), "shop");
     assertThat(first.newest().orElseThrow().content()).isEqualTo(shop.stack().content());
-    assertThat(StackReport.history(first).get(0).by()).isEqualTo("anna @ n1");
+    assertThat(StackReport.history(first).getFirst().by()).isEqualTo("anna @ n1");
   }
 
   @Test

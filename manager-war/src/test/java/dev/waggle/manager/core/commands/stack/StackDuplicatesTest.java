@@ -76,7 +76,7 @@ class StackDuplicatesTest {
 
   private void assertWaits(String service, String duplicate) {
     assertThat(world.running(service)).isEmpty();
-    assertThat(world.waits(service).get(0))
+    assertThat(world.waits(service).getFirst())
         .contains("its twin " + duplicate + " writes to volume rows", "pinned-overlap");
   }
 
@@ -292,7 +292,7 @@ class StackDuplicatesTest {
   }
 
   private boolean mayShare(String service) {
-    return new TaskData(world.state(), world.running(service).get(0))
+    return new TaskData(world.state(), world.running(service).getFirst())
         .guard()
         .orElseThrow()
         .mayShare();

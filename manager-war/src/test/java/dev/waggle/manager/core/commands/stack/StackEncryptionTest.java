@@ -98,7 +98,7 @@ class StackEncryptionTest {
     shop.rollOut(FILE);
     encrypt(true);
     shop.rollOut(withNetwork("{name: shop_default2}"));
-    world.submit(NetworkCommands.prune((created, labels) -> true));
+    world.submit(NetworkCommands.prune((_, _) -> true));
 
     assertThat(lines(shop.rollBack().changes())).contains("create shop_default Encrypted");
   }

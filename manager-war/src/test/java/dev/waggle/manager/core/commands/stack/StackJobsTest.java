@@ -91,10 +91,10 @@ class StackJobsTest {
         Shop.WITH_JOB
             + CRON.replace("replicated-job", mode)
             + "    secrets: [key]\nsecrets: {key: {file: key.txt}}");
-    world.hang(task -> true);
+    world.hang(_ -> true);
     world.pass(40);
     world.submit(SecretCommands.replace("shop_key", Shop.bytes("second"), Optional.empty()));
-    world.hang(task -> false);
+    world.hang(_ -> false);
     world.pass(3);
     assertThat(world.running(REPORT))
         .isNotEmpty()
@@ -187,7 +187,7 @@ class StackJobsTest {
   void the_wait_for_a_migration_that_hangs_can_end(String how) {
     startSecondRelease(release(2));
     shop.deploy(release(3));
-    String node = world.nodesOf(MIGRATE).get(0);
+    String node = world.nodesOf(MIGRATE).getFirst();
     switch (how) {
       case "force" -> world.force(MIGRATE);
       case "timeout" -> shop.deploy(withMigrationLabel(3, "timeout: 8s"));
@@ -202,8 +202,8 @@ class StackJobsTest {
   @Test
   void a_migration_on_a_lost_node_is_withdrawn_when_the_next_one_is_released() {
     startSecondRelease(release(2));
-    Task first = world.running(MIGRATE).get(0);
-    String node = world.nodesOf(MIGRATE).get(0);
+    Task first = world.running(MIGRATE).getFirst();
+    String node = world.nodesOf(MIGRATE).getFirst();
     shop.deploy(release(3));
     int entry = world.entries().size();
     world.set(node, NodeState.DOWN);
@@ -240,7 +240,7 @@ class StackJobsTest {
   @ValueSource(booleans = {false, true})
   void a_withdrawn_migration_that_is_pulling_never_starts(boolean rollback) {
     shop.rollOut(release(1));
-    world.hang(task -> true);
+    world.hang(_ -> true);
     shop.deploy(release(2));
     world.pass(2);
     if (rollback) {
@@ -248,7 +248,7 @@ class StackJobsTest {
     } else {
       shop.deploy(release(3));
     }
-    world.hang(task -> false);
+    world.hang(_ -> false);
     world.pass(3);
     assertThat(world.running(MIGRATE)).hasSize(1);
     assertThat(world.starts()).doesNotContain("migrate:2");

@@ -126,7 +126,7 @@ class StackRegistryTest {
     assertThat(
             shop.world
                 .state()
-                .specOf(shop.world.running("shop_web").get(0))
+                .specOf(shop.world.running("shop_web").getFirst())
                 .orElseThrow()
                 .registryAuth())
         .contains("new");

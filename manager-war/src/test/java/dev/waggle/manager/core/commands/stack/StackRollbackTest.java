@@ -163,7 +163,7 @@ class StackRollbackTest {
   @Test
   void ten_revisions_stay_with_their_secrets_and_the_last_good_one_is_among_them() {
     shop.rollOut(FILE);
-    world.hang(task -> true);
+    world.hang(_ -> true);
     for (int i = 0; i < 14; i++) {
       shop.files.put("key.txt", "key " + i);
       shop.deploy(FILE);
@@ -314,7 +314,7 @@ class StackRollbackTest {
   void an_automatic_rollback_finds_its_secret_after_two_bad_releases() {
     shop.rollOut(FILE);
     Secret key = shop.key();
-    world.hang(task -> true);
+    world.hang(_ -> true);
     for (String image : List.of("web:2", "web:3")) {
       shop.files.put("key.txt", image);
       shop.deploy(
@@ -332,7 +332,7 @@ class StackRollbackTest {
   @Test
   void it_skips_a_found_update_that_never_ran() {
     shop.rollOut(FILE);
-    world.hang(any -> true);
+    world.hang(_ -> true);
     shop.setImage("shop_web", "web:2");
     shop.deploy(FILE.replace("web:1", "web:3"));
     shop.rollBack();

@@ -64,7 +64,7 @@ class StackStatusTest {
     if (isUpdate) {
       shop.rollOut(ONE.formatted("").replace("web:1", "web:0"));
     }
-    world.hang(task -> true);
+    world.hang(_ -> true);
     shop.deploy(ONE.formatted(""));
     world.pass(2);
     assertThat(part("shop_web").text()).matches("on n\\d: waiting for the node to take the task");
@@ -101,7 +101,7 @@ class StackStatusTest {
     assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
     shop.crash("shop_web");
     hasFailed("exit status 1");
-    assertThat(shop.status().services().get(0).failedTask()).isPresent();
+    assertThat(shop.status().services().getFirst().failedTask()).isPresent();
     world.pass(8);
     hasFailed("keeps failing (3 times)");
   }
@@ -207,7 +207,7 @@ class StackStatusTest {
     shop.deploy(ONE.formatted("placement: {constraints: [node.labels.disk==ssd]}"));
     world.pass(60);
     assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
-    assertThat(shop.status().services().get(0).text()).startsWith("no suitable node");
+    assertThat(shop.status().services().getFirst().text()).startsWith("no suitable node");
   }
 
   @Test
@@ -304,12 +304,12 @@ class StackStatusTest {
     String file =
         "services: {api: {image: 'api:1', deploy: {update_config: {failure_action: rollback}}}, web: {image: 'web:1', depends_on: [api]}}";
     shop.rollOut(file);
-    world.hang(task -> true);
+    world.hang(_ -> true);
     shop.deploy(file.replace(":1", ":2"));
     world.pass(3);
     world.end(
         world.tasks("shop_api").stream().filter(DesiredState::isWanted).toList(), TaskState.FAILED);
-    world.hang(task -> false);
+    world.hang(_ -> false);
     world.pass(30);
     assertThat(world.starts()).doesNotContain("web:2");
     shop.rollOut(file.replace("web:1", "web:2"));
@@ -369,7 +369,7 @@ class StackStatusTest {
     world.pass(8);
     assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
     assertThat(shop.deploy(ONE.formatted("")).changes()).isEmpty();
-    assertThat(shop.status().services().get(0).text()).endsWith("; it runs again");
+    assertThat(shop.status().services().getFirst().text()).endsWith("; it runs again");
     assertThat(part("shop_web").reasons()).contains(List.of(Reason.RUNS_AGAIN, Reason.EXCUSED));
     world.pass(60);
     assertThat(shop.status().state()).isEqualTo(Rollout.CONVERGED);

@@ -9,13 +9,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.data.UnusedPins;
-import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.StackFields;
 import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.manager.core.reading.health.Authors;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
@@ -124,7 +124,7 @@ class StackSwitchTest {
     }
     world.pass(300);
     assertThat(world.running(WEB)).isEmpty();
-    world.hang(task -> false);
+    world.hang(_ -> false);
     shop.converge();
     assertThat(world.running(WEB)).hasSize(2);
   }
@@ -259,7 +259,7 @@ class StackSwitchTest {
   @Test
   void a_stop_waits_for_the_container_and_tells_of_a_node_that_is_down() {
     shop.rollOut(PAIR);
-    String node = world.nodesOf(DB).get(0);
+    String node = world.nodesOf(DB).getFirst();
     world.submit(STOP.command("shop", new ServiceNames(List.of())));
     assertThat(part(DB).state()).isEqualTo(Rollout.PROGRESSING);
     world.set(node, NodeState.DOWN);
@@ -277,7 +277,7 @@ class StackSwitchTest {
     SwarmHealth swarmHealth =
         new SwarmHealth(world.state(), new RuntimeFacts(Optional.empty(), Map.of(), Authors.NONE));
     assertThat(swarmHealth.services()).allMatch(one -> one.health() == Health.IDLE);
-    assertThat(swarmHealth.stacks().get(0).text()).isEqualTo("2 of 2 services are stopped");
+    assertThat(swarmHealth.stacks().getFirst().text()).isEqualTo("2 of 2 services are stopped");
     assertThat(world.warnings()).isEmpty();
   }
 
@@ -303,15 +303,15 @@ class StackSwitchTest {
     shop.disks.settle(world);
     String volume = AnonymousVolumes.name(WEB, 1, "/data");
     List<String> nodes = world.nodesOf(WEB);
-    shop.disks.fill(volume, nodes.get(0));
-    Disks.report(world, WEB, task -> volume);
+    shop.disks.fill(volume, nodes.getFirst());
+    Disks.report(world, WEB, _ -> volume);
     type(STOP);
     shop.disks.settle(world);
-    world.set(nodes.get(0), Availability.DRAIN);
+    world.set(nodes.getFirst(), Availability.DRAIN);
     type(START);
     shop.disks.settle(world);
     assertThat(world.running(WEB)).isEmpty();
-    world.set(nodes.get(0), Availability.ACTIVE);
+    world.set(nodes.getFirst(), Availability.ACTIVE);
     shop.disks.settle(world);
     assertThat(world.nodesOf(WEB)).isEqualTo(nodes);
   }

@@ -34,7 +34,7 @@ class StartingPeersTest {
   @BeforeEach
   void hang() {
     Disks.upgrade(world);
-    world.hang(task -> true);
+    world.hang(_ -> true);
   }
 
   private List<Task> tasksIn(TaskState state) {
@@ -50,7 +50,8 @@ class StartingPeersTest {
   }
 
   private NetworkTable table() {
-    return WholeTables.of(world.state(), tasksIn(TaskState.STARTING).get(0).nodeId().orElseThrow());
+    return WholeTables.of(
+        world.state(), tasksIn(TaskState.STARTING).getFirst().nodeId().orElseThrow());
   }
 
   private List<String> listedOn(String network) {

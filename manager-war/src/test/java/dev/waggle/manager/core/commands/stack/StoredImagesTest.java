@@ -54,7 +54,7 @@ class StoredImagesTest {
 
   private final Shop shop = new Shop();
   private final PolicyWorld world = shop.world;
-  private final ImagePulls pulls = new ImagePulls(any -> true, any -> true);
+  private final ImagePulls pulls = new ImagePulls(_ -> true, _ -> true);
 
   StoredImagesTest() {
     List.of("n1", "n2", "n3").forEach(node -> readsFormat(node, 6));
@@ -126,7 +126,7 @@ class StoredImagesTest {
   }
 
   private Map<NodeId, List<PullOrder>> orders() {
-    return pulls.orders(world.state(), any -> List.of());
+    return pulls.orders(world.state(), _ -> List.of());
   }
 
   @Test
@@ -406,7 +406,7 @@ class StoredImagesTest {
         .forEach((node, all) ->
             pulls.onReports(
                 node,
-                List.of(new PullReport(all.get(0).id(), PullReport.State.PRESENT, "")),
+                List.of(new PullReport(all.getFirst().id(), PullReport.State.PRESENT, "")),
                 world.now().clusterMillis()));
     shop.converge();
     world.scale("shop_web", 0);

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.agents.nettable.WholeTables;
 import dev.waggle.manager.core.deciders.data.Disks;
-import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
-import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.policy.RunningMove;
 import dev.waggle.manager.core.reading.lists.ServiceStatusCounts;
 import dev.waggle.manager.core.reading.lists.TaskList;
+import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
@@ -307,8 +307,8 @@ class UnhealthyTasksTest {
   }
 
   private long serving() {
-    return WholeTables.of(world.state(), sick.get(0).nodeId().orElseThrow()).members().stream()
-        .filter(row -> row.service().equals(sick.get(0).serviceId()))
+    return WholeTables.of(world.state(), sick.getFirst().nodeId().orElseThrow()).members().stream()
+        .filter(row -> row.service().equals(sick.getFirst().serviceId()))
         .filter(row -> row.trafficState() == MemberRow.TrafficState.SERVING)
         .count();
   }

@@ -124,7 +124,7 @@ class WaitAnswersTest {
   }
 
   private void reportPull(PullReport.State state, String text) {
-    ImagePulls pulls = new ImagePulls(any -> true, any -> true);
+    ImagePulls pulls = new ImagePulls(_ -> true, _ -> true);
     world.pullAhead(pulls);
     String file =
         """
@@ -138,11 +138,11 @@ class WaitAnswersTest {
     deploy(file);
     deploy(file.replace("web:1", "web:2"));
     pulls
-        .orders(world.state(), service -> List.of())
+        .orders(world.state(), _ -> List.of())
         .forEach((node, orders) ->
             pulls.onReports(
                 node,
-                List.of(new PullReport(orders.get(0).id(), state, text)),
+                List.of(new PullReport(orders.getFirst().id(), state, text)),
                 world.now().clusterMillis()));
     world.pass(3);
   }

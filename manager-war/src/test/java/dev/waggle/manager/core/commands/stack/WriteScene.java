@@ -195,12 +195,12 @@ final class WriteScene {
 
   private static List<String> show(Policies policies) {
     return Stream.of(
-            policies.rebalance().map(any -> "rebalance"),
-            policies.dependsOn().stream().findAny().map(any -> "depends-on"),
-            policies.cron().map(any -> "cron"),
-            Optional.of("pinned").filter(any -> policies.pinned()),
-            policies.run().map(any -> "run"),
-            policies.autoscale().map(any -> "autoscale"))
+            policies.rebalance().map(_ -> "rebalance"),
+            policies.dependsOn().stream().findAny().map(_ -> "depends-on"),
+            policies.cron().map(_ -> "cron"),
+            Optional.of("pinned").filter(_ -> policies.pinned()),
+            policies.run().map(_ -> "run"),
+            policies.autoscale().map(_ -> "autoscale"))
         .flatMap(Optional::stream)
         .toList();
   }

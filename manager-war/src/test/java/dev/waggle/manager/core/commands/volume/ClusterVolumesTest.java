@@ -86,7 +86,7 @@ class ClusterVolumesTest {
     create("data", "single", "none");
     NodeId node = controller("data");
     String said = "CreateVolume: POST https://admin:sesame@nas.test/api?token=hunter2 is refused";
-    VolumeOrder order = VolumeOrders.of(world.state(), node).get(0);
+    VolumeOrder order = VolumeOrders.of(world.state(), node).getFirst();
     run(VolumeOutcomes.store(node, List.of(VolumeOutcome.failed(order, said))));
     service("db", 1, "data");
     Views views = new Views(world.state(), RuntimeFacts.NONE);
@@ -140,7 +140,7 @@ class ClusterVolumesTest {
   void another_manager_takes_over_only_when_the_last_call_has_expired() {
     create("data", "single", "none");
     NodeId first = controller("data");
-    VolumeOrder order = VolumeOrders.of(world.state(), first).get(0);
+    VolumeOrder order = VolumeOrders.of(world.state(), first).getFirst();
     List<VolumeOutcome> late = List.of(VolumeOutcome.failed(order, "no"));
     assertThat(
             world
@@ -173,7 +173,7 @@ class ClusterVolumesTest {
                 "{'Name':'data','Driver':'p','ClusterVolumeSpec':{'AccessMode':{'MountVolume':{}},'Secrets':[{'Key':'k','Secret':'token'}]}}",
                 VolumeCreateRequest.class)));
 
-    assertThat(new SwarmHealth(world.state(), RuntimeFacts.NONE).secrets().get(0).text())
+    assertThat(new SwarmHealth(world.state(), RuntimeFacts.NONE).secrets().getFirst().text())
         .isEqualTo("Used by a volume");
     run(SecretCommands.remove("token"));
     SecretSpec driven = json("{'Name':'token','Driver':{'Name':'vault'}}", SecretSpec.class);
@@ -187,7 +187,7 @@ class ClusterVolumesTest {
     settle();
     service("db", 1, "data");
     settle();
-    String node = volume("data").publications().get(0).node().value();
+    String node = volume("data").publications().getFirst().node().value();
     assertThat(
             world
                 .forecast()

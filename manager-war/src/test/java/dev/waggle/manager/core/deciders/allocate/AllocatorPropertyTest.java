@@ -85,9 +85,9 @@ class AllocatorPropertyTest {
             .isEqualTo(WholeTables.of(swarm.state(), Clusters.nodeId(node)));
       }
     }
-    NODES.forEach(node -> swarm.reports(node, old -> report(node)));
+    NODES.forEach(node -> swarm.reports(node, _ -> report(node)));
     swarm.state().services().forEach(service -> swarm.done(ServiceCommands.remove(service.name())));
-    swarm.done(NetworkCommands.prune((created, labels) -> true));
+    swarm.done(NetworkCommands.prune((_, _) -> true));
     swarm.work();
     swarm.pass(2);
     assertThat(NetworkInvariants.held(swarm.state().objects())).hasSize(idle);
@@ -112,7 +112,7 @@ class AllocatorPropertyTest {
               NetworkCommands.create(
                   (random.nextInt(3) == 0 ? overlay(network, subnet) : overlay(network))
                       .withAttachable(Optional.of(random.nextBoolean()))));
-      case 2 -> swarm.submit(NetworkCommands.prune((created, labels) -> random.nextBoolean()));
+      case 2 -> swarm.submit(NetworkCommands.prune((_, _) -> random.nextBoolean()));
       case 3, 4, 5 -> {
         ServiceSpec plain = on(service, random.nextInt(16), network, "net" + random.nextInt(4));
         ServiceSpec spec =
@@ -133,7 +133,7 @@ class AllocatorPropertyTest {
       case 8 ->
           swarm.reports(
               node,
-              old ->
+              _ ->
                   report("n" + random.nextInt(3))
                       .withMtu(1_400 + random.nextInt(3))
                       .withUsed(random.nextBoolean() ? List.of(subnet) : List.of()));
@@ -143,7 +143,7 @@ class AllocatorPropertyTest {
               old ->
                   old.withStandaloneContainers(
                       swarm.state().allocations().overlaysOnAllNodes().stream()
-                          .filter(overlay -> random.nextBoolean())
+                          .filter(_ -> random.nextBoolean())
                           .map(overlay ->
                               standalone(
                                   random.nextInt(9),
@@ -166,7 +166,7 @@ class AllocatorPropertyTest {
             .flatMap(one -> one.bookkeeping().network())
             .stream()
             .flatMap(part -> part.leases().stream())
-            .filter(lease -> random.nextInt(4) > 0)
+            .filter(_ -> random.nextInt(4) > 0)
             .map(lease -> new LeaseClaims.Kept(lease.network(), List.of(lease.ip())))
             .toList();
     List<LeaseClaims.Request> requests = new ArrayList<>();
@@ -175,7 +175,7 @@ class AllocatorPropertyTest {
       for (int i = random.nextInt(8); i > 0; i--) {
         Optional<String> ip =
             Optional.of(Ipv4.text(overlay.subnet().first() + random.nextInt(34)))
-                .filter(any -> random.nextBoolean());
+                .filter(_ -> random.nextBoolean());
         requests.add(new LeaseClaims.Request("r" + random.nextInt(999), overlay.id(), ip));
       }
       if (random.nextBoolean()) {
@@ -183,7 +183,7 @@ class AllocatorPropertyTest {
       }
     }
     return Optional.of(new LeaseClaims(kept, requests, returned))
-        .filter(any -> random.nextInt(6) > 0);
+        .filter(_ -> random.nextInt(6) > 0);
   }
 
   @Test

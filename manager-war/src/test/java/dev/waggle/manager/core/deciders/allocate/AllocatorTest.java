@@ -57,7 +57,7 @@ class AllocatorTest {
     assertThat(swarm.service("web").endpoint().virtualIpsOrEmpty())
         .map(vip -> vip.addr().orElseThrow())
         .containsExactly("10.0.0.4/24", "10.0.1.2/24");
-    Task task = swarm.tasks("web").get(0);
+    Task task = swarm.tasks("web").getFirst();
     assertThat(addresses(task)).containsExactly("10.0.0.5/24", "10.0.1.3/24");
     assertThat(task.attachmentsOrEmpty())
         .map(NetworkAttachment::network)
@@ -102,7 +102,8 @@ class AllocatorTest {
                 .flatMap(port -> LongStream.of(port, port))
                 .toArray()));
     swarm.create(publishing(on("web", 1), 0, 80));
-    assertThat(swarm.tasks("web").get(0).status().err().orElseThrow()).startsWith("no free port");
+    assertThat(swarm.tasks("web").getFirst().status().err().orElseThrow())
+        .startsWith("no free port");
 
     swarm.done(ServiceCommands.remove("all"));
     assertThat(running()).hasSize(1);
@@ -112,15 +113,15 @@ class AllocatorTest {
   void a_task_without_an_address_says_so_and_starts_when_one_is_free() {
     fillNetwork();
     swarm.create(on("late", 1, "app"));
-    assertThat(swarm.tasks("late").get(0).status().err().orElseThrow())
+    assertThat(swarm.tasks("late").getFirst().status().err().orElseThrow())
         .startsWith("network app: no free address in 10.9.0.0/29");
 
     swarm.done(ServiceCommands.remove("web"));
-    assertThat(swarm.tasks("late").get(0).nodeId()).isEmpty();
+    assertThat(swarm.tasks("late").getFirst().nodeId()).isEmpty();
     swarm.work();
     swarm.sendHeartbeats();
     swarm.work();
-    assertThat(swarm.tasks("late").get(0).state()).isEqualTo(TaskState.RUNNING);
+    assertThat(swarm.tasks("late").getFirst().state()).isEqualTo(TaskState.RUNNING);
   }
 
   @Test
@@ -144,7 +145,7 @@ class AllocatorTest {
     swarm.observes(tasks.get(0), TaskState.SHUTDOWN);
 
     swarm.create(on("web", 1, "app"));
-    assertThat(addresses(swarm.tasks("web").get(0))).isEqualTo(addresses(tasks.get(3)));
+    assertThat(addresses(swarm.tasks("web").getFirst())).isEqualTo(addresses(tasks.get(3)));
   }
 
   @Test
@@ -197,10 +198,10 @@ class AllocatorTest {
                 task.status()
                     .withState(TaskState.REJECTED)
                     .withMessage(FrozenText.EVICTED.text()))));
-    assertThat(addresses(swarm.tasks("web").get(0))).hasSize(1);
+    assertThat(addresses(swarm.tasks("web").getFirst())).hasSize(1);
 
     swarm.observes(task, TaskState.SHUTDOWN);
-    assertThat(addresses(swarm.tasks("web").get(0))).isEmpty();
+    assertThat(addresses(swarm.tasks("web").getFirst())).isEmpty();
   }
 
   @Test

@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
-import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
+import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
@@ -49,7 +49,7 @@ class IngressTest {
   @Test
   void a_node_that_waits_gets_neither_the_address_of_a_restart_nor_a_task() {
     fill();
-    swarm.observes(running().get(0), TaskState.FAILED);
+    swarm.observes(running().getFirst(), TaskState.FAILED);
 
     assertThat(running())
         .hasSize(2)

@@ -150,7 +150,8 @@ class LeasesTest {
     List<String> all = leased("n2");
     claims("n2", all, List.of());
     swarm.reports(
-        "n2", report -> report.withStandaloneContainers(List.of(standalone(1, ov, all.get(0)))));
+        "n2",
+        report -> report.withStandaloneContainers(List.of(standalone(1, ov, all.getFirst()))));
     assertThat(row().leasing().orElseThrow().wanted()).isEmpty();
 
     claims("n1", List.of(), any("s", 1));
@@ -228,7 +229,7 @@ class LeasesTest {
     begin("10.5.0.0/29", 1);
     claims("n1", List.of(), any("r", 4));
     swarm.create(on("web", 1, "ov"));
-    assertThat(swarm.tasks("web").get(0).status().err().orElse("")).contains("container prune");
+    assertThat(swarm.tasks("web").getFirst().status().err().orElse("")).contains("container prune");
   }
 
   @Test

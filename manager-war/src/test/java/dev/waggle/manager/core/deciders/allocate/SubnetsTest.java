@@ -41,7 +41,7 @@ class SubnetsTest {
   }
 
   private String err(String service) {
-    return swarm.tasks(service).get(0).status().err().orElse("");
+    return swarm.tasks(service).getFirst().status().err().orElse("");
   }
 
   private void uses(String... subnets) {
@@ -84,7 +84,7 @@ class SubnetsTest {
     assertThat(err("web")).startsWith("network b: ").contains("address pools");
 
     swarm.removeNetwork("a");
-    assertThat(addresses(swarm.tasks("web").get(0))).containsExactly("172.30.0.3/16");
+    assertThat(addresses(swarm.tasks("web").getFirst())).containsExactly("172.30.0.3/16");
   }
 
   @Test
@@ -125,10 +125,10 @@ class SubnetsTest {
         Role.MANAGER,
         Optional.of(report("n1").withUsed(List.of("10.0.0.0/16", "0.0.0.0/1"))));
 
-    NetworkTable first = swarm.agent("n1").tableMessages.get(0).put();
-    assertThat(first.nodes().get(0).ingressAddress()).contains("10.1.0.2");
-    assertThat(first.services().get(0).networks().get(0).vip()).contains("10.1.0.3");
-    assertThat(first.members().get(0).addresses().get(0).ip()).isEqualTo("10.1.0.4");
+    NetworkTable first = swarm.agent("n1").tableMessages.getFirst().put();
+    assertThat(first.nodes().getFirst().ingressAddress()).contains("10.1.0.2");
+    assertThat(first.services().getFirst().networks().getFirst().vip()).contains("10.1.0.3");
+    assertThat(first.members().getFirst().addresses().getFirst().ip()).isEqualTo("10.1.0.4");
   }
 
   @Test
@@ -202,7 +202,7 @@ class SubnetsTest {
     assertThat(err("web")).contains("overlaps");
 
     swarm.pass(40);
-    assertThat(swarm.tasks("web").get(0).nodeId()).isPresent();
+    assertThat(swarm.tasks("web").getFirst().nodeId()).isPresent();
     assertThat(swarm.state().allocations().isHeld(AllocatedNumber.VNIS, vni)).isTrue();
   }
 
@@ -268,7 +268,7 @@ class SubnetsTest {
             .withDriverConfiguration(
                 Optional.of(new Driver(Optional.of("macvlan"), Optional.empty(), Extra.NONE))));
     swarm.create(on("web", 1, "lan"));
-    Task task = swarm.tasks("web").get(0);
+    Task task = swarm.tasks("web").getFirst();
     assertThat(task.nodeId()).isPresent();
     assertThat(task.attachmentsOrEmpty())
         .map(NetworkAttachment::addresses)

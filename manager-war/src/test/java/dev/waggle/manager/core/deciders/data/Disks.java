@@ -55,12 +55,12 @@ public final class Disks implements NodeDisks {
 
   /** Returns the node's contents by volume name or host path. */
   public Map<String, Content> of(String node) {
-    return contents.computeIfAbsent(oneEngine ? "" : node, any -> new TreeMap<>());
+    return contents.computeIfAbsent(oneEngine ? "" : node, _ -> new TreeMap<>());
   }
 
   /** Returns the keys of the data that the node itself has marked as old. */
   public Set<String> marksOf(String node) {
-    return marks.computeIfAbsent(node, any -> new HashSet<>());
+    return marks.computeIfAbsent(node, _ -> new HashSet<>());
   }
 
   public void fill(String source, String... nodes) {
@@ -126,7 +126,7 @@ public final class Disks implements NodeDisks {
         .files()
         .forEach((directory, names) ->
             names.forEach(name ->
-                all.computeIfAbsent(directory, any -> new TreeMap<>())
+                all.computeIfAbsent(directory, _ -> new TreeMap<>())
                     .put(
                         name,
                         texts.getOrDefault(List.of(node, directory, name), FileDigests.NO_FILE))));

@@ -195,8 +195,9 @@ class GlobalOrchestratorTest {
     Draft draft = decide(state);
     assertThat(find(draft.state(), "monxn1x").desiredState()).isEqualTo(TaskState.SHUTDOWN);
     assertThat(newOn(draft)).containsExactly(nodeId("n1"));
-    assertThat(created(draft, "mon").get(0).desiredState()).isEqualTo(TaskState.READY);
-    assertThat(created(draft, "mon").get(0).bookkeeping().startAtMillis()).hasValue(NOW + 5_000);
+    assertThat(created(draft, "mon").getFirst().desiredState()).isEqualTo(TaskState.READY);
+    assertThat(created(draft, "mon").getFirst().bookkeeping().startAtMillis())
+        .hasValue(NOW + 5_000);
     nothingMoreIsDecided(draft);
   }
 
@@ -356,7 +357,7 @@ class GlobalOrchestratorTest {
               taskOn("mon", "n2").run(0).observed(TaskState.FAILED));
       Draft draft = decide(state);
       assertThat(newOn(draft)).containsExactly(nodeId("n2"));
-      assertThat(created(draft, "mon").get(0).desiredState()).isEqualTo(TaskState.READY);
+      assertThat(created(draft, "mon").getFirst().desiredState()).isEqualTo(TaskState.READY);
       nothingMoreIsDecided(draft);
     }
 

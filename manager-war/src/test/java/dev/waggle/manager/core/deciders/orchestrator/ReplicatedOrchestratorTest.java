@@ -74,7 +74,7 @@ class ReplicatedOrchestratorTest {
     ClusterState state =
         clusterWith(() -> java.util.stream.Stream.of(service("web").specVersion(7).build()));
     Draft draft = decide(state);
-    assertThat(draft.state().specOf(created(draft, "web").get(0)))
+    assertThat(draft.state().specOf(created(draft, "web").getFirst()))
         .map(RetainedSpec::serviceName)
         .contains("web");
   }
@@ -109,7 +109,7 @@ class ReplicatedOrchestratorTest {
                 task("web", 1).named("old").on("n1").observed(TaskState.FAILED)));
     assertThat(find(draft.state(), "old").desiredState()).isEqualTo(TaskState.SHUTDOWN);
     assertThat(find(draft.state(), "old").bookkeeping().desiredShutdownAtMillis()).hasValue(NOW);
-    Task successor = created(draft, "web").get(0);
+    Task successor = created(draft, "web").getFirst();
     assertThat(successor.slot()).isEqualTo(1);
     assertThat(successor.desiredState()).isEqualTo(TaskState.READY);
     assertThat(successor.bookkeeping().startAtMillis()).hasValue(NOW + 5_000);
@@ -124,7 +124,7 @@ class ReplicatedOrchestratorTest {
                 service("web").stopGrace(Duration.ofSeconds(20)),
                 node("n1").drained(),
                 task("web", 1).named("old").on("n1")));
-    Task.Bookkeeping waiting = created(draft, "web").get(0).bookkeeping();
+    Task.Bookkeeping waiting = created(draft, "web").getFirst().bookkeeping();
     assertThat(waiting.startAtMillis()).hasValue(NOW);
     assertThat(waiting.awaits()).contains(taskId("old"));
     assertThat(waiting.awaitUntilMillis()).hasValue(NOW + 20_000 + 60_000);
@@ -133,7 +133,7 @@ class ReplicatedOrchestratorTest {
   @Test
   void tasks_of_a_down_node_are_replaced_without_delay_and_without_waiting() {
     Draft draft = decide(clusterWith(service("web"), node("n1").down(), task("web", 1).on("n1")));
-    Task.Bookkeeping waiting = created(draft, "web").get(0).bookkeeping();
+    Task.Bookkeeping waiting = created(draft, "web").getFirst().bookkeeping();
     assertThat(waiting.startAtMillis()).hasValue(NOW);
     assertThat(waiting.awaits()).isEmpty();
   }
@@ -165,7 +165,7 @@ class ReplicatedOrchestratorTest {
             task("web", 1).on("n1").observed(TaskState.REJECTED).startingAt(NOW + 1, NOW + 1));
     assertThat(decide(state).isUnchanged()).isTrue();
     Draft later = decided(orchestrator, state, at(NOW + 1));
-    assertThat(created(later, "web").get(0).bookkeeping().startAtMillis())
+    assertThat(created(later, "web").getFirst().bookkeeping().startAtMillis())
         .hasValue(NOW + 1 + 5_000);
   }
 
@@ -189,7 +189,7 @@ class ReplicatedOrchestratorTest {
                 service("web"),
                 node("n1").down(),
                 task("web", 1).on("n1").observed(TaskState.READY).startingAt(NOW + 700, NOW)));
-    assertThat(created(draft, "web").get(0).bookkeeping().startAtMillis()).hasValue(NOW + 700);
+    assertThat(created(draft, "web").getFirst().bookkeeping().startAtMillis()).hasValue(NOW + 700);
   }
 
   @Test
@@ -200,7 +200,7 @@ class ReplicatedOrchestratorTest {
                 service("web"),
                 node("n1"),
                 task("web", 1).on("n1").createdAt(NOW).observed(TaskState.FAILED)));
-    assertThat(created(draft, "web").get(0).bookkeeping().createdAtMillis()).isEqualTo(NOW + 1);
+    assertThat(created(draft, "web").getFirst().bookkeeping().createdAtMillis()).isEqualTo(NOW + 1);
   }
 
   @Test
@@ -247,7 +247,7 @@ class ReplicatedOrchestratorTest {
             service("web"),
             node("n1"),
             task("web", 1).named("old").on("n1").desired(TaskState.REMOVE));
-    Task newcomer = created(decide(state), "web").get(0);
+    Task newcomer = created(decide(state), "web").getFirst();
     assertThat(newcomer.desiredState()).isEqualTo(TaskState.READY);
     assertThat(newcomer.bookkeeping().awaits()).contains(taskId("old"));
   }
@@ -321,7 +321,7 @@ class ReplicatedOrchestratorTest {
                     .on("n1")
                     .observed(TaskState.REJECTED)
                     .message("task rejected by constraint enforcer")));
-    Task.Bookkeeping next = created(draft, "web").get(0).bookkeeping();
+    Task.Bookkeeping next = created(draft, "web").getFirst().bookkeeping();
     assertThat(next.startAtMillis()).as("the delay of the policy").hasValue(NOW + 5_000);
     assertThat(next.awaits()).contains(taskId("old"));
     assertThat(next.awaitUntilMillis()).hasValue(NOW + 600_000);
@@ -334,7 +334,7 @@ class ReplicatedOrchestratorTest {
             clusterWith(
                 service("web").stopGrace(Duration.ofSeconds(30)),
                 task("web", 1).on("n1").observed(TaskState.ORPHANED)));
-    Task successor = created(draft, "web").get(0);
+    Task successor = created(draft, "web").getFirst();
     assertThat(successor.desiredState()).isEqualTo(TaskState.READY);
     assertThat(successor.bookkeeping().awaitUntilMillis()).hasValue(NOW + 30_000);
   }
@@ -352,7 +352,7 @@ class ReplicatedOrchestratorTest {
                     .reportedAt(NOW)
                     .desired(TaskState.SHUTDOWN)
                     .toldToStopAt(NOW - 20_000)));
-    assertThat(created(draft, "web").get(0).desiredState()).isEqualTo(TaskState.RUNNING);
+    assertThat(created(draft, "web").getFirst().desiredState()).isEqualTo(TaskState.RUNNING);
   }
 
   @Test

@@ -21,7 +21,7 @@ class ScaleDownOrderTest {
   private static SortedMap<Long, List<Task>> slots(List<TaskFixture> parts) {
     SortedMap<Long, List<Task>> slots = new TreeMap<>();
     for (Task task : tasks(clusterWith(parts), "web")) {
-      slots.computeIfAbsent(task.slot(), slot -> new ArrayList<>()).add(task);
+      slots.computeIfAbsent(task.slot(), _ -> new ArrayList<>()).add(task);
     }
     return slots;
   }
@@ -124,13 +124,13 @@ class ScaleDownOrderTest {
 
   private static int copyNumber(List<Long> walk, int at, SortedMap<Long, List<Task>> slots) {
     List<Task> tasks = slots.get(walk.get(at));
-    if (tasks.size() != 1 || tasks.get(0).nodeId().isEmpty()) {
+    if (tasks.size() != 1 || tasks.getFirst().nodeId().isEmpty()) {
       return -1;
     }
     int number = 1;
     for (int i = 0; i < at; i++) {
       List<Task> earlier = slots.get(walk.get(i));
-      if (earlier.size() == 1 && earlier.get(0).nodeId().equals(tasks.get(0).nodeId())) {
+      if (earlier.size() == 1 && earlier.getFirst().nodeId().equals(tasks.getFirst().nodeId())) {
         number++;
       }
     }

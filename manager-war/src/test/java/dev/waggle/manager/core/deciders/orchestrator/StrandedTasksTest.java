@@ -108,7 +108,7 @@ class StrandedTasksTest {
   void a_task_with_pinned_data_stays() {
     swarm.create(DATABASE.withLabels(Map.of("dev.waggle.volumes", "pinned")));
     swarm.done((draft, context) -> {
-      DataSearch.simulated(node -> true).decide(draft, context);
+      DataSearch.simulated(_ -> true).decide(draft, context);
       return Verdict.accepted("");
     });
     Task first = newest();
@@ -208,7 +208,7 @@ class StrandedTasksTest {
   void a_pinned_task_says_that_it_waits_for_room_and_then_goes_on() {
     swarm.create(DATABASE.withLabels(Map.of("dev.waggle.volumes", "pinned")));
     swarm.done((draft, context) -> {
-      DataSearch.simulated(node -> true).decide(draft, context);
+      DataSearch.simulated(_ -> true).decide(draft, context);
       return Verdict.accepted("");
     });
     Task first = newest();

@@ -53,8 +53,7 @@ class AutoscalerTest {
 
   /** Spreads a load that needs {@code tasks} tasks over the running ones, and advances time. */
   private void load(double tasks, long seconds) {
-    world.use(
-        task -> Use.of((long) (tasks * TARGET / Math.max(1, world.running("api").size())), 1));
+    world.use(_ -> Use.of((long) (tasks * TARGET / Math.max(1, world.running("api").size())), 1));
     world.pass(seconds);
   }
 
@@ -159,7 +158,7 @@ class AutoscalerTest {
   @Test
   void the_larger_need_counts_and_a_limit_stands_in_for_a_reservation() {
     world.deploy(labelled(".memory", "20%"));
-    world.use(task -> Use.of(0, 100_000_000 / world.running("api").size()));
+    world.use(_ -> Use.of(0, 100_000_000 / world.running("api").size()));
     world.pass(600);
     assertThat(replicas()).isEqualTo(5);
   }
@@ -176,7 +175,7 @@ class AutoscalerTest {
 
   @Test
   void the_old_release_scales_once_the_update_has_paused() {
-    world.hang(task -> true);
+    world.hang(_ -> true);
     world.force("api");
     load(8, 10);
     long failed = world.stored("api").bookkeeping().specVersion();
@@ -217,7 +216,7 @@ class AutoscalerTest {
   @Test
   void a_task_that_an_earlier_update_left_without_a_node_does_not_stop_the_growth() {
     deployForNoNode();
-    world.hang(task -> true);
+    world.hang(_ -> true);
     load(4, 50);
     world.deploy(API.withTaskTemplate(API.taskTemplateOrEmpty().withForceUpdate(Optional.of(1L))));
     world.pass(2);
@@ -306,7 +305,7 @@ class AutoscalerTest {
     Service api = world.stored("api");
     assertThat(
             AutoscaleReport.withUsage(
-                    PolicyReport.of(world.state(), api, any -> true).get(0),
+                    PolicyReport.of(world.state(), api, _ -> true).getFirst(),
                     world.state(),
                     api,
                     world.figures())

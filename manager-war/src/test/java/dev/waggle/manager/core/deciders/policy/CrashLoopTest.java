@@ -205,7 +205,7 @@ class CrashLoopTest {
   void neither_a_drain_nor_scaling_ends_it_but_another_spec_does() {
     deploy();
     end(2, TaskState.FAILED);
-    world.set(world.nodesOf("web").get(0), Availability.DRAIN);
+    world.set(world.nodesOf("web").getFirst(), Availability.DRAIN);
     awaitRunning();
     List<Task> shaky = world.running("web");
     world.scale("web", 2);
@@ -240,7 +240,7 @@ class CrashLoopTest {
     keep(0);
     deploy();
     for (int i = 0; i < 2; i++) {
-      report(world.running("web").get(0), TaskState.FAILED, error);
+      report(world.running("web").getFirst(), TaskState.FAILED, error);
       awaitRunning();
     }
     assertThat(line()).endsWith(end);
@@ -254,7 +254,7 @@ class CrashLoopTest {
     end(1, TaskState.FAILED);
     world.deploy(world.stored("web").spec().withLabels(Map.of()));
     report(
-        world.running("web").get(0),
+        world.running("web").getFirst(),
         TaskState.FAILED,
         "swordfish " + "x".repeat(282) + "hunter2! is wrong");
     assertThat(line()).contains("xxx").doesNotContain("swordfish", "hunt");
@@ -263,15 +263,15 @@ class CrashLoopTest {
   @Test
   void only_the_time_in_which_a_task_ran_counts_whatever_it_reports_meanwhile() {
     deploy();
-    world.hang(any -> true);
+    world.hang(_ -> true);
     end(1, TaskState.FAILED);
     world.pass(600);
-    world.hang(any -> false);
+    world.hang(_ -> false);
     world.pass(21);
-    report(world.running("web").get(0), TaskState.RUNNING, "");
+    report(world.running("web").getFirst(), TaskState.RUNNING, "");
     end(1, TaskState.FAILED);
     world.pass(39);
-    report(world.running("web").get(0), TaskState.RUNNING, "");
+    report(world.running("web").getFirst(), TaskState.RUNNING, "");
     assertThat(line()).contains("(2 times)");
     world.pass(1);
     assertThat(line()).isEqualTo("ok");

@@ -38,7 +38,7 @@ class DirtySlotsTest {
     });
     world.end(running.subList(0, 1), TaskState.FAILED);
     world.pass(7);
-    assertThat(world.running(service)).hasSameSizeAs(running).doesNotContain(running.get(0));
+    assertThat(world.running(service)).hasSameSizeAs(running).doesNotContain(running.getFirst());
     return bytes[0];
   }
 }

@@ -18,7 +18,7 @@ class DrainTest {
   private void drainOnlyTaskOf(ServiceFixture web) {
     world.deploy(spec(web.replicas(1)));
     world.pass(2);
-    world.hang(task -> true);
+    world.hang(_ -> true);
     world.set("n1", Availability.DRAIN);
   }
 
@@ -28,7 +28,7 @@ class DrainTest {
     world.pass(30);
     assertThat(world.nodesOf("web")).containsExactly("n1");
 
-    world.hang(task -> false);
+    world.hang(_ -> false);
     world.pass(1);
     assertThat(world.nodesOf("web")).containsExactly("n2");
     assertThat(Features.format(world.state())).isEqualTo(Features.BASE_FORMAT);
@@ -72,7 +72,7 @@ class DrainTest {
     drainOnlyTaskOf(startingFirst(service("web").image("web:1")));
     world.deploy(spec(startingFirst(service("web").replicas(1).image("web:2"))));
     assertThat(world.nodesOf("web")).containsExactly("n1");
-    world.hang(task -> false);
+    world.hang(_ -> false);
     world.pass(20);
     assertThat(world.starts()).containsExactly("web:1", "web:1", "web:2");
   }
@@ -82,7 +82,7 @@ class DrainTest {
     drainOnlyTaskOf(startingFirst(service("web")));
     world.set("n2", Availability.DRAIN);
     assertThat(world.nodesOf("web")).containsExactly("n1");
-    world.hang(task -> false);
+    world.hang(_ -> false);
     world.pass(1);
     assertThat(world.nodesOf("web")).containsExactly("n3");
   }

@@ -136,7 +136,7 @@ class FailedReleaseTest {
     deploy(Specs.startingFirst(web("good", "pause")));
     deploy(Specs.startingFirst(web("bad", "pause")));
     failBadTasks();
-    Task old = world.running("web").get(0);
+    Task old = world.running("web").getFirst();
     lose(event);
     assertThat(world.running("web")).hasSize(1).doesNotContain(old);
   }
@@ -168,7 +168,7 @@ class FailedReleaseTest {
   @Test
   void a_release_that_meets_a_drain_is_still_monitored() {
     deploy(Specs.startingFirst(web("good", "rollback")));
-    world.set(world.nodesOf("web").get(0), Availability.DRAIN);
+    world.set(world.nodesOf("web").getFirst(), Availability.DRAIN);
     deploy(Specs.startingFirst(web("bad", "rollback")));
     failBadTasks();
     assertThat(serving()).containsExactly("good");
@@ -248,7 +248,7 @@ class FailedReleaseTest {
 
   /** Deploys a release whose first task fails once, which pauses the update. */
   private void pauseOnce(ServiceFixture service) {
-    world.hang(any -> true);
+    world.hang(_ -> true);
     deploy(service);
     world.end(
         world.tasks("web").stream()
@@ -305,7 +305,7 @@ class FailedReleaseTest {
     deploy(web("v1", "pause"));
     pauseOnce(web("v2", "pause"));
     world.pass(60);
-    world.set(world.nodesOf("web").get(0), Availability.DRAIN);
+    world.set(world.nodesOf("web").getFirst(), Availability.DRAIN);
     world.pass(10);
     deploy(Specs.startingFirst(web("v3", "pause").constraints("node.labels.new==yes")));
     crash("v2");
@@ -390,7 +390,7 @@ class FailedReleaseTest {
 
   /** Takes the only running task away, and then mends its node. */
   private void lose(String event) {
-    String node = world.nodesOf("web").get(0);
+    String node = world.nodesOf("web").getFirst();
     switch (event) {
       case "drain" -> world.set(node, Availability.DRAIN);
       case "down" -> world.set(node, NodeState.DOWN);

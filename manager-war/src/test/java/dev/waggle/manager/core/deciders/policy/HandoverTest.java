@@ -55,10 +55,10 @@ class HandoverTest {
 
   @Test
   void a_task_that_would_get_no_successor_may_still_start_after_the_boot() {
-    world.hang(task -> true);
+    world.hang(_ -> true);
     world.deploy(spec(service("web").restart("none")));
 
-    shutDown(world.tasks("web").get(0));
+    shutDown(world.tasks("web").getFirst());
 
     assertThat(world.tasks("web")).singleElement().matches(DesiredState::isWanted);
   }
@@ -66,7 +66,7 @@ class HandoverTest {
   @Test
   void a_container_without_volumes_leaves_while_it_awaits_its_health_check() {
     world.deploy(spec(service("web"), "volumes.anonymous=keep"));
-    Task task = world.tasks("web").get(0).withNodeId(Optional.of(world.node("n1").id()));
+    Task task = world.tasks("web").getFirst().withNodeId(Optional.of(world.node("n1").id()));
     world.change(draft ->
         draft.put(
             task.withStatus(

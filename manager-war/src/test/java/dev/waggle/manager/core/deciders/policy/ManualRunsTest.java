@@ -50,7 +50,7 @@ class ManualRunsTest {
 
   private void run(RunRequest request, TaskState end) {
     world.submit(OneOffCommands.create("once", request));
-    world.submit(OneOffCommands.start("once", world.tasks("once").get(0).id().value()));
+    world.submit(OneOffCommands.start("once", world.tasks("once").getFirst().id().value()));
     world.pass(2);
     world.end(world.running("once"), end);
     world.pass(1);
@@ -151,7 +151,7 @@ class ManualRunsTest {
       failScheduledRun();
     }
     assertThat(cron().past()).hasSize(11);
-    assertThat(cron().past().get(0).result()).isEqualTo(Result.COMPLETED);
+    assertThat(cron().past().getFirst().result()).isEqualTo(Result.COMPLETED);
     assertThat(cron().unsuccessfulRuns()).isEqualTo(10);
   }
 

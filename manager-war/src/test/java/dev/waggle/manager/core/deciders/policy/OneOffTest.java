@@ -48,7 +48,7 @@ class OneOffTest {
 
   private Command<?> create(RunRequest request) {
     world.submit(OneOffCommands.create("once", request));
-    return OneOffCommands.start("once", world.tasks("once").get(0).id().value());
+    return OneOffCommands.start("once", world.tasks("once").getFirst().id().value());
   }
 
   private void run(RunRequest request) {

@@ -86,7 +86,7 @@ class OperatorReleaseTest {
 
   @Test
   void a_held_update_is_guarded_without_a_last_good_release() {
-    world.hang(task -> true);
+    world.hang(_ -> true);
     world.deploy(spec(service("db")), spec(WEB, "depends-on=db"));
     assertThat(world.stored("web").hold()).isPresent();
     assertThat(world.stored("web").lastGood()).isEmpty();

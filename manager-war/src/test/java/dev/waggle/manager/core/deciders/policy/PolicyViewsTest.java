@@ -187,7 +187,7 @@ class PolicyViewsTest {
                 new Views(world.state(), RuntimeFacts.NONE)
                     .answer(ViewQuery.parse("nodes", Map.of())))
             .rows()
-            .get(0);
+            .getFirst();
     assertThat(node.pins()).containsExactly("data");
     assertThat(node.labels()).isEmpty();
 
@@ -197,7 +197,8 @@ class PolicyViewsTest {
     assertThat(explain("db").nodes()).noneMatch(ServiceReport.NodeAnswer::accepts);
     assertThat(explain("db").help()).hasSize(2).startsWith("Set n1 to active.");
     world.label("n1", Map.of());
-    assertThat(stories().get(0)).startsWith("anna updated node n1: labels, unpinned volume data");
+    assertThat(stories().getFirst())
+        .startsWith("anna updated node n1: labels, unpinned volume data");
   }
 
   @Test
@@ -244,7 +245,7 @@ class PolicyViewsTest {
       world.end(world.running("web"), TaskState.FAILED);
     }
     world.pass(40);
-    assertThat(stories().get(0))
+    assertThat(stories().getFirst())
         .contains("2 tasks of web failed", ": exit status 1", "web.1 recovered on");
   }
 
@@ -255,11 +256,11 @@ class PolicyViewsTest {
     world.setUnhealthy(world.running("web"), true);
     long then = world.state().appliedIndex();
 
-    assertThat(stories().get(0)).contains("web.1 turned unhealthy on");
+    assertThat(stories().getFirst()).contains("web.1 turned unhealthy on");
 
     world.setUnhealthy(world.running("web"), false);
 
-    assertThat(stories().get(0)).contains("web.1 recovered on");
+    assertThat(stories().getFirst()).contains("web.1 recovered on");
     assertThat(line(world.past(then), "web")).startsWith("BAD 0 of 1").contains("unhealthy");
   }
 
@@ -268,10 +269,10 @@ class PolicyViewsTest {
     world.deploy(AutoscalerTest.API, AutoscalerTest.API);
     world.pass(35);
     assertThat(line("api")).isEqualTo("OK 2 of 2");
-    world.use(task -> Use.of(75_000_000, 1));
+    world.use(_ -> Use.of(75_000_000, 1));
     world.pass(20);
     assertThat(line("api")).isEqualTo("OK 3 of 3");
-    assertThat(stories().get(0))
+    assertThat(stories().getFirst())
         .startsWith(
             "api: autoscaled from 2 to 3: 2 tasks use 0.15 CPU, with a target of 0.05 CPU each [");
     assertThat(view(world.state(), "api").detail().rollBackChanges()).isEmpty();

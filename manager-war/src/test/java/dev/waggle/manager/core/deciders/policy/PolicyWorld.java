@@ -93,7 +93,7 @@ public final class PolicyWorld {
   private Optional<Function<Task, Use>> load = Optional.empty();
   private Optional<ImagePulls> pulls = Optional.empty();
   private List<Decider> deciders = newDeciders(usage);
-  private Predicate<Task> hangs = task -> false;
+  private Predicate<Task> hangs = _ -> false;
   private Consumer<Runnable> around = Runnable::run;
   private Duration skew = Duration.ZERO;
   private long lastRoundMillis;
@@ -138,7 +138,7 @@ public final class PolicyWorld {
                 pulls.map(RollingUpdater::new).orElseGet(RollingUpdater::new),
                 new Allocator(),
                 this::answers,
-                any -> true)
+                _ -> true)
                 .stream(),
             Stream.of(
                 new RevisionReconciler(),
@@ -194,7 +194,7 @@ public final class PolicyWorld {
     round(incoming);
     for (int rounds = 0; !unseen.isEmpty(); rounds++) {
       assertThat(rounds).as("rounds at one instant").isLessThan(20);
-      round(draft -> {});
+      round(_ -> {});
     }
     Draft again = Clusters.draftOf(state);
     newDeciders(new UsageCollector()).forEach(decider -> decider.decide(again, now()));
@@ -236,7 +236,7 @@ public final class PolicyWorld {
   public void pass(long seconds) {
     for (long second = 0; second < seconds; second++) {
       context.advanceTo(context.clusterMillis() + 1_000);
-      load.filter(any -> context.clusterMillis() % 10_000 == 0).ifPresent(this::measure);
+      load.filter(_ -> context.clusterMillis() % 10_000 == 0).ifPresent(this::measure);
       usage.tick(state, context.clusterMillis());
       List<Task> reports = state.tasks().stream().flatMap(task -> step(task).stream()).toList();
       reports.stream()
@@ -461,12 +461,7 @@ public final class PolicyWorld {
     return new Forecast(
         state,
         new Forecast.Environment(
-            now(),
-            this::answers,
-            ControlLimits.DEFAULT,
-            change -> 1,
-            EngineJson::fieldName,
-            () -> 0));
+            now(), this::answers, ControlLimits.DEFAULT, _ -> 1, EngineJson::fieldName, () -> 0));
   }
 
   /** The history, with a second for each entry. */

@@ -48,7 +48,7 @@ class PullAheadTest {
   private Set<String> older = Set.of();
   private Set<NodeId> silent = Set.of();
   private final ImagePulls pulls =
-      new ImagePulls(node -> world.answers(node) && !silent.contains(node), any -> settled);
+      new ImagePulls(node -> world.answers(node) && !silent.contains(node), _ -> settled);
 
   /** Runs the first spec, and begins the update to the second. */
   private void update(ServiceSpec from, ServiceSpec to) {
@@ -80,7 +80,7 @@ class PullAheadTest {
     pulls
         .orders(world.state(), service -> service.bookkeeping().registryAuth().stream().toList())
         .forEach((node, orders) ->
-            byName.put(RunningMove.nodeName(world.state(), Optional.of(node)), orders.get(0)));
+            byName.put(RunningMove.nodeName(world.state(), Optional.of(node)), orders.getFirst()));
     return byName;
   }
 

@@ -187,7 +187,7 @@ class RebalancerTest {
   @Test
   void a_new_task_that_never_runs_is_removed_after_ten_minutes() {
     beginMove(service("web"));
-    world.hang(task -> true);
+    world.hang(_ -> true);
     world.pass(599);
     assertThat(world.tasks("web")).hasSize(4);
     world.pass(2);
@@ -207,7 +207,7 @@ class RebalancerTest {
   @Test
   void if_the_old_task_ends_first_the_new_one_is_its_successor() {
     beginMove(service("web"));
-    world.end(List.of(RunningMove.all(world.state()).get(0).old()), TaskState.FAILED);
+    world.end(List.of(RunningMove.all(world.state()).getFirst().old()), TaskState.FAILED);
     world.pass(20);
 
     assertThat(loads()).containsExactly(1, 1, 1);

@@ -409,7 +409,7 @@ class RejoinedMachineTest {
         .forEach(node -> world.change(draft -> LostData.keep(draft, node)));
 
     assertThat(LostData.all(world.state())).hasSize(50);
-    assertThat(LostData.all(world.state()).get(0).name()).isEqualTo("m59");
+    assertThat(LostData.all(world.state()).getFirst().name()).isEqualTo("m59");
     assertThat(world.state().cluster().orElseThrow().bookkeeping().format()).isEqualTo(format);
   }
 }

@@ -79,12 +79,12 @@ class RunOptionsTest {
     ServiceFixture one = Specs.startingFirst(service("one"));
     ServiceFixture each = Specs.startingFirst(service("each").global());
     deploy(spec(one, ROOT), spec(each, ROOT));
-    world.hang(any -> true);
+    world.hang(_ -> true);
     deploy(spec(one), spec(each));
     assertThat(nodes()).containsExactly("n2", "n2");
     world.label("n2", Map.of());
     assertThat(nodes()).isEmpty();
-    world.hang(any -> false);
+    world.hang(_ -> false);
     world.pass(30);
     assertThat(nodes()).hasSize(4);
   }
@@ -108,7 +108,7 @@ class RunOptionsTest {
     assertThat(TaskStaleness.isSameButForPlacement(first, world.stored("one"))).isFalse();
     world.rollBack("one");
     world.pass(30);
-    Task task = world.running("one").get(0);
+    Task task = world.running("one").getFirst();
     assertThat(
             new AssignmentFeed(task.nodeId().orElseThrow(), 1, new EarlyCheckRule())
                 .completeSet(world.state())
@@ -149,7 +149,8 @@ class RunOptionsTest {
     reports(counted, 5);
     deploy(
         spec(service("one").reserve(counted.description().resources()), "run=--device /dev/{gpu}"));
-    assertThat(world.waits("one").get(0)).startsWith("needs the generic resource gpu with names");
+    assertThat(world.waits("one").getFirst())
+        .startsWith("needs the generic resource gpu with names");
     reports(
         n1.resources(
                 1, 1, new GenericResource.NamedResourceSpec(Optional.of("gpu"), Optional.of("a")))

@@ -77,7 +77,7 @@ class StartOrderTest {
 
   @Test
   void a_task_says_what_it_waits_for_and_a_missing_service_is_a_warning_after_a_minute() {
-    world.hang(task -> true);
+    world.hang(_ -> true);
     world.deploy(app(1));
     assertThat(world.waits("shop_app")).containsExactly("waits for shop_db: no service shop_db");
     assertThat(world.warnings()).isEmpty();
@@ -98,7 +98,7 @@ class StartOrderTest {
         inShop(spec(service("app").replicas(1).image("app:2"), "depends-on=migrate"));
     world.deploy(db, migrate(1));
     migration(TaskState.COMPLETE);
-    String node = world.nodesOf("shop_db").get(0);
+    String node = world.nodesOf("shop_db").getFirst();
     world.set(node, NodeState.DOWN);
     world.deploy(db, migrate(2), app2);
     world.pass(30);
@@ -107,7 +107,7 @@ class StartOrderTest {
         .containsExactly(
             "waits for shop_migrate: its run is not complete, and needs shop_db, whose node %s is Down"
                 .formatted(node));
-    assertThat(new Dependencies(world.state(), any -> true, 0).of("shop_db").orElseThrow().why())
+    assertThat(new Dependencies(world.state(), _ -> true, 0).of("shop_db").orElseThrow().why())
         .isEqualTo("0 of 1 tasks run, and its node %s is Down".formatted(node));
   }
 
@@ -275,8 +275,8 @@ class StartOrderTest {
         (draft, context) ->
             both.get(0)
                 .decide(draft, context)
-                .then(any -> both.get(1).decide(draft, context))
-                .then(any -> Verdict.accepted(true));
+                .then(_ -> both.get(1).decide(draft, context))
+                .then(_ -> Verdict.accepted(true));
 
     assertThat(world.forecast().plan(deploy).warnings()).isEmpty();
   }

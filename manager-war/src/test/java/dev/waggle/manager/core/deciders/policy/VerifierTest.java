@@ -68,7 +68,7 @@ class VerifierTest {
   private void runByHand(RunRequest request, TaskState end) {
     String name = "once" + world.entries().size();
     world.submit(OneOffCommands.create(name, request));
-    world.submit(OneOffCommands.start(name, world.tasks(name).get(0).id().value()));
+    world.submit(OneOffCommands.start(name, world.tasks(name).getFirst().id().value()));
     world.pass(2);
     world.end(world.running(name), end);
   }
@@ -168,7 +168,7 @@ class VerifierTest {
   @Test
   void a_drain_stops_it_and_it_begins_again_elsewhere() {
     beginVerification();
-    String node = world.nodesOf(RUN).get(0);
+    String node = world.nodesOf(RUN).getFirst();
     world.set(node, Availability.DRAIN);
     world.pass(5);
     assertThat(world.nodesOf(RUN)).hasSize(1).doesNotContain(node);

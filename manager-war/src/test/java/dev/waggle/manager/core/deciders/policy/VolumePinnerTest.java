@@ -60,7 +60,7 @@ class VolumePinnerTest {
     assertThat(world.waits("db")).containsExactly("n1 has volume data and is Down");
     assertThat(
             PlacementReport.of(
-                    world.state(), world.state().unassignedTasks().get(0), world::answers)
+                    world.state(), world.state().unassignedTasks().getFirst(), world::answers)
                 .nodes())
         .noneMatch(PlacementReport.NodeAnswer::accepts);
     world.set("n1", NodeState.READY);
@@ -247,7 +247,7 @@ class VolumePinnerTest {
   @Test
   void the_label_is_refused_while_a_task_is_about_to_start_away_from_the_data() {
     run(spec(mounting(service("db").replicas(1), "data")));
-    world.hang(task -> true);
+    world.hang(_ -> true);
     world.set("n1", Availability.DRAIN);
     world.pass(10);
 

@@ -24,7 +24,7 @@ public final class CheckedScheduler implements Decider {
   }
 
   private Scheduler scheduler() {
-    return new Scheduler(hasSession, state -> true, failures, new ReturningNodes(Duration.ZERO));
+    return new Scheduler(hasSession, _ -> true, failures, new ReturningNodes(Duration.ZERO));
   }
 
   @Override

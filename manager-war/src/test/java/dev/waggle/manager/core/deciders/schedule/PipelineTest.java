@@ -47,7 +47,7 @@ class PipelineTest {
     List<Part> parts = new ArrayList<>(List.of(more));
     parts.addAll(List.of(node, service, task("web", 1).named("t").observed(TaskState.PENDING)));
     ClusterState state = clusterWith(parts);
-    return PlacementReport.of(state, find(state, "t"), n -> true).nodes().stream()
+    return PlacementReport.of(state, find(state, "t"), _ -> true).nodes().stream()
         .flatMap(answer -> answer.refusal().stream())
         .map(PlacementReport.Refusal::reason)
         .collect(Collectors.joining());

@@ -29,7 +29,7 @@ class PlacementReportTest {
 
   private static PlacementReport report(Part... parts) {
     ClusterState state = clusterWith(parts);
-    return PlacementReport.of(state, find(state, "t"), node -> true);
+    return PlacementReport.of(state, find(state, "t"), _ -> true);
   }
 
   private static TaskFixture waiting() {
@@ -39,7 +39,7 @@ class PlacementReportTest {
   private static Refusal refusal(ServiceFixture web, NodeFixture node, Part... more) {
     List<Part> parts = new java.util.ArrayList<>(List.of(web, node, waiting()));
     parts.addAll(List.of(more));
-    return report(parts.toArray(Part[]::new)).nodes().get(0).refusal().orElseThrow();
+    return report(parts.toArray(Part[]::new)).nodes().getFirst().refusal().orElseThrow();
   }
 
   @Test
@@ -109,8 +109,8 @@ class PlacementReportTest {
     assertThat(refusal(service("web"), node("n1").drained()).detail())
         .isEqualTo("status ready, availability drain");
     ClusterState state = clusterWith(service("web"), node("n1"), waiting());
-    PlacementReport report = PlacementReport.of(state, find(state, "t"), node -> false);
-    assertThat(report.nodes().get(0).refusal().orElseThrow().detail())
+    PlacementReport report = PlacementReport.of(state, find(state, "t"), _ -> false);
+    assertThat(report.nodes().getFirst().refusal().orElseThrow().detail())
         .startsWith(
             "status ready, availability active, but the node has no session with the leader");
   }

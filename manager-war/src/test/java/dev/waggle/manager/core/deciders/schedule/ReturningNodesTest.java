@@ -17,7 +17,7 @@ class ReturningNodesTest {
 
   @Test
   void a_node_that_comes_long_after_another_waits_for_the_next_one_too() {
-    arrivals.observe(state, node -> false, true, 0);
+    arrivals.observe(state, _ -> false, true, 0);
     arrivals.observe(state, nodeId("a")::equals, true, 1_000);
     arrivals.observe(state, Set.of(nodeId("a"), nodeId("b"))::contains, true, 41_000);
     arrivals.recordAssignment(nodeId("a"), serviceId("web"));

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class SchedulerTest {
   private static final long NOW = 1_000_000;
   private static final long CPU = 1_000_000_000L;
-  private final Scheduler scheduler = new Scheduler(node -> true, settled -> true);
+  private final Scheduler scheduler = new Scheduler(_ -> true, _ -> true);
 
   private static TaskFixture pending(String service, long slot) {
     return task(service, slot).observed(TaskState.PENDING).message("pending task scheduling");
@@ -293,7 +293,7 @@ class SchedulerTest {
   @Test
   void a_node_without_a_session_takes_no_task() {
     ClusterState state = clusterWith(service("web"), node("a"), pending("web", 1).named("t"));
-    Draft refused = decided(new Scheduler(node -> false, settled -> true), state, at(NOW));
+    Draft refused = decided(new Scheduler(_ -> false, _ -> true), state, at(NOW));
     assertThat(find(refused.state(), "t").status().err())
         .contains("no suitable node (1 node not available for new tasks)");
     Draft bound = decided(scheduler, committed(refused, at(NOW)), at(NOW));
@@ -333,8 +333,8 @@ class SchedulerTest {
       parts.add(task(name, 1).named("t" + name).observed(TaskState.PENDING));
     }
     AtomicInteger checks = new AtomicInteger();
-    Predicate<NodeId> counting = node -> checks.incrementAndGet() > 0;
-    Draft draft = decided(new Scheduler(counting, any -> true), clusterWith(parts), at(1));
+    Predicate<NodeId> counting = _ -> checks.incrementAndGet() > 0;
+    Draft draft = decided(new Scheduler(counting, _ -> true), clusterWith(parts), at(1));
     assertThat(draft.state().unassignedTasks()).isEmpty();
     return checks.get();
   }
@@ -477,7 +477,7 @@ class SchedulerTest {
 
   @Test
   void nothing_is_spread_before_the_agents_had_time_to_come_back_to_a_new_leader() {
-    Scheduler unsettled = new Scheduler(node -> true, settled -> false);
+    Scheduler unsettled = new Scheduler(_ -> true, _ -> false);
     ClusterState state =
         clusterWith(
             service("web").replicas(2),

@@ -37,7 +37,7 @@ class SpreadPropertyTest {
     SplittableRandom random = new SplittableRandom(seed);
     boolean zones = random.nextBoolean();
     ClusterState before = randomCluster(random, zones);
-    ClusterState after = decided(new Scheduler(n -> true, s -> true), before, at(1)).state();
+    ClusterState after = decided(new Scheduler(_ -> true, _ -> true), before, at(1)).state();
     assertThat(after.unassignedTasks()).as("seed %d", seed).isEmpty();
     if (zones) {
       assertBalanced(seed, before, after, SpreadPropertyTest::zone);
@@ -71,7 +71,7 @@ class SpreadPropertyTest {
       parts.add(task("web", 100 + i).named("new" + i + "x").observed(TaskState.PENDING));
     }
     ClusterState before = clusterWith(parts);
-    ClusterState after = decided(new Scheduler(n -> true, s -> true), before, at(1)).state();
+    ClusterState after = decided(new Scheduler(_ -> true, _ -> true), before, at(1)).state();
     assertThat(after.unassignedTasks()).as("seed %d", seed).isEmpty();
     assertBalanced(seed, before, after, SpreadPropertyTest::zone);
     for (String zone : List.of("a", "b", "c")) {

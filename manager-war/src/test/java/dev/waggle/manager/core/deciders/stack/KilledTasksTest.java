@@ -73,7 +73,7 @@ class KilledTasksTest {
   void an_old_task_that_still_runs_is_awaited_unless_its_period_is_long() {
     for (String period : List.of("10s", "1h")) {
       rollOut("stop_grace_period: " + period);
-      TaskId old = shop.world.running("shop_web").get(0).id();
+      TaskId old = shop.world.running("shop_web").getFirst().id();
       rollOut("");
       assertThat(shop.status().stopping()).isFalse();
       Draft draft = Clusters.draftOf(shop.world.state());

@@ -127,7 +127,7 @@ class RollingUpdaterTest {
     Draft draft = decide(state(changed(1), oldTasks(1)));
 
     assertThat(find(draft.state(), "old1").desiredState()).isEqualTo(TaskState.SHUTDOWN);
-    Task created = created(draft, "web").get(0);
+    Task created = created(draft, "web").getFirst();
     assertThat(created.desiredState()).isEqualTo(TaskState.READY);
     assertThat(created.bookkeeping().awaits()).contains(taskId("old1"));
     assertThat(created.bookkeeping().startAtMillis()).hasValue(NOW);
@@ -140,7 +140,7 @@ class RollingUpdaterTest {
     Draft draft = decide(state(changed(1).updating(c -> c.withOrder("start-first")), oldTasks(1)));
 
     assertThat(find(draft.state(), "old1").desiredState()).isEqualTo(TaskState.RUNNING);
-    assertThat(created(draft, "web").get(0).desiredState()).isEqualTo(TaskState.RUNNING);
+    assertThat(created(draft, "web").getFirst().desiredState()).isEqualTo(TaskState.RUNNING);
   }
 
   @Test
@@ -153,7 +153,8 @@ class RollingUpdaterTest {
                 task("web", 1).named("serving").on("n1").createdAt(9)));
 
     assertThat(find(draft.state(), "serving").desiredState()).isEqualTo(TaskState.RUNNING);
-    assertThat(created(draft, "web").get(0).bookkeeping().awaits()).contains(taskId("stopping"));
+    assertThat(created(draft, "web").getFirst().bookkeeping().awaits())
+        .contains(taskId("stopping"));
   }
 
   @Test
@@ -209,7 +210,7 @@ class RollingUpdaterTest {
                 .desired(TaskState.SHUTDOWN));
     Draft draft = decide(state);
     assertThat(replacedSlots(draft)).containsExactly(1L);
-    assertThat(created(draft, "web").get(0).desiredState()).isEqualTo(TaskState.RUNNING);
+    assertThat(created(draft, "web").getFirst().desiredState()).isEqualTo(TaskState.RUNNING);
   }
 
   @Test
@@ -456,7 +457,7 @@ class RollingUpdaterTest {
     assertThat(web(draft).bookkeeping().specVersion()).isZero();
     assertThat(run(draft).orElseThrow().slots()).hasValue(1);
     assertThat(replacedSlots(draft)).containsExactly(1L);
-    assertThat(created(draft, "web").get(0).bookkeeping().specVersion()).isZero();
+    assertThat(created(draft, "web").getFirst().bookkeeping().specVersion()).isZero();
     assertThat(find(draft.state(), "old2").desiredState()).isEqualTo(TaskState.RUNNING);
   }
 
@@ -689,7 +690,7 @@ class RollingUpdaterTest {
                     .inRun(3)));
     assertThat(find(draft.state(), "serving").desiredState()).isEqualTo(TaskState.RUNNING);
     assertThat(find(draft.state(), "starting").desiredState()).isEqualTo(TaskState.SHUTDOWN);
-    Task created = created(draft, "web").get(0);
+    Task created = created(draft, "web").getFirst();
     assertThat(created.desiredState()).isEqualTo(TaskState.READY);
     assertThat(created.bookkeeping().awaits()).contains(taskId("starting"));
   }

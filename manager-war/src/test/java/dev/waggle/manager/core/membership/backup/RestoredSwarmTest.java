@@ -202,7 +202,7 @@ class RestoredSwarmTest {
         spec(
             mounting(service("db").replicas(1).constraints("node.labels.db==yes"), "data"),
             "volumes=pinned"));
-    Task pending = swarm.tasks("db").get(0);
+    Task pending = swarm.tasks("db").getFirst();
     swarm.write(draft -> draft.put(pending.withDataHint(DataHint.NONE.withSearched(true))));
     assertThat(DataSearch.ofWaiting(swarm.state())).isEmpty();
 
@@ -398,7 +398,7 @@ class RestoredSwarmTest {
         StateReducer.apply(
             state, state.appliedIndex() + 1, 9, draft.toTransaction(9, state.clusterMillis()));
     HistoryLine line = new HistoryLine(state.cluster().orElseThrow().id(), new Epoch(1, "a"));
-    HistoryRow row = HistoryRows.of(line, entry, Clusters.WALL_CLOCK).get(0);
+    HistoryRow row = HistoryRows.of(line, entry, Clusters.WALL_CLOCK).getFirst();
     return row.by().orElseThrow() + ": " + row.facts().changed().orElseThrow();
   }
 

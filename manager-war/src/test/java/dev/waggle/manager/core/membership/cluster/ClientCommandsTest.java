@@ -39,7 +39,7 @@ class ClientCommandsTest {
   }
 
   private void change(UnaryOperator<Cluster.Bookkeeping> how) {
-    runner.done((draft, context) -> {
+    runner.done((draft, _) -> {
       draft.put(cluster().withBookkeeping(how.apply(cluster().bookkeeping())));
       return Verdict.accepted("");
     });
@@ -53,7 +53,7 @@ class ClientCommandsTest {
   private Node managerReports(Optional<String> trust) {
     Node was = runner.state().nodes().stream().findFirst().orElseThrow();
     Node now = was.withBookkeeping(was.bookkeeping().withTrust(trust));
-    return runner.done((draft, context) -> {
+    return runner.done((draft, _) -> {
       draft.put(now);
       return Verdict.accepted(now);
     });

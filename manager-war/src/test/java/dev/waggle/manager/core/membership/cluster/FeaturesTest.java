@@ -55,7 +55,7 @@ class FeaturesTest {
                 "pem",
                 NodeDescription.EMPTY,
                 name + ":2377",
-                Optional.of(name + ":2378").filter(any -> role == Role.MANAGER))));
+                Optional.of(name + ":2378").filter(_ -> role == Role.MANAGER))));
   }
 
   /** A released version reports its format, and would be taken to support any row added to it. */
@@ -126,7 +126,7 @@ class FeaturesTest {
             ofFormat(2), member("m2", Role.MANAGER, OLDER), member("w", Role.WORKER, OLDER));
     Node worker = node(runner, "w");
     assertThat(OlderNodes.refusal(runner.state(), worker, Role.MANAGER)).isEmpty();
-    runner.done((draft, context) -> {
+    runner.done((draft, _) -> {
       draft.put(worker.withSpec(worker.spec().withRole(Role.MANAGER)));
       return Verdict.accepted(true);
     });
@@ -158,7 +158,7 @@ class FeaturesTest {
     for (int round = 0; round < 2; round++) {
       assertThat(runner.refused(() -> STORE)).contains("upgrade to be complete");
       runner.done((draft, context) -> {
-        NetworkUpgrade.step(draft, node -> true, context);
+        NetworkUpgrade.step(draft, _ -> true, context);
         return Verdict.accepted(true);
       });
     }

@@ -32,7 +32,7 @@ class FormerManagersTest {
                 .withBookkeeping(
                     node.bookkeeping()
                         .withObservedRole(observed)
-                        .withRaft(raftId, raftId.map(given -> "a:1"))));
+                        .withRaft(raftId, raftId.map(_ -> "a:1"))));
   }
 
   private static ClusterState state(Clusters.Part m2) {

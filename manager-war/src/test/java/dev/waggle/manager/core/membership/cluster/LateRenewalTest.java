@@ -53,7 +53,7 @@ class LateRenewalTest {
     done(1, ClusterCommands.recordRenewal(LATE, "pem", Optional.empty()));
     done(
         2,
-        (draft, context) -> {
+        (draft, _) -> {
           Node member = draft.state().nodes().get(LATE).orElseThrow();
           draft.put(
               member.withBookkeeping(
@@ -90,9 +90,9 @@ class LateRenewalTest {
   @Test
   void the_days_count_from_the_return_of_the_ca_but_not_for_a_node_that_was_too_late() {
     done(DAY, LateRenewal.recordExpired(Set.of(LATE)));
-    done(32 * DAY, LateRenewal.recordExpired(LateRenewal.expiredNodes(state, any -> true, false)));
-    done(33 * DAY, LateRenewal.recordExpired(LateRenewal.expiredNodes(state, any -> true, true)));
-    done(99 * DAY, LateRenewal.recordExpired(LateRenewal.expiredNodes(state, any -> true, false)));
+    done(32 * DAY, LateRenewal.recordExpired(LateRenewal.expiredNodes(state, _ -> true, false)));
+    done(33 * DAY, LateRenewal.recordExpired(LateRenewal.expiredNodes(state, _ -> true, true)));
+    done(99 * DAY, LateRenewal.recordExpired(LateRenewal.expiredNodes(state, _ -> true, false)));
     assertThat(isOver(LATE)).isTrue();
 
     done(128 * DAY, ClusterCommands.recordRenewal(LATE, "pem", Optional.empty()));

@@ -39,7 +39,7 @@ class RoleCommandsTest {
                 .withBookkeeping(
                     made.bookkeeping()
                         .withObservedRole(observed)
-                        .withRaft(raftId, raftId.map(any -> "a:1"))));
+                        .withRaft(raftId, raftId.map(_ -> "a:1"))));
   }
 
   private static Command<NodeId> forced() {

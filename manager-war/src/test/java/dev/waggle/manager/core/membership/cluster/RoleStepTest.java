@@ -45,7 +45,7 @@ class RoleStepTest {
                 .withBookkeeping(
                     node.bookkeeping()
                         .withObservedRole(observed)
-                        .withRaft(raftId, raftId.map(id -> "a:1"))));
+                        .withRaft(raftId, raftId.map(_ -> "a:1"))));
   }
 
   private static Clusters.Part voter(String name, String raftId) {

@@ -98,14 +98,14 @@ class AddressWatchTest {
   @Test
   void one_of_several_stays_until_the_leader_has_reached_it_there() {
     NodeHarness node = node(MANAGER.withListeners(BEFORE));
-    node.on(ReportAddresses.class, ask -> false);
+    node.on(ReportAddresses.class, _ -> false);
     node.pass(20 * POLL);
     assertThat(node.jobs(ReportAddresses.class))
         .extracting(ReportAddresses::listeners)
         .containsOnly(AFTER);
     assertThat(node.self().listeners()).isEqualTo(BEFORE);
 
-    node.on(ReportAddresses.class, ask -> true);
+    node.on(ReportAddresses.class, _ -> true);
     node.pass(10 * POLL);
     assertMovedOnce(node);
   }
@@ -137,7 +137,7 @@ class AddressWatchTest {
     assertThat(node.info().error()).isEmpty();
     assertThat(node.info().warnings()).singleElement().asString().contains("broken");
 
-    node.fail(job -> false);
+    node.fail(_ -> false);
     node.pass(POLL);
     assertThat(node.info().warnings()).isEmpty();
   }

@@ -56,18 +56,18 @@ class AgentWaitsTest {
 
   @Test
   void a_session_in_a_former_swarm_does_not_count() {
-    node.on(AgentFence.class, ask -> FORMER);
+    node.on(AgentFence.class, _ -> FORMER);
     assertTimedOut(session(0));
   }
 
   @Test
   void a_session_is_noticed_when_it_opens() {
     Client client = session(60);
-    node.on(AgentFence.class, ask -> FORMER);
+    node.on(AgentFence.class, _ -> FORMER);
     node.pass(1);
     client.assertWaits();
 
-    node.on(AgentFence.class, ask -> Members.fence(1));
+    node.on(AgentFence.class, _ -> Members.fence(1));
     node.pass(1);
     client.assertSucceeded();
   }
@@ -78,7 +78,7 @@ class AgentWaitsTest {
     Path tasks = Files.createDirectories(agent.resolve(AgentDirectory.TASKS));
     Path task = Files.createFile(tasks.resolve("a.json"));
     Files.createFile(tasks.resolve("b.json.damaged"));
-    node.on(AgentHoldsAnything.class, ask -> new AgentDirectory(data).hasLeftovers());
+    node.on(AgentHoldsAnything.class, _ -> new AgentDirectory(data).hasLeftovers());
     Client client = leave();
     client.assertWaits();
 
@@ -94,7 +94,7 @@ class AgentWaitsTest {
 
   @Test
   void it_gives_up_after_its_limit() {
-    node.on(AgentHoldsAnything.class, ask -> true);
+    node.on(AgentHoldsAnything.class, _ -> true);
     Client client = leave();
     node.pass(29);
     client.assertWaits();
@@ -106,8 +106,8 @@ class AgentWaitsTest {
 
   @Test
   void it_gives_up_when_the_node_has_joined_again() {
-    node.on(AgentHoldsAnything.class, ask -> true);
-    node.on(AskToJoin.class, ask -> Members.granted(WORKER, node.facts.credentials));
+    node.on(AgentHoldsAnything.class, _ -> true);
+    node.on(AskToJoin.class, _ -> Members.granted(WORKER, node.facts.credentials));
     Client client = leave();
     node.request(JOIN).assertSucceeded();
     node.pass(1);

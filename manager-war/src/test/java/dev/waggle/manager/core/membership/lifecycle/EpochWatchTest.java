@@ -22,7 +22,7 @@ class EpochWatchTest {
     EpochStatus life =
         new EpochStatus(count, nonce, Optional.of(true), 1, 1, List.of(), false, Optional.empty());
     node.facts.elected = false;
-    node.on(Epochs.class, ask -> Map.of(ask.managers().get(0), life));
+    node.on(Epochs.class, ask -> Map.of(ask.managers().getFirst(), life));
     node.pass(15);
   }
 

@@ -57,7 +57,7 @@ class FailedActionsTest {
 
   private static NodeHarness invited(NodeIdentity self) {
     NodeHarness node = new NodeHarness();
-    node.on(AskToJoin.class, ask -> Members.granted(self, node.facts.credentials));
+    node.on(AskToJoin.class, _ -> Members.granted(self, node.facts.credentials));
     return node;
   }
 
@@ -96,7 +96,7 @@ class FailedActionsTest {
     node.fail(job -> canFail(job) && fails.test(actions.getAndIncrement()));
     Client client = node.request(request);
     node.pass(2);
-    node.fail(job -> false);
+    node.fail(_ -> false);
     node.pass(30);
 
     node.assertWhole();
@@ -106,7 +106,7 @@ class FailedActionsTest {
       assertThat(node.facts.logCopy).isEmpty();
     }
     assertThat(client.replies()).hasSize(1);
-    if (client.replies().get(0).isEmpty()) {
+    if (client.replies().getFirst().isEmpty()) {
       assertThat(node.facts.identity()).isEqualTo(done);
     } else {
       assertThat(client.failure()).hasMessage("broken");

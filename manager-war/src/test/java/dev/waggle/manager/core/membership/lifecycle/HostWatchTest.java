@@ -15,7 +15,7 @@ class HostWatchTest {
   private List<String> warnings(boolean unlisted) {
     node.on(
         ReadAgentReport.class,
-        ask ->
+        _ ->
             new AgentReport(
                 Optional.empty(), List.of(), Optional.empty(), List.of(), false, unlisted));
     node.pass(5);

@@ -28,7 +28,7 @@ class LateCertificateTest {
       renewUntil(late, WORKER, LEARNER);
       node.request(LEAVE).assertSucceeded();
       NodeIdentity next = WORKER.withNodeId(new NodeId("n".repeat(25)));
-      node.on(AskToJoin.class, ask -> Members.granted(next, node.facts.credentials));
+      node.on(AskToJoin.class, _ -> Members.granted(next, node.facts.credentials));
       node.request(JOIN).assertSucceeded();
       assertDropped(late);
     }
@@ -49,7 +49,7 @@ class LateCertificateTest {
     node.start();
     node.on(
         NextCertificate.class,
-        ask -> Members.issued(next, node.facts.now, ROOT).filter(any -> ask.self().equals(self)));
+        ask -> Members.issued(next, node.facts.now, ROOT).filter(_ -> ask.self().equals(self)));
     node.hold(late);
     node.jump(Duration.ofDays(75));
   }

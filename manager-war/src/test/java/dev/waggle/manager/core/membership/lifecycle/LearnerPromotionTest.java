@@ -27,7 +27,7 @@ class LearnerPromotionTest {
   @BeforeEach
   void no_leader_gives_it_a_vote() {
     node.facts.elected = false;
-    node.on(JoinVoters.class, ask -> false);
+    node.on(JoinVoters.class, _ -> false);
     node.start();
   }
 
@@ -48,7 +48,7 @@ class LearnerPromotionTest {
     ManagerAddress later = new ManagerAddress(new NodeId("c".repeat(25)), "192.0.2.3:2377");
     node.on(
         ReadAgentReport.class,
-        ask ->
+        _ ->
             new AgentReport(
                 Optional.empty(), List.of(later), Optional.empty(), List.of(), false, false));
     node.on(
@@ -63,7 +63,7 @@ class LearnerPromotionTest {
 
   @Test
   void it_asks_twice_a_minute_keeps_its_key_and_takes_nothing_from_another_epoch() {
-    node.on(NextCertificate.class, ask -> listedAs(Members.WORKER.withEpoch(new Epoch(2, "x"))));
+    node.on(NextCertificate.class, _ -> listedAs(Members.WORKER.withEpoch(new Epoch(2, "x"))));
 
     node.pass(65);
 

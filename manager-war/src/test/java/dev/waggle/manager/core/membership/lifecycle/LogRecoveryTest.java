@@ -36,7 +36,7 @@ class LogRecoveryTest {
   private static String othersAre(NodeHarness node, NoLeaderAdvice.Condition condition) {
     List<NoLeaderAdvice.Voter> found =
         List.of(NoLeaderAdvice.Voter.of(OTHER.nodeId(), "b", condition));
-    node.on(PollManagers.class, ask -> found);
+    node.on(PollManagers.class, _ -> found);
     return NoLeaderAdvice.advice(found, MANAGER.nodeId());
   }
 
@@ -54,13 +54,13 @@ class LogRecoveryTest {
   void a_new_raft_id_that_nobody_answers_yet_is_still_to_be_taken() {
     NodeHarness node = damaged(MANAGER);
     node.start();
-    node.on(NewRaftId.class, ask -> Optional.of(NEW_MEMBERSHIP));
+    node.on(NewRaftId.class, _ -> Optional.of(NEW_MEMBERSHIP));
     node.fail(StartLog.class::isInstance);
     node.pass(2);
     assertThat(node.state()).isEqualTo(new Learner("broken"));
     assertThat(node.self()).isEqualTo(LEARNER.withStage(Stage.SEATING));
 
-    node.fail(job -> false);
+    node.fail(_ -> false);
     node.pass(5);
     node.assertWhole();
   }
@@ -71,7 +71,7 @@ class LogRecoveryTest {
     String first = othersAre(node, NoLeaderAdvice.Condition.OFF);
     node.start();
     String second = othersAre(node, NoLeaderAdvice.Condition.HAS_LEADER);
-    node.on(NewRaftId.class, ask -> Optional.of(NEW_MEMBERSHIP));
+    node.on(NewRaftId.class, _ -> Optional.of(NEW_MEMBERSHIP));
     node.hold(JoinVoters.class);
     node.pass(1);
 

@@ -62,7 +62,7 @@ final class Members {
 
   static NodeRequest init(NodeIdentity self, NodeCredentials credentials) {
     Command<?> first =
-        (draft, context) -> {
+        (_, _) -> {
           throw new AssertionError("only a real log decides");
         };
     return new NodeRequest.CreateSwarm(

@@ -36,7 +36,7 @@ final class NodeHarness {
   private final Map<Class<?>, Function<Object, ?>> scripts = new HashMap<>();
   private final List<Client> clients = new ArrayList<>();
   private int changes;
-  private Predicate<Object> fails = job -> false;
+  private Predicate<Object> fails = _ -> false;
 
   /** The sender of a request. Success and failure both require exactly one reply. */
   record Client(List<Optional<RuntimeException>> replies) {
@@ -50,7 +50,7 @@ final class NodeHarness {
 
     RuntimeException failure() {
       assertThat(replies).hasSize(1);
-      return replies.get(0).orElseThrow();
+      return replies.getFirst().orElseThrow();
     }
   }
 
@@ -147,7 +147,7 @@ final class NodeHarness {
     try {
       if (job instanceof NodeQuery<?> query) {
         return new NodeEvent.Completed(
-            number, scripts.getOrDefault(job.getClass(), any -> facts.answer(query)).apply(job));
+            number, scripts.getOrDefault(job.getClass(), _ -> facts.answer(query)).apply(job));
       }
       facts.perform((NodeAction) job);
       return new NodeEvent.Completed(number, true);

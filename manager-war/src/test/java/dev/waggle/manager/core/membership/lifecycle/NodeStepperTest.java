@@ -46,7 +46,7 @@ class NodeStepperTest {
   }
 
   private Client joinAs(NodeIdentity self) {
-    node.on(AskToJoin.class, ask -> Members.granted(self, node.facts.credentials));
+    node.on(AskToJoin.class, _ -> Members.granted(self, node.facts.credentials));
     return node.request(JOIN);
   }
 
@@ -132,7 +132,7 @@ class NodeStepperTest {
     start(WORKER);
     assertRefused(init, JOIN, FORCE, new NodeRequest.GoBack(MANAGER, WORKER));
     start(MANAGER);
-    node.on(LockedManagers.class, ask -> Map.of(OTHER, Optional.<Epoch>empty()));
+    node.on(LockedManagers.class, _ -> Map.of(OTHER, Optional.<Epoch>empty()));
     assertRefused(init, JOIN, FORCE, new NodeRequest.Leave(false));
   }
 
@@ -172,7 +172,7 @@ class NodeStepperTest {
   void a_leave_during_a_recovery_drops_the_new_raft_id() {
     node = new NodeHarness(MANAGER);
     node.facts.logDamaged = true;
-    node.on(NewRaftId.class, ask -> Optional.of(NEW_MEMBERSHIP));
+    node.on(NewRaftId.class, _ -> Optional.of(NEW_MEMBERSHIP));
     node.hold(NewRaftId.class);
     node.start();
     node.request(LEAVE).assertSucceeded();
@@ -186,7 +186,7 @@ class NodeStepperTest {
   void a_leave_waits_for_a_join_of_the_voters_in_flight_and_then_leaves_them() {
     for (boolean taken : List.of(true, false)) {
       node = new NodeHarness();
-      node.on(JoinVoters.class, ask -> taken);
+      node.on(JoinVoters.class, _ -> taken);
       node.hold(JoinVoters.class);
       Client join = joinAs(LEARNER);
       Client leave = node.request(LEAVE);
@@ -207,7 +207,7 @@ class NodeStepperTest {
     NodeHarness manager = new NodeHarness(Members.MANAGER);
     manager.on(
         ReadAgentReport.class,
-        ask ->
+        _ ->
             new AgentReport(
                 Members.fence(1), List.of(), Optional.empty(), List.of(2L), false, false));
     manager.start();

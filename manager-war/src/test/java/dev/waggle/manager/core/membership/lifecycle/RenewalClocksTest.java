@@ -28,7 +28,7 @@ class RenewalClocksTest {
   void a_worker_with_a_new_certificate() {
     node.on(
         NextCertificate.class,
-        ask -> Members.issued(WORKER.withEpoch(leads), now().plus(leaderIsFast), ROOT));
+        _ -> Members.issued(WORKER.withEpoch(leads), now().plus(leaderIsFast), ROOT));
     node.start();
   }
 
@@ -105,12 +105,12 @@ class RenewalClocksTest {
   @Test
   void nor_does_one_that_no_manager_takes() {
     Validity good = held();
-    node.on(TryCertificate.class, ask -> false);
+    node.on(TryCertificate.class, _ -> false);
     node.jump(Duration.ofDays(75));
     assertThat(asked()).isOne();
     assertThat(held()).isEqualTo(good);
 
-    node.on(TryCertificate.class, ask -> true);
+    node.on(TryCertificate.class, _ -> true);
     node.jump(Duration.ofHours(1));
     assertThat(held()).isNotEqualTo(good);
   }
@@ -118,7 +118,7 @@ class RenewalClocksTest {
   /** With an expired certificate, the agent cannot check whether its old epoch has a leader. */
   @Test
   void one_whose_certificate_has_expired_goes_over_to_the_swarm_that_was_recreated() {
-    node.on(AgentFence.class, ask -> Members.fence(1));
+    node.on(AgentFence.class, _ -> Members.fence(1));
     leads = new Epoch(2, "def");
     moveWallClock(LIFETIME.plusDays(1));
     node.pass(1);
@@ -130,10 +130,10 @@ class RenewalClocksTest {
 
   @Test
   void but_not_to_a_restore_that_it_has_refused() {
-    node.on(AgentFence.class, ask -> Members.fence(1));
+    node.on(AgentFence.class, _ -> Members.fence(1));
     node.on(
         ReadAgentReport.class,
-        ask ->
+        _ ->
             new AgentReport(
                 Members.fence(1), List.of(), Optional.empty(), List.of(2L), false, false));
     leads = new Epoch(2, "def");

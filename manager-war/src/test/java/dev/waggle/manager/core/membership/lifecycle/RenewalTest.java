@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 
 class RenewalTest {
   private static void tell(NodeHarness node, Role role, Optional<String> trust) {
-    node.on(AgentRole.class, ask -> Optional.of(new RoleHint(role, trust, role + " " + trust)));
+    node.on(AgentRole.class, _ -> Optional.of(new RoleHint(role, trust, role + " " + trust)));
   }
 
   private static NodeHarness demoted(NodeIdentity self) {
@@ -103,7 +103,7 @@ class RenewalTest {
     ManagerAddress today = new ManagerAddress(new NodeId("c".repeat(25)), "192.0.2.3:2377");
     node.on(
         ReadAgentReport.class,
-        ask ->
+        _ ->
             new AgentReport(
                 Optional.empty(), List.of(today), Optional.empty(), List.of(), false, false));
     tell(node, Role.WORKER, Optional.of(ROOT));
@@ -121,7 +121,7 @@ class RenewalTest {
   @Test
   void a_worker_that_goes_back_to_an_earlier_epoch_does_not_renew_in_the_later_one() {
     NodeHarness node = new NodeHarness(WORKER.withEpoch(new Epoch(2, "later")));
-    node.on(AgentFence.class, ask -> Members.fence(2));
+    node.on(AgentFence.class, _ -> Members.fence(2));
     node.start();
     node.request(new NodeRequest.GoBack(node.self(), WORKER)).assertSucceeded();
     node.pass(5);
@@ -141,7 +141,7 @@ class RenewalTest {
   @Test
   void nor_does_it_take_another_root_when_it_renews_for_another_reason() {
     NodeHarness node = demoted(MANAGER);
-    node.on(NextCertificate.class, ask -> Members.issued(MANAGER, node.facts.now, "next"));
+    node.on(NextCertificate.class, _ -> Members.issued(MANAGER, node.facts.now, "next"));
     node.start();
 
     assertThat(node.jobs(NextCertificate.class)).hasSize(1);
@@ -157,7 +157,7 @@ class RenewalTest {
     assertThat(node.state()).as("the watches run").isInstanceOf(Failed.class);
     assertThat(node.jobs(NextCertificate.class)).isEmpty();
 
-    node.fail(job -> false);
+    node.fail(_ -> false);
     node.pass(2);
     assertThat(node.jobs(NextCertificate.class)).isNotEmpty();
   }
@@ -167,11 +167,10 @@ class RenewalTest {
     ManagerAddress later = new ManagerAddress(new NodeId("c".repeat(25)), "192.0.2.3:2377");
     NodeHarness demoted = new NodeHarness(Members.MANAGER);
     demoted.facts.elected = false;
-    demoted.on(
-        AgentRole.class, ask -> Optional.of(new RoleHint(Role.WORKER, Optional.empty(), "1")));
+    demoted.on(AgentRole.class, _ -> Optional.of(new RoleHint(Role.WORKER, Optional.empty(), "1")));
     demoted.on(
         ReadAgentReport.class,
-        ask ->
+        _ ->
             new AgentReport(
                 Optional.empty(), List.of(later), Optional.empty(), List.of(), false, false));
     demoted.start();
@@ -182,7 +181,7 @@ class RenewalTest {
           NextCertificate.class,
           ask ->
               Members.issued(Members.WORKER.withEpoch(epoch), demoted.facts.now, Members.ROOT)
-                  .filter(any -> ask.manager().equals(later)));
+                  .filter(_ -> ask.manager().equals(later)));
       demoted.pass(10);
     }
 
@@ -194,10 +193,8 @@ class RenewalTest {
     ManagerAddress later = new ManagerAddress(new NodeId("c".repeat(25)), "192.0.2.3:2377");
     NodeIdentity listed = Members.WORKER.withManagers(List.of(later));
     NodeHarness demoted = new NodeHarness(Members.MANAGER);
-    demoted.on(
-        AgentRole.class, ask -> Optional.of(new RoleHint(Role.WORKER, Optional.empty(), "1")));
-    demoted.on(
-        NextCertificate.class, ask -> Members.issued(listed, demoted.facts.now, Members.ROOT));
+    demoted.on(AgentRole.class, _ -> Optional.of(new RoleHint(Role.WORKER, Optional.empty(), "1")));
+    demoted.on(NextCertificate.class, _ -> Members.issued(listed, demoted.facts.now, Members.ROOT));
     demoted.on(TryCertificate.class, ask -> ask.manager().equals(later));
 
     demoted.start();

@@ -24,7 +24,7 @@ class SoleLeadershipTest {
     Deque<Rejection> left = new ArrayDeque<>(List.of(refusals));
     node.on(
         Submit.class,
-        ask -> {
+        _ -> {
           if (!left.isEmpty()) {
             node.facts.elected = false;
             throw new RejectedException(left.pop());

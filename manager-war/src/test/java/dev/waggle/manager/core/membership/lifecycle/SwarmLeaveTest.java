@@ -17,7 +17,7 @@ class SwarmLeaveTest {
 
   @BeforeEach
   void start() {
-    node.on(NextCertificate.class, ask -> Optional.empty());
+    node.on(NextCertificate.class, _ -> Optional.empty());
     node.start();
   }
 
@@ -32,7 +32,7 @@ class SwarmLeaveTest {
     Client client = demoteAndAwait();
     node.hold(SaveRole.class);
     node.on(
-        NextCertificate.class, ask -> Members.issued(Members.WORKER, node.facts.now, Members.ROOT));
+        NextCertificate.class, _ -> Members.issued(Members.WORKER, node.facts.now, Members.ROOT));
     node.pass(10);
     assertThat(node.jobs(SaveRole.class)).hasSize(1);
     client.assertWaits();

@@ -13,11 +13,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.agents.dispatch.LiveStatus;
-import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Authors;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.Problem;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.node.NodeState;
@@ -70,7 +70,7 @@ class OverviewTest {
     assertThat(all.problems()).isEmpty();
     assertThat(all.rows().get(1).role()).isEqualTo("leader");
     assertThat(two.frame().headline()).endsWith("2 of 3 managers answer: none may fail.");
-    assertThat(two.rows().get(0).state()).isEqualTo("Unreachable");
+    assertThat(two.rows().getFirst().state()).isEqualTo("Unreachable");
   }
 
   @Test
@@ -122,7 +122,7 @@ class OverviewTest {
     assertThat(overview.problems())
         .extracting(one -> one.name() + " " + one.health().apiName())
         .containsExactly("host4 bad", "db bad", "api warn", "busy busy");
-    assertThat(overview.problems().get(0).text())
+    assertThat(overview.problems().getFirst().text())
         .isEqualTo("Down: heartbeat failure. Its 1 task runs elsewhere.");
     assertThat(overview.frame().counts().problems()).isEqualTo(3);
   }
@@ -164,7 +164,7 @@ class OverviewTest {
 
     TopologyView topology = view(state, "topology?service=web", TopologyView.class);
 
-    TopologyView.Row n1 = topology.rows().get(0);
+    TopologyView.Row n1 = topology.rows().getFirst();
     assertThat(topology.rows()).hasSize(2);
     assertThat(n1.cpu().text()).isEqualTo("2.25 of 4");
     assertThat(n1.memory().text()).isEqualTo("3.1 of 8 GB");

@@ -14,9 +14,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.TaskFixture;
-import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Authors;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
@@ -45,7 +45,7 @@ class ServiceViewsTest {
             failing(task("web", 1).named("b").on("n1").createdAt(1), error),
             task("web", 1).named("c").on("n1").createdAt(2));
 
-    assertThat(web(state).rows().get(0).chain().orElseThrow())
+    assertThat(web(state).rows().getFirst().chain().orElseThrow())
         .endsWith("…) → failed on n1 (" + error + ") → n1");
   }
 

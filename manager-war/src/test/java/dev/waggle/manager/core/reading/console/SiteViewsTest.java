@@ -7,11 +7,11 @@ import static dev.waggle.manager.core.Clusters.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.Authors;
 import dev.waggle.manager.core.reading.health.Problem;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.site.SteadySites;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.site.SiteStatus;
@@ -65,7 +65,7 @@ class SiteViewsTest {
         state,
         isDown ? "502" : "200",
         Optional.empty(),
-        Optional.of("mend it").filter(any -> isDown),
+        Optional.of("mend it").filter(_ -> isDown),
         Optional.of(second),
         Optional.of(Instant.ofEpochSecond(second)),
         Optional.of(certificate));
@@ -100,8 +100,8 @@ class SiteViewsTest {
         .containsExactly("b.test", "a.test");
     StacksView stack = view("stacks?stack=shop", StacksView.class);
     assertThat(stack.sites()).isEqualTo(overview().sites());
-    assertThat(stack.rows().get(0).health()).isEqualTo(Health.BAD);
-    assertThat(stack.rows().get(0).text()).startsWith("1 of 2 sites is down; ");
+    assertThat(stack.rows().getFirst().health()).isEqualTo(Health.BAD);
+    assertThat(stack.rows().getFirst().text()).startsWith("1 of 2 sites is down; ");
     ServiceView service = view("services/shop_web", ServiceView.class);
     assertThat(service.sites()).isEqualTo(overview().sites());
     assertThat(service.service().health()).isEqualTo(Health.BAD);
@@ -152,7 +152,7 @@ class SiteViewsTest {
 
     assertThat(overview().sites().total()).isEqualTo(150);
     assertThat(overview().sites().rows()).hasSize(100);
-    assertThat(overview().sites().rows().get(0).status().host()).isEqualTo("s150");
+    assertThat(overview().sites().rows().getFirst().status().host()).isEqualTo("s150");
   }
 
   @Test
@@ -181,7 +181,7 @@ class SiteViewsTest {
     assertThat(view("services", ServicesView.class).rows())
         .extracting(ServicesView.Row::name)
         .containsExactly("shop_web", "alerts_prometheus", "https_certs", "https_proxy");
-    TopologyView.Row node = overview().rows().get(0);
+    TopologyView.Row node = overview().rows().getFirst();
     assertThat(node.tasks()).isEqualTo(4);
     assertThat(node.chips()).extracting(TopologyView.Chip::name).containsExactly("shop_web");
     assertThat(node.recipes())
@@ -191,13 +191,13 @@ class SiteViewsTest {
 
   @Test
   void a_recipe_that_is_chosen_or_unwell_shows() {
-    assertThat(view("overview?service=https_certs", OverviewView.class).rows().get(0).chips())
+    assertThat(view("overview?service=https_certs", OverviewView.class).rows().getFirst().chips())
         .extracting(TopologyView.Chip::name)
         .containsExactly("https_certs", "shop_web");
 
     state = swarm(task("proxy", 1).on("host1").observed(TaskState.STARTING));
     assertThat(overview().problems()).extracting(Problem::name).containsExactly("https_proxy");
-    assertThat(overview().rows().get(0).chips())
+    assertThat(overview().rows().getFirst().chips())
         .extracting(TopologyView.Chip::name)
         .containsExactly("https_proxy", "shop_web");
   }

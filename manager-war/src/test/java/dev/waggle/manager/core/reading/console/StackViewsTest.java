@@ -115,7 +115,7 @@ class StackViewsTest {
   void a_stack_has_its_parts_and_the_search_finds_all_kinds() {
     deploy();
 
-    StacksView.Row shop = view(swarm.state(), "stacks", StacksView.class).rows().get(0);
+    StacksView.Row shop = view(swarm.state(), "stacks", StacksView.class).rows().getFirst();
     assertThat(shop.text()).isEqualTo("1 of 1 service runs as wanted");
     assertThat(shop.unused().names()).containsExactly("shop_old");
     assertThat(view(swarm.state(), "search?q=SHOP", SearchView.class).rows())
@@ -178,7 +178,7 @@ class StackViewsTest {
                 .containerOrEmpty()
                 .env()
                 .orElseThrow()
-                .get(0);
+                .getFirst();
         String error =
             task.slot() == 1
                 ? "exec: \"hush-command\": not found: hush-argument " + own

@@ -38,7 +38,7 @@ final class Viewing {
             new ReplicatedOrchestrator(),
             new GlobalOrchestrator(),
             new Allocator(),
-            new Scheduler(node -> true, now -> true))
+            new Scheduler(_ -> true, _ -> true))
         .forEach(decider -> decider.decide(draft, context));
     return committed(draft, context);
   }
@@ -55,8 +55,7 @@ final class Viewing {
     Stream.of(parts)
         .skip(1)
         .map(pair -> pair.split("=", 2))
-        .forEach(
-            pair -> parameters.computeIfAbsent(pair[0], first -> new ArrayList<>()).add(pair[1]));
+        .forEach(pair -> parameters.computeIfAbsent(pair[0], _ -> new ArrayList<>()).add(pair[1]));
     return ViewQuery.parse(parts[0], parameters);
   }
 

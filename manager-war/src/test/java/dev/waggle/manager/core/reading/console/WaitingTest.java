@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.waggle.manager.core.ServiceFixture;
-import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.task.TaskState;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class WaitingTest {
             node("c" + domain).resources(CPU, MB),
             service("web").reserve(2 * CPU, 512 * MB));
 
-    assertThat(web(state).rows().get(0).why().orElseThrow())
+    assertThat(web(state).rows().getFirst().why().orElseThrow())
         .hasSizeGreaterThan(200)
         .endsWith("needed");
   }

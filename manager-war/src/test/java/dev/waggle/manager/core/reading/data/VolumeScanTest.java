@@ -51,7 +51,7 @@ class VolumeScanTest {
     VolumeListing listing = list(holder.down(), node("b"), db, task("db", 1));
     assertThat(rows(listing)).containsExactly("data [a] pinned UNKNOWN 0 [db] []");
     assertThat(listing.silent()).containsExactly("a does not answer");
-    assertThat(listing.rows().get(0).advice().orElseThrow())
+    assertThat(listing.rows().getFirst().advice().orElseThrow())
         .startsWith("db: it waits for volume data on a");
   }
 
@@ -88,7 +88,7 @@ class VolumeScanTest {
         plain.withSpec(plain.spec().withLabels(Map.of("dev.waggle.max-unavailable", "1")));
     VolumeListing listing = list(node("a").label(PIN + "pg-1", "here"), () -> Stream.of(cluster));
     assertThat(commands(listing)).containsExactly("waggle volume reset pg-1");
-    assertThat(listing.rows().get(0).advice().orElseThrow()).doesNotContain("Scale");
+    assertThat(listing.rows().getFirst().advice().orElseThrow()).doesNotContain("Scale");
   }
 
   @Test
@@ -120,7 +120,7 @@ class VolumeScanTest {
         "b",
         "two",
         List.of("data"),
-        user("db.1", true, tasks(clusterWith(parts), "db").get(0).key(), "data"));
+        user("db.1", true, tasks(clusterWith(parts), "db").getFirst().key(), "data"));
     assertThat(list(parts).rows().get(1).advice().orElseThrow())
         .startsWith("db uses this copy, but the pinned one is on a");
   }
@@ -139,7 +139,7 @@ class VolumeScanTest {
         .containsExactly(
             "data [a] pinned PRESENT 1 [db] [shop-db-1]",
             anonymous + " [a] PRESENT 1 [] [old (stopped)]");
-    assertThat(listing.rows().get(0).advice().orElseThrow()).contains("shop-db-1 can write");
+    assertThat(listing.rows().getFirst().advice().orElseThrow()).contains("shop-db-1 can write");
   }
 
   @ParameterizedTest
@@ -150,7 +150,7 @@ class VolumeScanTest {
   })
   void a_pinned_path_is_listed_by_its_path(Content content, String shown) {
     ServiceFixture binds = mounting("bind", "/srv/db");
-    String key = DataClaims.mounted(binds.build().spec()).get(0).key();
+    String key = DataClaims.mounted(binds.build().spec()).getFirst().key();
     NodeFixture pinned = node("a").label(PIN + key, "here");
     reports.put(
         nodeId("a"),
@@ -181,7 +181,7 @@ class VolumeScanTest {
     String json =
         "{\"ContainerSpec\":{\"Mounts\":[{\"Type\":\"%s\",\"Source\":\"%s\"}]}}"
             .formatted(type, source);
-    return service("db").replicas(1).task(any -> EngineJson.api().fromJson(json, TaskSpec.class));
+    return service("db").replicas(1).task(_ -> EngineJson.api().fromJson(json, TaskSpec.class));
   }
 
   private static DataUser user(String name, boolean running, String task, String source) {

@@ -28,7 +28,7 @@ class ForecastBoundsTest {
     Plan plan =
         Futures.of(
                 swarm(running(service("web"), 1_000)),
-                node -> true,
+                _ -> true,
                 ControlLimits.DEFAULT,
                 () -> asked[0]++ * 0.0)
             .plan(image("web", "alpine:2"));
@@ -44,7 +44,7 @@ class ForecastBoundsTest {
   @Test
   void a_spent_budget_ends_the_play_and_the_plan_says_so() {
     Plan plan =
-        Futures.of(swarm(running(service("web"), 5)), node -> true, ControlLimits.DEFAULT, () -> 1)
+        Futures.of(swarm(running(service("web"), 5)), _ -> true, ControlLimits.DEFAULT, () -> 1)
             .plan(scale("web", 9));
 
     assertThat(changes(plan)).containsExactly("web: Replicas 5 → 9");
@@ -60,7 +60,7 @@ class ForecastBoundsTest {
       for (int calls = 12; calls < 150; calls += 7) {
         int[] left = {calls};
         Plan plan =
-            Futures.of(state, node -> true, ControlLimits.DEFAULT, () -> left[0]-- > 0 ? 0 : 1)
+            Futures.of(state, _ -> true, ControlLimits.DEFAULT, () -> left[0]-- > 0 ? 0 : 1)
                 .plan(image("web", "alpine:2"));
 
         assertThat(List.of(plan.start(), plan.stop())).as(order + calls).containsExactly(4, 4);
@@ -77,14 +77,14 @@ class ForecastBoundsTest {
     ClusterState state = swarm(Stream.concat(nodes, services).toArray(Clusters.Part[]::new));
     Outage.OfNodes many = Futures.of(state).outages("", false, Futures.ONE_MANAGER);
     Outage.OfNodes late =
-        Futures.of(state, node -> true, ControlLimits.DEFAULT, () -> 1)
+        Futures.of(state, _ -> true, ControlLimits.DEFAULT, () -> 1)
             .outages("", false, Futures.ONE_MANAGER);
 
     assertThat(List.of(many.nodes().size(), many.moreNodes())).containsExactly(20, 10);
-    assertThat(many.nodes().get(0).affected()).hasSize(Plan.MAX_ROWS);
-    assertThat(many.nodes().get(0).total()).isEqualTo(120);
+    assertThat(many.nodes().getFirst().affected()).hasSize(Plan.MAX_ROWS);
+    assertThat(many.nodes().getFirst().total()).isEqualTo(120);
     assertThat(late.moreNodes()).isEqualTo(29);
-    assertThat(late.nodes().get(0).notes()).singleElement().asString().contains("limit");
+    assertThat(late.nodes().getFirst().notes()).singleElement().asString().contains("limit");
   }
 
   @Test

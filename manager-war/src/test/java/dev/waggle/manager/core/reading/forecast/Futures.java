@@ -63,7 +63,7 @@ final class Futures {
   }
 
   static Forecast of(ClusterState state) {
-    return of(state, node -> true, ControlLimits.DEFAULT, () -> 0);
+    return of(state, _ -> true, ControlLimits.DEFAULT, () -> 0);
   }
 
   static Forecast of(
@@ -74,7 +74,7 @@ final class Futures {
     return new Forecast(
         state,
         new Forecast.Environment(
-            Clusters.at(1_000), takesTasks, limits, change -> 1, EngineJson::fieldName, spent));
+            Clusters.at(1_000), takesTasks, limits, _ -> 1, EngineJson::fieldName, spent));
   }
 
   static Command<?> scale(String service, long replicas) {

@@ -87,7 +87,7 @@ class PlanSecrecyTest {
     ClusterState upgraded =
         after(
             swarm(),
-            (draft, context) -> {
+            (draft, _) -> {
               Cluster cluster = draft.state().cluster().orElseThrow();
               draft.put(cluster.withBookkeeping(cluster.bookkeeping().withFormat(Cluster.FORMAT)));
               return Verdict.accepted(true);

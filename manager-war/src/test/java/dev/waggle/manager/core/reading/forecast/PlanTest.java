@@ -147,7 +147,7 @@ class PlanTest {
 
     assertThat(plan.stop()).isEqualTo(1);
     assertThat(plan.destructive()).isTrue();
-    assertThat(plan.waiting().get(0).text())
+    assertThat(plan.waiting().getFirst().text())
         .isEqualTo(
             "1 task of web would be pending: no suitable node (insufficient resources on 3 nodes).");
     assertThat(plan.warnings())
@@ -187,7 +187,7 @@ class PlanTest {
       state = after(state, set(node, Availability.PAUSE));
     }
 
-    assertThat(plan(state, set("n2", Availability.ACTIVE)).services().get(0).fewestRunning())
+    assertThat(plan(state, set("n2", Availability.ACTIVE)).services().getFirst().fewestRunning())
         .isZero();
   }
 
@@ -211,8 +211,8 @@ class PlanTest {
             "2 tasks move to other nodes.",
             "2 more tasks stop.",
             "1 task would be pending, without a node.");
-    assertThat(plan.waiting().get(0).tasks()).containsExactly("db.1");
-    assertThat(plan.services().get(0).name()).as("the worst off").isEqualTo("db");
+    assertThat(plan.waiting().getFirst().tasks()).containsExactly("db.1");
+    assertThat(plan.services().getFirst().name()).as("the worst off").isEqualTo("db");
     assertThat(plan.warnings()).containsExactly("No task of db runs afterwards.");
   }
 
@@ -249,7 +249,7 @@ class PlanTest {
 
     Plan plan = Futures.of(state).whatIf(loss, Futures.ONE_MANAGER);
 
-    assertThat(plan.waiting().get(0).tasks()).containsExactly("db.1");
+    assertThat(plan.waiting().getFirst().tasks()).containsExactly("db.1");
     assertThat(plan.warnings()).noneMatch(warning -> warning.contains("Room is scarce"));
   }
 
@@ -289,8 +289,8 @@ class PlanTest {
 
     assertThat(plan.action()).isEqualTo("Create agent");
     assertThat(nodes(plan)).containsExactly("n1 0>1", "n3 0>1");
-    assertThat(plan.waiting().get(0).tasks()).containsExactly("agent.n2");
-    assertThat(plan.services().get(0).id()).as("it will have another").isEmpty();
+    assertThat(plan.waiting().getFirst().tasks()).containsExactly("agent.n2");
+    assertThat(plan.services().getFirst().id()).as("it will have another").isEmpty();
     assertThat(plan.versions()).isEmpty();
   }
 
@@ -300,7 +300,7 @@ class PlanTest {
         plan(
             web, ServiceCommands.create(service("job").job(2, 5).build().spec(), Optional.empty()));
 
-    assertThat(List.of(plan.start(), plan.stop(), plan.services().get(0).after()))
+    assertThat(List.of(plan.start(), plan.stop(), plan.services().getFirst().after()))
         .containsExactly(5, 0, 0);
     assertThat(plan.warnings()).isEmpty();
   }
@@ -372,7 +372,7 @@ class PlanTest {
             .plan(image("db", "alpine:2"));
 
     assertThat(plan.takes()).as("stop grace period, patience, start").hasSeconds(72);
-    assertThat(plan.warnings().get(0)).startsWith("The leader gets no answer from n1.");
+    assertThat(plan.warnings().getFirst()).startsWith("The leader gets no answer from n1.");
   }
 
   @Test
@@ -393,8 +393,7 @@ class PlanTest {
 
     assertThatThrownBy(() -> plan(web, scale("nothing", 1)))
         .hasMessage("service nothing not found");
-    assertThatThrownBy(
-            () -> Futures.of(web, node -> true, small, () -> 0).plan(scale("web", 5_000)))
+    assertThatThrownBy(() -> Futures.of(web, _ -> true, small, () -> 0).plan(scale("web", 5_000)))
         .hasMessageContaining("the managers have memory for");
   }
 }

@@ -56,7 +56,7 @@ class WhatIfTest {
     assertThat(plan.title()).isEqualTo("If n2 were gone");
     assertThat(plan.action()).isEmpty();
     assertThat(nodes(plan)).containsExactly("n2 2>0", "n1 2>3", "n3 2>3");
-    assertThat(plan.nodes().get(0).fate()).isEqualTo("lost");
+    assertThat(plan.nodes().getFirst().fate()).isEqualTo("lost");
     assertThat(plan.takes()).as("nobody waits for a lost task").isEqualTo(Duration.ofSeconds(2));
     assertThat(plan.managers().orElseThrow().text())
         .isEqualTo(

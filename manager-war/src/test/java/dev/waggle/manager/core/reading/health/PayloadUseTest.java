@@ -22,7 +22,7 @@ class PayloadUseTest {
     runner.done(
         SecretCommands.create(
             Payloads.secret("login", "me:pw").withLabels(Map.of(Label.REGISTRY.key(), "r.test"))));
-    assertThat(PayloadUse.secrets(runner.state()).get(0).services())
+    assertThat(PayloadUse.secrets(runner.state()).getFirst().services())
         .extracting(Service::name)
         .containsExactly("web");
   }

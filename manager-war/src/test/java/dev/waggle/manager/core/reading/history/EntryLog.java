@@ -39,7 +39,7 @@ public final class EntryLog {
 
   /** An entry without any change. */
   public Applied nothing() {
-    return entry(draft -> {});
+    return entry(_ -> {});
   }
 
   public Applied entry(Consumer<Draft> decision) {

@@ -41,7 +41,7 @@ class HistoryRowsTest {
 
   private static HistoryRow row(Applied applied) {
     assertThat(rows(applied)).hasSize(1);
-    return rows(applied).get(0);
+    return rows(applied).getFirst();
   }
 
   @Test

@@ -73,7 +73,7 @@ public final class Recording implements HistoryReader {
   }
 
   public void pass(int seconds) {
-    IntStream.range(0, seconds).forEach(any -> log.nothing());
+    IntStream.range(0, seconds).forEach(_ -> log.nothing());
   }
 
   /** Returns the mutable list of rows, oldest first. */

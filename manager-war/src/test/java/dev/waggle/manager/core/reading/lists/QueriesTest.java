@@ -155,7 +155,7 @@ class QueriesTest {
   void tasks_come_with_the_spec_they_were_made_from_without_its_runtime() {
     Task task =
         TaskAnswers.forApi(
-            state, TaskList.of(state, Map.of("id", List.of("webx1"))).orThrow().get(0));
+            state, TaskList.of(state, Map.of("id", List.of("webx1"))).orThrow().getFirst());
 
     assertThat(task.spec().orElseThrow().containerOrEmpty().image()).contains("alpine");
     assertThat(task.spec().orElseThrow().runtime()).isEmpty();

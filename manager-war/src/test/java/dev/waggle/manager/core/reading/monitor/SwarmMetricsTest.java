@@ -13,9 +13,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.commands.stack.StackSwitch;
-import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.policy.Specs;
+import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.data.LostData;
@@ -209,7 +209,7 @@ class SwarmMetricsTest {
         TaskStatus.of(Instant.ofEpochSecond(77), TaskState.FAILED, "started")
             .withErr(FrozenText.EXIT.text(255) + ": " + reason);
     world.change(draft ->
-        draft.put(TaskTransitions.observed(world.running("web").get(0), failed, world.now())));
+        draft.put(TaskTransitions.observed(world.running("web").getFirst(), failed, world.now())));
 
     assertThat(lines(world.state()))
         .contains("waggle_service_last_failure_timestamp_seconds{service=\"web\"} " + seconds);

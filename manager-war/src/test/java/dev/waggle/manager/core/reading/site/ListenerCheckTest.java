@@ -62,7 +62,7 @@ class ListenerCheckTest {
   private Listener on(String network, int index) {
     return task(index).attachmentsOrEmpty().stream()
         .filter(attachment -> attachment.network().name().equals(network))
-        .map(attachment -> new Listener(attachment.addresses().get(0).split("/", -1)[0], 80))
+        .map(attachment -> new Listener(attachment.addresses().getFirst().split("/", -1)[0], 80))
         .findFirst()
         .orElseThrow();
   }
@@ -79,12 +79,12 @@ class ListenerCheckTest {
   }
 
   private State state() {
-    return checks().get(0).state();
+    return checks().getFirst().state();
   }
 
   private String cause() {
     assertThat(state()).isEqualTo(State.WRONG);
-    return checks().get(0).cause().orElseThrow();
+    return checks().getFirst().cause().orElseThrow();
   }
 
   @Test
@@ -105,7 +105,7 @@ class ListenerCheckTest {
     draft.put(node.withStatus(node.status().withState(silent)));
     Service web = shop.world.stored("shop_web");
 
-    assertThat(ListenerCheck.of(draft.state(), web, Site.of(web.spec()).get(0)).state())
+    assertThat(ListenerCheck.of(draft.state(), web, Site.of(web.spec()).getFirst()).state())
         .isEqualTo(State.PENDING);
   }
 
@@ -118,7 +118,7 @@ class ListenerCheckTest {
 
     report(1);
     assertThat(state()).isEqualTo(State.SILENT);
-    assertThat(checks().get(0).cause().orElseThrow()).startsWith("shop_web listens on no port");
+    assertThat(checks().getFirst().cause().orElseThrow()).startsWith("shop_web listens on no port");
 
     for (Listener one :
         List.of(on("shop_default", 1), new Listener("127.0.0.1", 80), new Listener("::1", 80))) {
@@ -145,7 +145,7 @@ class ListenerCheckTest {
     draft.put(node.withStatus(node.status().withState(NodeState.DOWN)));
     Service web = shop.world.stored("shop_web");
 
-    assertThat(ListenerCheck.of(draft.state(), web, Site.of(web.spec()).get(0)).state())
+    assertThat(ListenerCheck.of(draft.state(), web, Site.of(web.spec()).getFirst()).state())
         .isEqualTo(State.LISTENS);
   }
 
@@ -153,7 +153,7 @@ class ListenerCheckTest {
   void a_task_of_an_earlier_release_does_not_count_and_a_starting_one_is_awaited() {
     report(0);
     report(1);
-    shop.world.hang(task -> true);
+    shop.world.hang(_ -> true);
     shop.deploy(
         FILE.replace("web:1", "web:2")
             .replace("replicas: 2", "replicas: 2\n      update_config: {order: start-first}"));

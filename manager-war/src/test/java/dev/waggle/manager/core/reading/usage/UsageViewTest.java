@@ -45,7 +45,7 @@ class UsageViewTest {
   }
 
   private void use(long millis, long megabytes, long seconds) {
-    world.use(task -> Use.of(millis * MILLI, megabytes * MB));
+    world.use(_ -> Use.of(millis * MILLI, megabytes * MB));
     world.pass(seconds);
   }
 
@@ -61,7 +61,7 @@ class UsageViewTest {
   }
 
   private UsageAnswer.ServiceUsage web() {
-    return ask("service=web&show=charts").services().get(0);
+    return ask("service=web&show=charts").services().getFirst();
   }
 
   private String metrics() {
@@ -87,7 +87,8 @@ class UsageViewTest {
     assertThat(ask("show=tasks&sort=name").tasks())
         .map(UsageAnswer.TaskUsage::name)
         .containsExactly("db.1", "web.1", "web.2", "web.3");
-    assertThat(ask("node=n2&service=web,gone").services().get(0).memory().used()).hasValue(64 * MB);
+    assertThat(ask("node=n2&service=web,gone").services().getFirst().memory().used())
+        .hasValue(64 * MB);
     assertThat(metrics())
         .contains(
             "waggle_service_cpu_used_cores{service=\"web\"} 0.3\n",
@@ -125,7 +126,7 @@ class UsageViewTest {
     world.stopMeasuring();
     world.pass(30);
     assertThat(web().cpu().used()).isEmpty();
-    assertThat(ask("node=n1").nodes().get(0).missing())
+    assertThat(ask("node=n1").nodes().getFirst().missing())
         .contains("its version of Waggle does not measure: upgrade it");
     assertThat(metrics())
         .doesNotContain("used_cores{", "used_bytes{")
@@ -189,10 +190,10 @@ class UsageViewTest {
   void a_hint_forgets_the_figures_of_an_earlier_spec() {
     deploy("web", 2, "");
     use(10, 900, 700);
-    world.hang(task -> true);
+    world.hang(_ -> true);
     world.force("web");
     world.pass(100);
-    world.hang(task -> false);
+    world.hang(_ -> false);
     use(10, 10, 700);
     assertThat(web().hints()).isEmpty();
   }
@@ -225,7 +226,7 @@ class UsageViewTest {
   @Test
   void a_machine_s_use_stands_against_its_size_and_not_the_node_s_share() {
     use(0, 0, 10);
-    assertThat(ask("node=n1").nodes().get(0).cpu().limit()).hasValue(64_000 * MILLI);
+    assertThat(ask("node=n1").nodes().getFirst().cpu().limit()).hasValue(64_000 * MILLI);
   }
 
   @Test
@@ -238,6 +239,6 @@ class UsageViewTest {
             .withLabels(
                 Map.of("dev.waggle.autoscale", "1-2", "dev.waggle.autoscale.memory", "70%")));
     use(10, 120, 20);
-    assertThat(web().hints().get(0).text()).endsWith("raises the target of autoscaling");
+    assertThat(web().hints().getFirst().text()).endsWith("raises the target of autoscaling");
   }
 }

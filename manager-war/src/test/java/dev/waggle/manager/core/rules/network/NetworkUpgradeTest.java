@@ -46,7 +46,8 @@ class NetworkUpgradeTest {
   void nothing_is_written_that_an_older_manager_would_drop() {
     assertThat(swarm.state().nodes()).allMatch(node -> node.bookkeeping().network().isEmpty());
     assertThat(NetworkInvariants.held(swarm.state().objects())).isEmpty();
-    assertThat(swarm.tasks("web").get(0).status().err().orElseThrow()).contains("every manager");
+    assertThat(swarm.tasks("web").getFirst().status().err().orElseThrow())
+        .contains("every manager");
   }
 
   @ParameterizedTest

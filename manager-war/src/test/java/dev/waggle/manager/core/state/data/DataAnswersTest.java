@@ -109,7 +109,7 @@ class DataAnswersTest {
     PolicyWorld world =
         new PolicyWorld(db, Clusters.task("db", 1).on("n1"), Clusters.task("db", 2).on("n2"));
     ClusterState state = world.state();
-    TaskData data = new TaskData(state, world.tasks("db").get(0));
+    TaskData data = new TaskData(state, world.tasks("db").getFirst());
 
     assertThat(MountKind.of(mount)).isEqualTo(kind);
     assertThat(

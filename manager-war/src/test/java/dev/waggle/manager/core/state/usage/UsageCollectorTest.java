@@ -27,7 +27,7 @@ class UsageCollectorTest {
   void run() {
     world.deploy(Clusters.service("web").build().spec());
     world.pass(2);
-    task = world.running("web").get(0);
+    task = world.running("web").getFirst();
     node = task.nodeId().orElseThrow();
   }
 
@@ -49,7 +49,8 @@ class UsageCollectorTest {
 
     assertThat(collector.at(100).use(task)).isEqualTo(Use.UNKNOWN);
     assertThat(collector.at(100).newest(node).orElseThrow().disk()).isEmpty();
-    assertThat(collector.at(100).samples().stream().filter(all -> !all.get(0).tasks().isEmpty()))
+    assertThat(
+            collector.at(100).samples().stream().filter(all -> !all.getFirst().tasks().isEmpty()))
         .hasSize(1);
   }
 

@@ -25,7 +25,7 @@ public record DataMove(
 
   /** Such as {@code volume shop_data to host3}. */
   public String dataAndTarget() {
-    return LocalData.named(items.get(0)).kindAndName() + " to " + toName;
+    return LocalData.named(items.getFirst()).kindAndName() + " to " + toName;
   }
 
   /** Whether the data is an item, contains one, or lies within one. */

@@ -100,11 +100,11 @@ public record CronState(
   }
 
   public Optional<Past> last(Result result) {
-    return past.stream().filter(one -> one.result() == result).reduce((older, newer) -> newer);
+    return past.stream().filter(one -> one.result() == result).reduce((_, newer) -> newer);
   }
 
   public Optional<Past> last() {
-    return past.stream().reduce((older, newer) -> newer);
+    return past.stream().reduce((_, newer) -> newer);
   }
 
   /** Counts the kept runs since the last one that completed. */

@@ -52,7 +52,7 @@ public record Endpoint(
                 && !explicit.contains(publishedKey(port)))
         .forEach(port ->
             allocated
-                .computeIfAbsent(targetKey(port), key -> new ArrayDeque<>())
+                .computeIfAbsent(targetKey(port), _ -> new ArrayDeque<>())
                 .add(port.publishedPortOrZero()));
     return wanted.stream()
         .map(port ->

@@ -124,7 +124,7 @@ public final class VolumeKeepers {
       // The image goes with the last keeper. Until then the engine refuses.
       try {
         send(Request.Method.DELETE, "/images/" + IMAGE, NO_BODY);
-      } catch (EngineFailure inUse) {
+      } catch (EngineFailure _) {
         return;
       }
     }

@@ -126,7 +126,7 @@ final class DataPlace {
     List<DataUser> users = engine.runningContainers(uses);
     if (!users.isEmpty()) {
       throw EngineFailure.fatal(
-          "the container " + users.get(0).name() + " uses it: stop that container");
+          "the container " + users.getFirst().name() + " uses it: stop that container");
     }
   }
 

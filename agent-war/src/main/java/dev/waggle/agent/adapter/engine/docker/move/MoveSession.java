@@ -95,7 +95,7 @@ public final class MoveSession implements AutoCloseable {
   private Result check(DataPlace place, MoveStep.Source source) throws IOException {
     Tools.requireGnuTar();
     place.requireCanTake(source);
-    place.requireUnused((user, mount) -> user.task().isEmpty());
+    place.requireUnused((user, _) -> user.task().isEmpty());
     for (Path other : checked) {
       DataPlace.refuseIf(
           LocalData.overlap(other.toString(), place.path().toString()),
@@ -119,13 +119,13 @@ public final class MoveSession implements AutoCloseable {
   }
 
   private Result send(DataPlace place) throws IOException {
-    place.requireUnused((user, mount) -> mount.writable());
+    place.requireUnused((_, mount) -> mount.writable());
     tools.pack(place.path(), archives::send);
     return Result.of(place.describe(0));
   }
 
   private Result receive(String name, DataPlace place) throws IOException {
-    place.requireUnused((user, mount) -> true);
+    place.requireUnused((_, _) -> true);
     Path staging = stagings.create(place.stagingParent(), place.path());
     staged.put(name, staging);
     DataPlace.refuseIf(
@@ -146,7 +146,7 @@ public final class MoveSession implements AutoCloseable {
     Path staging = staged.get(name);
     if (staging == null) {
       String digest = tools.digest(place.path());
-      place.requireUnused((user, mount) -> mount.writable());
+      place.requireUnused((_, mount) -> mount.writable());
       return Result.ofDigest(digest);
     }
     String digest = tools.syncAndDigest(staging.resolve(Tools.TOP));
@@ -158,7 +158,7 @@ public final class MoveSession implements AutoCloseable {
       throws IOException {
     DataPlace.refuseIf(!synced.contains(step.name()), "the copy was not compared");
     place.requireCanTake(source);
-    place.requireUnused((user, mount) -> true);
+    place.requireUnused((_, _) -> true);
     Optional<String> aside =
         stagings.install(Objects.requireNonNull(staged.get(step.name())), place, source);
     oldCopies().unmark(step.data());

@@ -95,7 +95,7 @@ public record NodeNotes(NodeId self, String certificate, String proof) {
     try {
       String text = Files.readString(dataRoot.resolve(DIRECTORY).resolve(self.value()));
       return Long.parseLong(text.lines().findFirst().orElse(""));
-    } catch (IOException | NumberFormatException notYet) {
+    } catch (IOException | NumberFormatException _) {
       return System.currentTimeMillis();
     }
   }

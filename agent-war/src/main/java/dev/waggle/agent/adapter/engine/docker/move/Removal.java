@@ -80,7 +80,7 @@ final class Removal {
         files.inspect(path).network(),
         "it is on a file server, where other machines may use it: delete it there");
     refuseIf(files.mountPoints().contains(path), "it is a mount point: unmount it first");
-    place.requireUnused((user, mount) -> true);
+    place.requireUnused((_, _) -> true);
     return Optional.of(place);
   }
 
@@ -89,7 +89,7 @@ final class Removal {
     Path aside = Path.of(place.path() + DataPlace.SET_ASIDE.format(Instant.now()));
     Files.move(place.path(), aside);
     try {
-      place.requireUnused((user, mount) -> true);
+      place.requireUnused((_, _) -> true);
     } catch (RuntimeException startedMeanwhile) {
       Files.move(aside, place.path());
       throw startedMeanwhile;

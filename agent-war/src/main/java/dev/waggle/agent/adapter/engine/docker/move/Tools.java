@@ -102,19 +102,19 @@ final class Tools {
 
   /** Syncs the path's file system, which is much faster than an fsync of each file. */
   void sync(Path path) throws IOException {
-    run(command("sync -f", path.toString()), sync -> {});
+    run(command("sync -f", path.toString()), _ -> {});
   }
 
   /** Does both at once: one waits for the disk, and the other for the CPU. */
   String syncAndDigest(Path path) throws IOException {
     StringBuilder digest = new StringBuilder();
-    run(command("sync -f", String.valueOf(path.getParent())), sync -> digest.append(digest(path)));
+    run(command("sync -f", String.valueOf(path.getParent())), _ -> digest.append(digest(path)));
     return digest.toString();
   }
 
   /** Unlike Java, rm deletes a tree of any depth. */
   void delete(Path path) throws IOException {
-    run(command("rm -rf", path.toString()), rm -> {});
+    run(command("rm -rf", path.toString()), _ -> {});
   }
 
   /** Kills the running programs, and starts no more. */
@@ -147,7 +147,7 @@ final class Tools {
       pipe.use(process);
       int status = process.onExit().join().exitValue();
       if (status != 0 || !error.join().isEmpty()) {
-        throw new IOException(command.command().get(0) + " ended with status " + status);
+        throw new IOException(command.command().getFirst() + " ended with status " + status);
       }
     } catch (IOException e) {
       process.toHandle().destroyForcibly();

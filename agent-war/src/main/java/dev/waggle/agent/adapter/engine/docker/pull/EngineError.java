@@ -15,7 +15,7 @@ public final class EngineError {
   public static String message(String text) {
     try {
       return JSON.readTree(text.replaceFirst("^(Status \\d+: )+", "")).path("message").asText(text);
-    } catch (JsonProcessingException notJson) {
+    } catch (JsonProcessingException _) {
       return text;
     }
   }

@@ -40,7 +40,7 @@ public final class SharedPulls implements AutoCloseable {
   private final Map<WantedImage, Pull> pulls = new HashMap<>();
   private final Map<WantedImage, SharedPull> byImage = new HashMap<>();
   private ImageRelay.Opener relays =
-      image -> {
+      _ -> {
         throw EngineFailure.unclear("this node is not connected to the managers");
       };
 
@@ -90,7 +90,7 @@ public final class SharedPulls implements AutoCloseable {
   }
 
   private synchronized SharedPull join(WantedImage image) {
-    SharedPull shared = byImage.computeIfAbsent(image, key -> new SharedPull());
+    SharedPull shared = byImage.computeIfAbsent(image, _ -> new SharedPull());
     shared.tasks++;
     return shared;
   }
@@ -125,7 +125,7 @@ public final class SharedPulls implements AutoCloseable {
   private synchronized Pull getOrStart(WantedImage image) {
     return pulls.compute(
         image,
-        (key, pull) ->
+        (_, pull) ->
             pull == null || pull.error().isDone()
                 ? new Pull(http, image, relays, nanos).start()
                 : pull);
@@ -181,11 +181,11 @@ public final class SharedPulls implements AutoCloseable {
           throw e.getCause() instanceof RuntimeException failure
               ? failure
               : new IllegalStateException(e.getCause());
-        } catch (CancellationException e) {
+        } catch (CancellationException _) {
           report(pull);
           Thread.sleep(tick.toMillis() / 5); // for the engine to drop the stalled download
           pull = getOrStart(image);
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
           if (pull.layers().hasNew()) {
             shared.outdated = true;
           }
@@ -218,8 +218,7 @@ public final class SharedPulls implements AutoCloseable {
               + " and the network to it";
       Progress now =
           new Progress(
-              pull.layers().summary(),
-              pull.trouble().or(() -> shared.stalledAt.map(any -> stalled)));
+              pull.layers().summary(), pull.trouble().or(() -> shared.stalledAt.map(_ -> stalled)));
       if (!reported.equals(Optional.of(now))) {
         reported = Optional.of(now);
         progress.accept(now);

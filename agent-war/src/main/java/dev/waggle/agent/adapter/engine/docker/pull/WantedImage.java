@@ -23,7 +23,7 @@ public record WantedImage(String name, Optional<String> credentials) {
           .filter(sent -> !sent.isBlank())
           .map(RegistryAuth::decode)
           .map(Base64.getUrlEncoder()::encodeToString);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       LOG.log(Level.WARNING, "the credentials for {0} are not Base64: pulling without them", name);
       return Optional.empty();
     }

@@ -261,7 +261,7 @@ public final class ContainerSpecTranslator {
     List<String> parts = List.of(line.trim().split("\\s+"));
     return parts.size() < 2
         ? Stream.of(line)
-        : parts.stream().skip(1).map(name -> name + ":" + parts.get(0));
+        : parts.stream().skip(1).map(name -> name + ":" + parts.getFirst());
   }
 
   private static HealthCheck healthCheck(Healthcheck check) {

@@ -19,9 +19,7 @@ final class ResourceVariables {
   static List<String> variables(List<GenericResource> resources) {
     SortedMap<String, List<String>> values = new TreeMap<>();
     for (GenericResource resource : resources) {
-      values
-          .computeIfAbsent(resource.resourceKind(), kind -> new ArrayList<>())
-          .add(value(resource));
+      values.computeIfAbsent(resource.resourceKind(), _ -> new ArrayList<>()).add(value(resource));
     }
     return values.entrySet().stream()
         .map(e ->

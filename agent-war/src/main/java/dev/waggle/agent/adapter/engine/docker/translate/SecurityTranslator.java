@@ -43,7 +43,7 @@ final class SecurityTranslator {
         .appArmor()
         .flatMap(profile -> profile.mode())
         .filter(mode -> mode.equals("disabled"))
-        .ifPresent(mode -> options.add("apparmor=unconfined"));
+        .ifPresent(_ -> options.add("apparmor=unconfined"));
     if (privileges.noNewPrivileges().orElse(false)) {
       options.add("no-new-privileges=true");
     }

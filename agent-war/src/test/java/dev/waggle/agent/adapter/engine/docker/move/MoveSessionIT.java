@@ -355,7 +355,7 @@ class MoveSessionIT implements VolumeEngine, MoveSession.Archives {
 
   /** A name with a slash in front is a path below the test's directory. */
   private MoveStep step(Kind kind, String name) {
-    Optional<String> path = Optional.of(top + name).filter(any -> name.startsWith("/"));
+    Optional<String> path = Optional.of(top + name).filter(_ -> name.startsWith("/"));
     return new MoveStep(kind, path.orElse(name), path, Optional.of(source));
   }
 

@@ -76,10 +76,10 @@ class NodeNotesTest {
     List<FormerNode> found = formerNodes(List.of("kept", "moved", "again"), "old", "new");
 
     assertThat(found).extracting(FormerNode::id).containsExactly(OLD);
-    assertThat(found.get(0).proofs()).containsExactly("proof");
-    assertThat(found.get(0).data())
+    assertThat(found.getFirst().proofs()).containsExactly("proof");
+    assertThat(found.getFirst().data())
         .containsExactlyInAnyOrder("kept", "moved", root.resolve("old").toString());
-    assertThat(found.get(0).oldCopies()).containsExactly("moved");
+    assertThat(found.getFirst().oldCopies()).containsExactly("moved");
     assertThat(Files.getPosixFilePermissions(note()))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
   }
@@ -100,7 +100,7 @@ class NodeNotesTest {
     endFormerNode();
     endFormerNode();
 
-    assertThat(formerNodes(List.of()).get(0).proofs())
+    assertThat(formerNodes(List.of()).getFirst().proofs())
         .hasSize(FormerNode.MAX)
         .startsWith("proof", "key9");
   }

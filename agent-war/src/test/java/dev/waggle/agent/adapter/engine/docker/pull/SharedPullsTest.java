@@ -175,7 +175,7 @@ class SharedPullsTest {
     Asked first = asked().send(HEAD).lines(HALF);
     stallUntil(() -> reports.contains(HALF_REPORT), () -> !troubles().isEmpty());
     first.awaitClosed();
-    assertThat(troubles().get(0)).contains("has stalled");
+    assertThat(troubles().getFirst()).contains("has stalled");
     assertThat(task).as("the node's image is known to be outdated").isNotDone();
     asked().send(HEAD).lines("");
     assertThat(task.get()).isEmpty();

@@ -60,7 +60,7 @@ final class DataLabels {
             spec.nameOrEmpty(),
             DataClaims.mounted(spec).stream().map(LocalData::source).collect(Collectors.toSet()));
         for (LocalData data : spec.isJob() ? List.<LocalData>of() : DataClaims.mounted(spec, 1)) {
-          writers.computeIfAbsent(new Writer(spec, data), any -> new ArrayList<>()).add(spec);
+          writers.computeIfAbsent(new Writer(spec, data), _ -> new ArrayList<>()).add(spec);
         }
       }
     }

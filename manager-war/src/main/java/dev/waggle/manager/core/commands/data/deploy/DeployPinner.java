@@ -119,7 +119,7 @@ public record DeployPinner(
         for (LocalData data : DataClaims.mounted(other.spec())) {
           LocalData same = own.get(data.location());
           if (same != null && (same.writable() || data.writable())) {
-            others.computeIfAbsent(same.kindAndName(), any -> new TreeSet<>()).add(other.name());
+            others.computeIfAbsent(same.kindAndName(), _ -> new TreeSet<>()).add(other.name());
           }
         }
       }
@@ -213,6 +213,6 @@ public record DeployPinner(
             .flatMap(data -> wanted.dataScan().of(draft.state(), data).filled().keySet().stream())
             .distinct()
             .toList();
-    return nodes.size() == 1 ? Optional.of(nodes.get(0)) : Optional.empty();
+    return nodes.size() == 1 ? Optional.of(nodes.getFirst()) : Optional.empty();
   }
 }

@@ -77,7 +77,7 @@ record DirectoryChoice(
     // A node also has the project's directory if the engine has only created ./pgdata in it.
     DataCopies copies =
         copies(
-            isCode && !hasArchive && !wasBound && writtenBy(any -> true).noneMatch(source::equals)
+            isCode && !hasArchive && !wasBound && writtenBy(_ -> true).noneMatch(source::equals)
                 ? source + "/" + found.get().codeFile().orElseThrow()
                 : source);
     if (copies.copies() > 0) {

@@ -68,8 +68,7 @@ public final class PlanDataSection {
               .toList()) {
         data.merge(one.source(), one, (first, next) -> first.writable() ? first : next);
         users
-            .computeIfAbsent(
-                one.source(), any -> new TreeSet<>(Comparator.comparing(Service::name)))
+            .computeIfAbsent(one.source(), _ -> new TreeSet<>(Comparator.comparing(Service::name)))
             .add(service);
       }
       advice.specWarnings().forEach(text -> notes.note(service, text));
@@ -183,7 +182,7 @@ public final class PlanDataSection {
             users.stream().map(Service::name).toList(),
             Printable.line(text)));
     if (!data.isBind() && holder.isEmpty() && sightings.filter(DataCopies::isNowhere).isPresent()) {
-      notes.noteMissing(data, users.get(0));
+      notes.noteMissing(data, users.getFirst());
     }
   }
 
@@ -269,7 +268,7 @@ public final class PlanDataSection {
             && (imageTargets.isEmpty() || !withData.isEmpty());
     if (keeps && !withData.isEmpty() && advice.pinningData().isEmpty()) {
       advice
-          .orderWarning(Printable.line(withData.get(0)))
+          .orderWarning(Printable.line(withData.getFirst()))
           .ifPresent(order -> notes.note(service, order));
     }
     notes.noteUnkeptVolumes(service);

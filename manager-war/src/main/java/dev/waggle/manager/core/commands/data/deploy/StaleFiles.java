@@ -66,7 +66,7 @@ record StaleFiles(
     Map<NodeId, Node> asked = new TreeMap<>();
     for (Comparison one : comparisons) {
       for (Node node : one.holders()) {
-        files.computeIfAbsent(one.choice().source(), any -> List.copyOf(one.digests().keySet()));
+        files.computeIfAbsent(one.choice().source(), _ -> List.copyOf(one.digests().keySet()));
         asked.put(node.id(), node);
       }
     }
@@ -90,7 +90,7 @@ record StaleFiles(
       return Optional.empty();
     }
     ServiceSpec spec =
-        specs.stream().filter(one -> one.nameOrEmpty().equals(bind.service())).toList().get(0);
+        specs.stream().filter(one -> one.nameOrEmpty().equals(bind.service())).toList().getFirst();
     Set<String> doubts = new TreeSet<>();
     List<Node> holders = new ArrayList<>();
     for (Node node : nodesOf(spec)) {

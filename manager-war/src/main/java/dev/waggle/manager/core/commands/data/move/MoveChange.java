@@ -96,7 +96,7 @@ public sealed interface MoveChange {
   record Begin(List<String> items, NodeId from, NodeId to) implements MoveChange {
     @Override
     public Verdict<String> decide(Draft draft, DecisionContext context) {
-      return MovePlan.of(draft.state(), items.get(0), to.value())
+      return MovePlan.of(draft.state(), items.getFirst(), to.value())
           .then(plan -> {
             if (plan.isDone()
                 || !plan.from().id().equals(from)
@@ -118,7 +118,7 @@ public sealed interface MoveChange {
     @Override
     public Verdict<String> decide(Draft draft, DecisionContext context) {
       draft.renewMove(id);
-      return plan(draft.state(), id).then(plan -> Verdict.accepted(id));
+      return plan(draft.state(), id).then(_ -> Verdict.accepted(id));
     }
   }
 

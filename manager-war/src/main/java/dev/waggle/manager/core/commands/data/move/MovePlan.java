@@ -113,7 +113,7 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
     Map<ServiceId, List<Task>> byService = new TreeMap<>();
     for (Task task : moving("").users(state)) {
       task.serviceId()
-          .ifPresent(id -> byService.computeIfAbsent(id, any -> new ArrayList<>()).add(task));
+          .ifPresent(id -> byService.computeIfAbsent(id, _ -> new ArrayList<>()).add(task));
     }
     return byService.entrySet().stream()
         .flatMap(tasks ->
@@ -180,7 +180,7 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
   private Optional<String> otherMove() {
     return MovingData.all(state).stream()
         .filter(other ->
-            other.move().items().contains(items().get(0))
+            other.move().items().contains(items().getFirst())
                 ? !other.move().to().equals(to.id())
                 : !isDone() && !Collections.disjoint(other.nodes(), List.of(from.id(), to.id())))
         .findFirst()

@@ -55,7 +55,7 @@ public record CopyCommands(Proposals proposals, NodeDisks disks, DataCleaner cle
                   disks.ask(search.nodes(), search.query()),
                   Successors::refusalOn))
           .ifPresent(proposals::submit);
-    } catch (RejectedException noLeader) {
+    } catch (RejectedException _) {
       return;
     }
   }

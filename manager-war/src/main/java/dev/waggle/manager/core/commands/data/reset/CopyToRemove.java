@@ -97,7 +97,7 @@ final class CopyToRemove {
                   Locator.names(state, copies.stream().map(Node::id).toList()),
                   data.kindAndName()));
     }
-    return copies.get(0);
+    return copies.getFirst();
   }
 
   private void requirePresent() {

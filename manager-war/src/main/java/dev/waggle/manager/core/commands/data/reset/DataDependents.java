@@ -47,7 +47,7 @@ final class DataDependents {
     List<Service> services = state.services().stream().filter(one -> !one.isOneOff()).toList();
     for (Service service : services) {
       networks(service)
-          .forEach(id -> byNetwork.computeIfAbsent(id, any -> new ArrayList<>()).add(service));
+          .forEach(id -> byNetwork.computeIfAbsent(id, _ -> new ArrayList<>()).add(service));
       if (service.spec().isJob() && !service.isUnscheduledJob()) {
         written(service).forEach(own -> writtenByJobs.add(own.key()));
       }

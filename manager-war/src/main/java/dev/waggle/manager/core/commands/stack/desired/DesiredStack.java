@@ -53,7 +53,7 @@ public record DesiredStack(
 
   /** Runs a write. A rejection is rethrown with the object's name or its line in the file. */
   public <R> R attempt(String type, String name, Supplier<? extends Verdict<? extends R>> write) {
-    return attempt(type, name, write, refusal -> "");
+    return attempt(type, name, write, _ -> "");
   }
 
   public <R> R attempt(

@@ -32,7 +32,7 @@ final class PastPolicies {
         at,
         pastRow
             .filter(PolicyRow::isDuringRun)
-            .map(any -> new CronState.Run(at, false, List.of(), false)),
+            .map(_ -> new CronState.Run(at, false, List.of(), false)),
         pastRow
             .flatMap(PolicyRow::failure)
             .map(why -> new CronState.Past(at, at, CronState.Result.FAILED, why))

@@ -55,7 +55,7 @@ final class PastServices {
           .row()
           .facts()
           .serviceId()
-          .ifPresent(id -> tasks.computeIfAbsent(id, any -> new ArrayList<>()).add(pastRow));
+          .ifPresent(id -> tasks.computeIfAbsent(id, _ -> new ArrayList<>()).add(pastRow));
     }
     draft.base().retainedSpecs().stream()
         .forEach(spec ->

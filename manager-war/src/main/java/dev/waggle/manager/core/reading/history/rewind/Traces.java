@@ -86,9 +86,9 @@ public final class Traces {
         .ifPresent(ref -> {
           if (row.isCreation()) {
             changed.remove(ref);
-            current.find(ref).ifPresent(any -> created.add(ref));
+            current.find(ref).ifPresent(_ -> created.add(ref));
           } else {
-            changed.computeIfAbsent(ref, any -> new Trace(row)).addLater(row);
+            changed.computeIfAbsent(ref, _ -> new Trace(row)).addLater(row);
           }
         });
   }

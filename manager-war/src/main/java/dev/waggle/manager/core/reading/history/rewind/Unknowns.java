@@ -28,7 +28,7 @@ final class Unknowns {
   private final Map<Kind, SortedSet<String>> objects = new TreeMap<>();
 
   void add(Kind kind, String object) {
-    objects.computeIfAbsent(kind, any -> new TreeSet<>()).add(object);
+    objects.computeIfAbsent(kind, _ -> new TreeSet<>()).add(object);
   }
 
   void addChanged(Trace trace) {

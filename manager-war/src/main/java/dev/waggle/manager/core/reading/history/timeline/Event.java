@@ -53,10 +53,10 @@ record Event(HistoryRow head, List<SlotChange> changes) {
           + " tasks of "
           + NodeNameIndex.service(head)
           + " failed, last "
-          + failed.get(0).line(names).replaceFirst(" failed", "");
+          + failed.getFirst().line(names).replaceFirst(" failed", "");
     }
     if (failed.size() == 1 || changes.size() == 1) {
-      return (failed.isEmpty() ? changes : failed).get(0).line(names);
+      return (failed.isEmpty() ? changes : failed).getFirst().line(names);
     }
     return changes.size() + " tasks of " + NodeNameIndex.service(head) + " changed";
   }

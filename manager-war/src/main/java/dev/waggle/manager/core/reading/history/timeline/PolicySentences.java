@@ -55,7 +55,7 @@ final class PolicySentences {
             .toList();
     return Optional.of(
         (volumes.size() == 1
-                ? "Volume " + volumes.get(0) + " was"
+                ? "Volume " + volumes.getFirst() + " was"
                 : "Volumes " + String.join(", ", volumes) + " were")
             + " pinned to "
             + name

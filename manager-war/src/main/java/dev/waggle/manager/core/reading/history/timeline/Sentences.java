@@ -1,11 +1,11 @@
 package dev.waggle.manager.core.reading.history.timeline;
 
-import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.reading.history.ChangedPart;
 import dev.waggle.manager.core.reading.history.HistoryRow;
 import dev.waggle.manager.core.reading.history.HistoryRows;
 import dev.waggle.manager.core.reading.history.PolicyRow;
 import dev.waggle.manager.core.reading.history.TaskRow;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.task.ExitMessages;
 import java.util.List;
@@ -90,10 +90,10 @@ record Sentences(NodeNameIndex names) {
       return action(row, "rolled back", name, "service " + name)
           + (row.isByClient() ? parts(row) : cause(row));
     }
-    if (parts.size() == 1 && parts.get(0).name().equals(ChangedPart.REPLICAS)) {
-      return action(row, "scaled", name, "service " + name) + " " + values(parts.get(0));
+    if (parts.size() == 1 && parts.getFirst().name().equals(ChangedPart.REPLICAS)) {
+      return action(row, "scaled", name, "service " + name) + " " + values(parts.getFirst());
     }
-    return parts.size() == 1 && parts.get(0).name().equals("force update")
+    return parts.size() == 1 && parts.getFirst().name().equals("force update")
         ? action(
             row, policy.beginsRun() ? "started a run of" : "restarted", name, "service " + name)
         : action(row, "updated", name, "service " + name) + parts(row);
@@ -130,7 +130,7 @@ record Sentences(NodeNameIndex names) {
               row.facts().message().map(text -> text.replace("heartbeat failure: ", "")));
     }
     String verb =
-        switch (parts.size() == 1 ? parts.get(0).to().orElse("") : "") {
+        switch (parts.size() == 1 ? parts.getFirst().to().orElse("") : "") {
           case "drain" -> "drained";
           case "pause" -> "paused";
           case "active" -> "activated";

@@ -72,11 +72,11 @@ public record Stories(
     for (int read = 0; next.isEmpty() && newestFirst.hasNext(); read++) {
       HistoryRow row = newestFirst.next();
       names.remember(row);
-      if (!entry.isEmpty() && !isOfSameEntry(row.key(), entry.get(0).key())) {
+      if (!entry.isEmpty() && !isOfSameEntry(row.key(), entry.getFirst().key())) {
         folding.add(entry);
         folding.rewindTo(row.at());
         if (read >= MAX_ROWS || found.size() >= limit + (folding.isOpen() ? OVERRUN : 0)) {
-          next = Optional.of(entry.get(entry.size() - 1).key().cursor().text());
+          next = Optional.of(entry.getLast().key().cursor().text());
         }
         entry.clear();
       }

@@ -149,7 +149,7 @@ final class TaskGrouping {
             || row.isRemoval()
             || row.facts().changed().isPresent()
             || policy.beginsRun())) {
-      drainMatching(own, change -> true, caused);
+      drainMatching(own, _ -> true, caused);
     }
     return caused;
   }
@@ -162,7 +162,7 @@ final class TaskGrouping {
 
   private void closeFailures(Unattributed service) {
     if (!service.failures.isEmpty()) {
-      sink.accept(new Event(service.failures.get(0).newest(), List.copyOf(service.failures)));
+      sink.accept(new Event(service.failures.getFirst().newest(), List.copyOf(service.failures)));
       service.failures.clear();
     }
   }
@@ -171,7 +171,7 @@ final class TaskGrouping {
     closeFailures(service);
     List<SlotChange> changes = List.copyOf(service.changes.values());
     if (!changes.isEmpty()) {
-      sink.accept(new Event(changes.get(0).newest(), changes));
+      sink.accept(new Event(changes.getFirst().newest(), changes));
     }
   }
 }

@@ -58,7 +58,7 @@ class ChangedDataTest extends MovedProject {
     String kept = AnonymousVolumes.name("shop_db", 1, "/db");
     deploy(BARE);
     disks.fill(kept, "n1");
-    Disks.report(world, "shop_db", task -> kept);
+    Disks.report(world, "shop_db", _ -> kept);
     assertThat(warnings(deploy(BARE))).isEmpty();
     StackPlan plan = deploy(DB);
     assertThat(warnings(plan)).contains("no longer mounts", kept + " at /db", "n1");
@@ -97,7 +97,7 @@ class ChangedDataTest extends MovedProject {
         AUTOSCALED.replace("db", "web").replace("data:", "media:"),
         "backup: {image: b, volumes: ['media:/m']}");
     assertThat(nodesOf("db")).containsExactly("n1", "n2", "n3");
-    assertThat(nodesOf("web")).hasSize(3).containsOnly(nodesOf("backup").get(0));
+    assertThat(nodesOf("web")).hasSize(3).containsOnly(nodesOf("backup").getFirst());
   }
 
   @Test

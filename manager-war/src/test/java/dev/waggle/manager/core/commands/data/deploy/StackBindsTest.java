@@ -55,7 +55,7 @@ class StackBindsTest extends MovedProject {
     remove();
     directory = "/builds/8/shop";
     deploy(db(written + ":/db"));
-    assertThat(mounts("db").get(0).source()).contains(source);
+    assertThat(mounts("db").getFirst().source()).contains(source);
     assertThat(nodesOf("db")).containsExactly("n2");
   }
 
@@ -73,7 +73,7 @@ class StackBindsTest extends MovedProject {
   @Test
   void the_plan_shows_both_paths_of_a_changed_line() {
     deploy(db("./pg:/db"));
-    assertThat(deploy(db("./other:/db")).changes().get(0).fields())
+    assertThat(deploy(db("./other:/db")).changes().getFirst().fields())
         .contains(
             new StackPlan.Field(
                 "Mounts./db",
@@ -89,7 +89,7 @@ class StackBindsTest extends MovedProject {
     deploy(db("./conf:/c:ro"));
     directory = "/srv/next";
     deploy(db("./conf:/c:ro"));
-    assertThat(mounts("db").get(0).source()).contains("/srv/next/conf");
+    assertThat(mounts("db").getFirst().source()).contains("/srv/next/conf");
     assertThat(world.stored("shop_db").policies().pinned()).isFalse();
   }
 
@@ -116,7 +116,7 @@ class StackBindsTest extends MovedProject {
                 node.status().withState(NodeState.DOWN).withMessage(FrozenText.NODE_LEFT.text()))));
     directory = "/builds/7/shop";
     deploy(db("./pg:/db"));
-    assertThat(mounts("db").get(0).source()).contains("/srv/shop/pg");
+    assertThat(mounts("db").getFirst().source()).contains("/srv/shop/pg");
     assertThat(nodesOf("db")).isEmpty();
   }
 
@@ -149,8 +149,9 @@ class StackBindsTest extends MovedProject {
         .filteredOn(note -> note.text().contains("create_host_path"))
         .extracting(Note::key)
         .containsExactly("services.app.volumes[0]");
-    assertThat(mounts("db").get(0).bindOptions().orElseThrow().createMountpoint()).contains(true);
-    disks.fill("/srv/db", nodesOf("db").get(0));
+    assertThat(mounts("db").getFirst().bindOptions().orElseThrow().createMountpoint())
+        .contains(true);
+    disks.fill("/srv/db", nodesOf("db").getFirst());
     assertThat(deploy(db("/srv/db:/db"), app).changes()).isEmpty();
   }
 

@@ -138,7 +138,7 @@ class StackDirectoriesTest extends MovedProject {
     assertThatThrownBy(() -> deploy(WRITER))
         .hasMessageContainingAll("./conf is not sent", "write :ro at compose.yaml:2");
     deploy(web("./conf:/conf:rw"));
-    disks.of(nodesOf("web").get(0)).put("/srv/shop/conf", DataReport.Content.EMPTY);
+    disks.of(nodesOf("web").getFirst()).put("/srv/shop/conf", DataReport.Content.EMPTY);
     conf("laptop", "a=1");
     assertThat(deploy(WRITER).changes()).isEmpty();
     deploy(READER);
@@ -284,7 +284,7 @@ class StackDirectoriesTest extends MovedProject {
   @Test
   void private_files_are_named() {
     conf("laptop", "key=1");
-    directories.replaceAll((path, found) -> found.withPrivateFiles(List.of("key")));
+    directories.replaceAll((_, found) -> found.withPrivateFiles(List.of("key")));
     assertThat(deploy(READER).notes().toString()).contains("WARNING", "private files: key");
   }
 

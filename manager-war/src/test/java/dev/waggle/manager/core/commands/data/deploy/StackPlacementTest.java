@@ -148,8 +148,8 @@ class StackPlacementTest extends MovedProject {
     deploy("a: {image: kafka}", "b: {image: kafka}");
     for (String name : hasVolume ? List.of("shop_a", "shop_b") : List.<String>of()) {
       String volume = AnonymousVolumes.name(name, 1, "/data");
-      disks.fill(volume, world.nodesOf(name).get(0));
-      Disks.report(world, name, task -> volume);
+      disks.fill(volume, world.nodesOf(name).getFirst());
+      Disks.report(world, name, _ -> volume);
     }
     deploy("a: {image: kafka}", "b: {image: kafka}", "c: {image: kafka}");
 
@@ -179,6 +179,6 @@ class StackPlacementTest extends MovedProject {
 
     remove();
     deploy("db: {image: db, volumes: [/tmp]}");
-    assertThat(mounts("db").get(0).source()).as("the file asks for it").contains(volume);
+    assertThat(mounts("db").getFirst().source()).as("the file asks for it").contains(volume);
   }
 }

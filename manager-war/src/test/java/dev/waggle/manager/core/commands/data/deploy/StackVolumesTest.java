@@ -118,7 +118,8 @@ class StackVolumesTest extends MovedProject {
         .singleElement()
         .asString()
         .contains("db waits", "n3 does not answer");
-    assertThat(shop.status().services().get(0).text()).contains("dev.waggle.volume.shop_data=here");
+    assertThat(shop.status().services().getFirst().text())
+        .contains("dev.waggle.volume.shop_data=here");
     disks.silent.clear();
     disks.settle(world);
     assertThat(nodesOf("db")).containsExactly("n3");
@@ -140,7 +141,7 @@ class StackVolumesTest extends MovedProject {
         "web: {image: w, volumes: ['media:/m'], scale: 3}",
         "app: {image: a, volumes: ['data:/d'], scale: 2}");
     assertThat(nodesOf("web")).containsExactly("n1", "n2", "n3");
-    assertThat(nodesOf("app")).hasSize(2).containsOnly(nodesOf("db").get(0));
+    assertThat(nodesOf("app")).hasSize(2).containsOnly(nodesOf("db").getFirst());
   }
 
   @Test
@@ -158,7 +159,7 @@ class StackVolumesTest extends MovedProject {
     disks.fill("shop_data", "n1");
     assertThat(data(deploy(DB)))
         .containsExactly("shop_data: the nodes share it, so it is not pinned");
-    Disks.report(world, "shop_db", task -> KEPT);
+    Disks.report(world, "shop_db", _ -> KEPT);
     assertThat(VolumePins.of(world.state()).isEmpty()).isTrue();
   }
 
@@ -175,9 +176,9 @@ class StackVolumesTest extends MovedProject {
     disks.fill("shop_data", "n2");
     deploy(DB);
     disks.of("n2").clear();
-    assertThat(data(deploy(DB)).get(0)).contains("is gone from n2");
+    assertThat(data(deploy(DB)).getFirst()).contains("is gone from n2");
     remove();
-    assertThat(data(deploy(DB)).get(0)).contains("was removed from n2, and starts empty");
+    assertThat(data(deploy(DB)).getFirst()).contains("was removed from n2, and starts empty");
   }
 
   @Test
@@ -185,10 +186,10 @@ class StackVolumesTest extends MovedProject {
     String db = "db: {image: 'db:1', deploy: {update_config: {order: start-first}}}";
     disks.imageVolumes.put("db:1", List.of("/db"));
     StackPlan plan = deploy(db);
-    assertThat(data(plan).get(0)).startsWith("shop_db:/db: anonymous");
+    assertThat(data(plan).getFirst()).startsWith("shop_db:/db: anonymous");
     assertThat(plan.notes().toString()).contains("pinned-overlap");
     disks.fill(KEPT, "n1");
-    Disks.report(world, "shop_db", task -> KEPT);
+    Disks.report(world, "shop_db", _ -> KEPT);
     crowd("n1");
     world.force("shop_db");
     assertThat(world.running("shop_db")).isEmpty();
@@ -198,7 +199,7 @@ class StackVolumesTest extends MovedProject {
     remove();
     world.label("n1", Map.of());
     deploy(db);
-    assertThat(new TaskData(world.state(), world.running("shop_db").get(0)).guard())
+    assertThat(new TaskData(world.state(), world.running("shop_db").getFirst()).guard())
         .contains(new DataGuard(List.of(KEPT), List.of(KEPT), true));
   }
 
@@ -229,7 +230,7 @@ class StackVolumesTest extends MovedProject {
     assertThat(deploy("db: {image: db}").changes()).isEmpty();
     remove();
     deploy("db: {image: db}");
-    assertThat(mounts("db").get(0).source()).contains(volume);
+    assertThat(mounts("db").getFirst().source()).contains(volume);
     assertThat(nodesOf("db")).containsExactly("n3");
   }
 
@@ -292,7 +293,7 @@ class StackVolumesTest extends MovedProject {
   @Test
   void an_images_volume_is_found_on_a_machine_that_has_joined_anew() {
     deploy("db: {image: db}");
-    Disks.report(world, "shop_db", task -> KEPT);
+    Disks.report(world, "shop_db", _ -> KEPT);
     world.set("n1", NodeState.DOWN);
     disks.fill(KEPT, "n3");
     world.submit(NodeCommands.remove("n1", true));
@@ -347,7 +348,7 @@ class StackVolumesTest extends MovedProject {
     assertThat(
             shop.plan("services: {" + db + "}\nvolumes: {old: {external: true}}")
                 .data()
-                .get(0)
+                .getFirst()
                 .node())
         .contains("n3");
     List.of("n1", "n2").forEach(node -> disks.remote.put(node, List.of("old")));

@@ -125,7 +125,7 @@ class StaleFilesTest extends MovedProject {
   void settings_name_the_writer_that_keeps_them_from_being_sent() {
     disks.write("n2", "/srv/shop/conf", "main.js", "one");
     client("n1", "conf", "two");
-    directories.replaceAll((path, found) -> found.withProblem(""));
+    directories.replaceAll((_, found) -> found.withProblem(""));
     String web = "web: {image: w, volumes: ['./conf:/etc/app:ro']}";
     assertThatThrownBy(() -> deploy(web, "db: {image: d, volumes: ['./conf/db:/db']}"))
         .hasMessageContainingAll("compose.yaml:2: ", "./conf differs", "compose.yaml:3");
@@ -166,8 +166,8 @@ class StaleFilesTest extends MovedProject {
     switch (cause) {
       case "silent node" -> disks.silent.add("n2");
       case "older node" -> disks.older.add("n2");
-      case "older client" -> directories.replaceAll((path, it) -> it.withDigests(Optional.empty()));
-      default -> directories.replaceAll((path, it) -> it.withDigests(some));
+      case "older client" -> directories.replaceAll((_, it) -> it.withDigests(Optional.empty()));
+      default -> directories.replaceAll((_, it) -> it.withDigests(some));
     }
     for (int deploys = 0; deploys < 2; deploys++) {
       StackPlan plan = deploy(BUILT);
@@ -196,7 +196,7 @@ class StaleFilesTest extends MovedProject {
     deployFromTheBox(".", BUILT);
     client("laptop", ".", "two");
     FileDigests some = new FileDigests(Map.of("main.js", "two"), false);
-    directories.replaceAll((path, found) -> found.withDigests(Optional.of(some)));
+    directories.replaceAll((_, found) -> found.withDigests(Optional.of(some)));
     assertThatThrownBy(() -> deploy(BUILT)).hasMessageContaining("differs from");
   }
 

@@ -228,11 +228,12 @@ class StackResetTest extends MovedProject {
     String db = "db: {image: 'db:1', volumes: ['/srv/rows:/db']}";
     disks.fill("/srv/rows", "n2");
     deployAndLose(db, WEB);
-    assertThat(mounts("db").get(0).bindOptions()).isEmpty();
+    assertThat(mounts("db").getFirst().bindOptions()).isEmpty();
     reset("/srv/rows");
-    assertThat(mounts("db").get(0).bindOptions().orElseThrow().createMountpoint()).contains(true);
+    assertThat(mounts("db").getFirst().bindOptions().orElseThrow().createMountpoint())
+        .contains(true);
     ServiceSpec restoredInto = world.stored("shop_db").spec();
-    disks.fill("/srv/rows", nodesOf("db").get(0));
+    disks.fill("/srv/rows", nodesOf("db").getFirst());
     useData = List.of("/srv/rows");
     deploy(db, WEB);
     assertThat(world.stored("shop_db").spec()).isEqualTo(restoredInto);
@@ -393,9 +394,9 @@ class StackResetTest extends MovedProject {
     String volume = AnonymousVolumes.name("shop_db", 1, "/db");
     deploy(db, WEB);
     for (int time = 0; time < 2; time++) {
-      String node = nodesOf("db").get(0);
+      String node = nodesOf("db").getFirst();
       disks.fill(volume, node);
-      Disks.report(world, "shop_db", any -> volume);
+      Disks.report(world, "shop_db", _ -> volume);
       world.set(node, NodeState.DOWN);
       disks.settle(world);
       assertThat(names(reset(volume).stopped())).containsExactly("web");

@@ -153,7 +153,7 @@ class PastTest {
     Traces.read(log.state(), then, rows);
     assertThat(rows.next().type()).isEqualTo("task");
 
-    Iterator<HistoryRow> endless = Stream.generate(() -> log.rows().get(0)).iterator();
+    Iterator<HistoryRow> endless = Stream.generate(() -> log.rows().getFirst()).iterator();
     assertThatThrownBy(() -> Past.of(Traces.read(log.state(), EntryLog.START, endless)).orThrow())
         .hasMessageContaining("more than 200000 changes");
   }

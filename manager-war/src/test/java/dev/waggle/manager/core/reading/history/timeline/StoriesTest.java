@@ -213,7 +213,7 @@ class StoriesTest {
 
   @Test
   void a_search_that_finds_nothing_reads_a_bounded_number_of_rows() {
-    HistoryRow any = log.rows().get(0);
+    HistoryRow any = log.rows().getFirst();
     Supplier<Iterator<HistoryRow>> endless =
         () ->
             Stream.iterate(1_000_000L, index -> index - 1)
