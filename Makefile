@@ -7,8 +7,10 @@ FIRST ?=
 JMH ?=
 MODULES_UNDER_TEST = manager-war,agent-war,ear/launcher,ear/cli
 # The version that `make upgrade` starts from, by its commit.
-RELEASED ?= e96d416
+RELEASED ?= 7423cb7
 RELEASED_DIR = target/released/$(RELEASED)
+FROM =
+UPGRADE_FROM = $(abspath $(or $(FROM),$(RELEASED_DIR)))
 ALL_SERVERS = payara,wildfly,liberty
 # Runs the ITs that -Dit.test names, and no other test.
 ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfailsafe.failIfNoSpecifiedTests=false
@@ -72,9 +74,9 @@ chaos: ## check histories of API calls to three and five managers under faults f
 soak: ## keep three managers and two workers busy with PostgreSQL, Redis, nginx and Gunicorn under changes and faults for an hour; then check rows, failed requests and leaks. Takes MINUTES=60 and SEED=7 (needs dockerd, docker-registry, docker-compose, mmdebstrap, micromamba, Debian's mirror and root)
 	$(ITS) -Dit.test=SoakIT $(if $(SEED),-Dwaggle.soak.seed=$(SEED)) $(if $(MINUTES),-Dwaggle.soak.minutes=$(MINUTES))
 
-upgrade: $(RELEASED_DIR)/built ## build the released version once, and upgrade a swarm of it node by node under load. RELEASED=2d70465 starts from 0.4, 1ff6247 from 0.3, 268f6a9 from 0.2, 3bd6566 from 0.1, 1c6774b from 0.0; TEST=ShopUpgradeIT takes the shop and recipes of 0.5 or 0.4 (needs dockerd and root)
-	$(ITS) -Dit.test=$(or $(TEST),RollingUpgradeIT) -Dwaggle.released='$(CURDIR)/$(RELEASED_DIR)' \
-	  -Dwaggle.released.commit=$$(git rev-parse '$(RELEASED)^{commit}')
+upgrade: $(if $(FROM),,$(RELEASED_DIR)/built) ## build the released version once, and upgrade a swarm of it node by node under load. TEST='*UpgradeIT' adds its shop and its logs; FROM=DIR takes a clone in which it is built (needs dockerd and root)
+	WAGGLE_HOME='$(UPGRADE_FROM)/ear/target/node' '$(UPGRADE_FROM)/bin/waggle' prepare || true
+	$(ITS) '-Dit.test=$(or $(TEST),RollingUpgradeIT)' -Dwaggle.test.jvms=1 '-Dwaggle.released=$(UPGRADE_FROM)'
 
 $(RELEASED_DIR)/built:
 	@git cat-file -e '$(RELEASED)^{commit}' 2>/dev/null \
@@ -82,7 +84,7 @@ $(RELEASED_DIR)/built:
 	rm -rf $(@D)
 	mkdir -p $(@D)
 	git archive $(RELEASED) | tar -x -C $(@D)
-	cd $(@D) && $(MVN) -Dfast -pl ear -am package -DskipTests && { bin/waggle prepare || true; }
+	cd $(@D) && $(MVN) -Dfast -pl ear -am package -Dmaven.test.skip
 	touch $@
 
 app-servers: ## run waggle.ear on Payara Server, WildFly and Open Liberty, each alone and all in one swarm. SERVERS=wildfly takes only that one (needs dockerd and root; downloads 800 MB)

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A search beside nodes of 0.5, which keep no logs. {@code make upgrade} builds that version. */
+/** The logs that the released version has kept. {@code make upgrade} builds that version. */
 @Timeout(1800)
 class KeptLogsUpgradeIT {
   private static final int OLD = 1;
@@ -19,7 +19,7 @@ class KeptLogsUpgradeIT {
   private static final String STOPS = "web --show-node --grep stops";
 
   @Test
-  void a_node_of_0_5_gives_the_lines_of_its_containers_and_keeps_them_once_upgraded()
+  void a_search_finds_all_lines_whichever_version_keeps_them_leads_or_is_asked()
       throws IOException {
     Hosts.assumePossible();
     WaggleSwarm nodes = new WaggleSwarm(Swarms.hosts("klgu", "10.55.126"), Swarms.released());
@@ -36,33 +36,36 @@ class KeptLogsUpgradeIT {
     atOld.deploy(Swarms.released(), "RELEASE=1");
     atOld.awaitServing(1, 3);
     atOld.deploy(Swarms.released(), "RELEASE=2");
-
-    assertThat(atOld.logs("--since 1h")).anyMatch(line -> line.endsWith("order 1234"));
-    assertThat(atOld.run(1, "waggle stack logs --stack shop " + STOPS))
-        .containsIgnoringCase("upgrade");
-    assertThat(atNew.logs("--since 1h")).anyMatch(line -> line.endsWith("order 1234"));
+    for (int host : swarm.machines()) {
+      soon(() -> assertThat(atOld.keptOn(host)).containsPattern("release 1 of replica . stops"));
+    }
+    atOld.prune();
+    List.of(atOld, atNew).forEach(shop -> awaitStops(shop, 3));
 
     swarm.letLead(leader -> leader == NEW);
-    for (LoggingShop shop : List.of(atOld, atNew)) {
-      soon(() -> assertThat(shop.logs(STOPS)).hasSize(3));
-      assertThat(shop.logs("--grep 'order 1234' -A 1")).hasSize(2);
-      assertThat(shop.warnings(STOPS)).contains("klgu1", "klgu2").doesNotContain("klgu3");
-    }
+    List.of(atOld, atNew).forEach(shop -> awaitStops(shop, 3));
 
     atNew.run("docker node demote klgu2");
     soon(() -> assertThat(swarm.nodesAt(NEW).get(2).has("ManagerStatus")).isFalse());
-    soon(() -> assertThat(atNew.logs(STOPS)).as("with a worker of 0.5").hasSize(3));
-    assertThat(atNew.warnings(STOPS)).contains("klgu2");
+    awaitStops(atNew, 3);
 
     for (int host : List.of(2, OLD)) {
       swarm.nodes().end(host, "TERM");
       swarm.nodes().install(host, Swarms.present());
       swarm.nodes().launch(host);
       swarm.nodes().awaitAnswer(host);
-      soon(() -> assertThat(atNew.keptOn(host)).containsPattern("release 1 of replica . stops"));
+      awaitStops(atNew, 3);
     }
-    atNew.prune();
-    soon(() -> assertThat(atOld.logs(STOPS)).hasSize(3));
-    soon(() -> assertThat(atOld.warnings(STOPS)).isEmpty());
+    atOld.deploy("RELEASE=3");
+    awaitStops(atOld, 6);
+  }
+
+  /** Each replica prints one such line for each release that has ended. */
+  private static void awaitStops(LoggingShop shop, int lines) {
+    soon(() -> {
+      assertThat(shop.logs(STOPS)).hasSize(lines);
+      assertThat(shop.warnings(STOPS)).isEmpty();
+      assertThat(shop.logs("--grep 'order 1234' -A 1")).hasSize(2);
+    });
   }
 }

@@ -71,7 +71,7 @@ final class ReleasedStack implements AutoCloseable {
     present.run(0, "", "rollback s 1");
     checkData(1);
 
-    present.run(0, "RELEASE=3", "deploy --rules 2" + FILE);
+    present.run(0, "RELEASE=3", "deploy" + FILE);
     checkData(3);
     awaitRun(Instant.now());
     checkOneRunPerMinute();

@@ -2,31 +2,33 @@ package dev.waggle.it.chaos;
 
 import static dev.waggle.it.chaos.FaultSwarm.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
-import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /**
  * The nodes of a swarm of the released version are replaced one after the other while clients write
- * through all managers. {@code make upgrade} builds that version and runs this. From 0.3 and newer,
- * the swarm with engines also has a stack, and goes back to that version at the end.
+ * through all managers. {@code make upgrade} builds that version and runs this. The swarm with
+ * engines also has a stack, and goes back to that version at the end.
  */
 @Timeout(3600)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RollingUpgradeIT {
-  /** Version 1c6774b has no networks: it accepts this service, but does not run its tasks. */
   private static final String PORTED =
       """
       {"Name":"ported","TaskTemplate":{"ContainerSpec":{"Image":"alpine",
@@ -42,68 +44,73 @@ class RollingUpgradeIT {
       done; done\
       """;
 
-  private final boolean fromFirst = Swarms.releasedCommit().startsWith("1c6774b");
-  private final boolean hadConsole = !fromFirst && !Swarms.releasedCommit().startsWith("3bd6566");
-  private final boolean hadStacks = hadConsole && !Swarms.releasedCommit().startsWith("268f6a9");
-  private final Set<Integer> replaced = new TreeSet<>();
-  private Optional<ReleasedStack> stack = Optional.empty();
+  @AutoClose private static FaultSwarm withEngines;
+  @AutoClose private static ReleasedStack stack;
+  private static boolean upgraded;
 
+  /** This swarm has no stack, so it still has the state's format with which it was created. */
   @Test
+  @Order(1)
   void nothing_is_lost_and_no_process_is_touched() throws IOException {
-    upgrade(false);
+    Hosts.assumePossible();
+    try (FaultSwarm swarm = FaultSwarm.ofReleased(false)) {
+      upgrade(swarm, Optional.empty());
+    }
   }
 
   @Test
+  @Order(2)
   void nothing_is_lost_and_no_container_is_touched() throws IOException {
-    upgrade(true);
+    Hosts.assumePossible();
+    withEngines = FaultSwarm.ofReleased(true);
+    stack = new ReleasedStack(withEngines);
+    upgrade(withEngines, Optional.of(stack));
+    upgraded = true;
   }
 
-  private void upgrade(boolean engines) throws IOException {
-    Hosts.assumePossible();
-    try (FaultSwarm swarm = FaultSwarm.ofReleased(engines)) {
-      Running running = Running.steady(swarm);
-      Map<Integer, Map<String, String>> before = running.processes(swarm.machines());
-      swarm.post(1, "/services/create", PORTED);
-      Optional<Running> ported =
-          fromFirst ? Optional.empty() : Optional.of(Running.of(swarm, "ported", 2));
-      Map<Integer, Map<String, String>> portedBefore =
-          ported.map(tasks -> tasks.processes(swarm.machines())).orElse(Map.of());
-      if (engines && hadStacks) {
-        stack = Optional.of(new ReleasedStack(swarm));
-      }
-      Writers writers = Writers.start(swarm, "upgrade");
-      try (writers) {
-        swarm.withLongGrace(() -> {
-          losingNoConnection(swarm, () -> replaceAll(swarm, writers));
-          JsonNode given = swarm.get(1, "/services/ported").path("Endpoint");
-          swarm.killAndRestart(swarm.machines());
-          assertThat(swarm.get(1, "/services/ported").path("Endpoint")).isEqualTo(given);
-          checkNetworks(swarm);
-        });
-        swarm.managers().forEach(host -> writers.awaitMore(host, 5));
-      }
-      writers.assertConsistent();
-      running.awaitOnly(swarm.machines(), 1);
-      running.assertUntouched(before, 1);
-      ported.ifPresent(tasks -> tasks.assertUntouched(portedBefore, 1));
-      if (stack.isPresent()) {
-        stack.get().checkUpgraded();
-        Downgrade.toCopies(swarm);
-        running.awaitOnly(swarm.machines(), 1);
-        stack.get().checkDowngraded();
-        swarm.awaitSameEverywhere("/services");
-      }
-    } finally {
-      stack.ifPresent(ReleasedStack::close);
+  @Test
+  @Order(3)
+  void the_present_command_takes_over_the_stack() {
+    assumeTrue(upgraded, "needs the upgraded swarm");
+    stack.checkUpgraded();
+  }
+
+  @Test
+  @Order(4)
+  void the_copies_lead_back_to_the_released_version() {
+    assumeTrue(upgraded, "needs the upgraded swarm");
+    Running running = Running.steady(withEngines);
+    Downgrade.toCopies(withEngines);
+    running.awaitOnly(withEngines.machines(), 1);
+    stack.checkDowngraded();
+    withEngines.awaitSameEverywhere("/services");
+  }
+
+  private static void upgrade(FaultSwarm swarm, Optional<ReleasedStack> deployed) {
+    Running running = Running.steady(swarm);
+    Map<Integer, Map<String, String>> before = running.processes(swarm.machines());
+    swarm.post(1, "/services/create", PORTED);
+    Running ported = Running.of(swarm, "ported", 2);
+    Map<Integer, Map<String, String>> portedBefore = ported.processes(swarm.machines());
+    Writers writers = Writers.start(swarm, "upgrade");
+    try (writers) {
+      swarm.withLongGrace(() -> {
+        losingNoConnection(swarm, () -> replaceAll(swarm, writers, deployed));
+        JsonNode given = swarm.get(1, "/services/ported").path("Endpoint");
+        swarm.killAndRestart(swarm.machines());
+        assertThat(swarm.get(1, "/services/ported").path("Endpoint")).isEqualTo(given);
+        checkNetworks(swarm);
+      });
+      swarm.managers().forEach(host -> writers.awaitMore(host, 5));
     }
+    writers.assertConsistent();
+    running.awaitOnly(swarm.machines(), 1);
+    running.assertUntouched(before, 1);
+    ported.assertUntouched(portedBefore, 1);
   }
 
   /** The first machine connects to the published port of every machine all the time. */
-  private void losingNoConnection(FaultSwarm swarm, Runnable upgrade) {
-    if (fromFirst) {
-      upgrade.run();
-      return;
-    }
+  private static void losingNoConnection(FaultSwarm swarm, Runnable upgrade) {
     swarm.machines().forEach(host -> awaitPort(swarm, host));
     String addresses =
         swarm.machines().stream().map(swarm.hosts()::address).collect(Collectors.joining(" "));
@@ -114,63 +121,44 @@ class RollingUpgradeIT {
     }
   }
 
-  private void replaceAll(FaultSwarm swarm, Writers writers) {
+  /** After each machine, a manager of each version that is left leads for a while. */
+  private static void replaceAll(
+      FaultSwarm swarm, Writers writers, Optional<ReleasedStack> deployed) {
     for (int host : swarm.machines()) {
-      if (stack.isPresent() && swarm.workers().contains(host)) {
+      if (deployed.isPresent() && swarm.workers().contains(host)) {
         // As when the last manager led at its upgrade: only the worker's copy has the new term.
         swarm.deposeLeader();
         worksUnder(swarm, writers, "next-" + host);
       }
       swarm.nodes().end(host, "TERM");
-      if (stack.isPresent()) {
+      if (deployed.isPresent()) {
         Downgrade.takeCopy(swarm, host);
-      }
-      if (fromFirst) {
-        // That version's gate forwards the 408 of a paused leader as a refusal.
-        writers.tolerateTimeouts(host);
       }
       swarm.nodes().install(host, Swarms.present());
       swarm.nodes().launch(host);
       swarm.nodes().awaitAnswer(host);
       swarm.awaitHealthy();
-      replaced.add(host);
       for (boolean present : List.of(false, true)) {
-        if (swarm.managers().stream().anyMatch(manager -> replaced.contains(manager) == present)) {
-          swarm.letLead(leader -> replaced.contains(leader) == present);
+        IntPredicate hasVersion = manager -> (manager <= host) == present;
+        if (swarm.managers().stream().anyMatch(hasVersion::test)) {
+          swarm.letLead(hasVersion);
           Instant elected = Instant.now();
-          worksUnder(swarm, writers, (present ? "present-" : "released-") + host);
+          String version = present ? "present" : "released";
+          worksUnder(swarm, writers, version + "-" + host);
           checkNetworks(swarm);
-          checkConsole(swarm);
-          stack.ifPresent(deployed -> deployed.checkUntouched(elected));
+          deployed.ifPresent(untouched -> untouched.checkUntouched(elected));
+          System.out.printf("%d upgraded: all works under a %s leader%n", host, version);
         }
       }
     }
   }
 
-  /** A stored sign-in link would stop managers that predate the console, which are still needed. */
-  private void checkConsole(FaultSwarm swarm) {
-    boolean stored = hadConsole || replaced.containsAll(swarm.managers());
-    for (int host : swarm.managers()) {
-      if (hadConsole || replaced.contains(host)) {
-        eventually("a link of machine " + host)
-            .until(() ->
-                swarm.post(host, Paths.CONSOLE_LINKS, "{}").json().path("Local").asBoolean()
-                    != stored);
-      }
-    }
-  }
-
-  /** From 1c6774b, networks start once all managers are upgraded, even with an old worker. */
-  private void checkNetworks(FaultSwarm swarm) {
-    boolean begun = !fromFirst || replaced.containsAll(swarm.managers());
-    if (begun) {
-      Collection<Integer> withNetworks = fromFirst ? replaced : swarm.machines();
-      Running.of(swarm, "ported", 2).awaitOnly(withNetworks, 1);
-      withNetworks.forEach(host -> awaitPort(swarm, host));
-    }
+  private static void checkNetworks(FaultSwarm swarm) {
+    Running.of(swarm, "ported", 2).awaitOnly(swarm.machines(), 1);
+    swarm.machines().forEach(host -> awaitPort(swarm, host));
     JsonNode endpoint = swarm.get(1, "/services/ported").path("Endpoint");
-    assertThat(endpoint.at("/Ports/0/PublishedPort").asInt()).isEqualTo(begun ? 30_000 : 0);
-    assertThat(endpoint.has("VirtualIPs")).isEqualTo(begun);
+    assertThat(endpoint.at("/Ports/0/PublishedPort").asInt()).isEqualTo(30_000);
+    assertThat(endpoint.has("VirtualIPs")).isTrue();
   }
 
   /** Four answers in a row: both tasks are reached, wherever they run. */

@@ -4,10 +4,8 @@ import static dev.waggle.it.chaos.FaultSwarm.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.it.container.ServiceWriter;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -17,7 +15,6 @@ import java.util.stream.Stream;
 final class Writers implements AutoCloseable {
   private final FaultSwarm swarm;
   private final SortedMap<Integer, List<ServiceWriter>> writers = new TreeMap<>();
-  private final Set<String> tolerated = new HashSet<>();
 
   private Writers(FaultSwarm swarm) {
     this.swarm = swarm;
@@ -71,14 +68,6 @@ final class Writers implements AutoCloseable {
         .sum();
   }
 
-  /** Allows the writes that this manager has answered with 408 so far to have taken effect. */
-  void tolerateTimeouts(int host) {
-    writers.getOrDefault(host, List.of()).stream()
-        .flatMap(writer -> writer.refused().entrySet().stream())
-        .filter(refusal -> refusal.getValue().startsWith("408 "))
-        .forEach(refusal -> tolerated.add(refusal.getKey()));
-  }
-
   private Stream<ServiceWriter> all() {
     return writers.values().stream().flatMap(List::stream);
   }
@@ -100,7 +89,6 @@ final class Writers implements AutoCloseable {
       assertThat(listed.values()).as(writer.name()).containsAll(writer.acknowledged());
       Map<String, String> doneAllTheSame = new TreeMap<>(writer.refused());
       doneAllTheSame.keySet().retainAll(listed.values());
-      doneAllTheSame.keySet().removeAll(tolerated);
       assertThat(doneAllTheSame).as("refused and there").isEmpty();
     }
     swarm.awaitSameEverywhere("/services");

@@ -57,11 +57,6 @@ public final class Swarms {
     return new WaggleBuild(root.resolve("bin/waggle"), root.resolve("ear/target/node"));
   }
 
-  /** The commit of {@link #released}. */
-  public static String releasedCommit() {
-    return property("waggle.released.commit");
-  }
-
   /** Returns machines with this name prefix and network, and an engine each. */
   public static Hosts hosts(String prefix, String network) {
     return new Hosts(TOOL, prefix, network, TEMP.resolve(prefix));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows {@code docs/operation/upgrading.md} with the shop that the tutorial of 0.5 or 0.4 leaves:
+ * Follows {@code docs/operation/upgrading.md} with the shop that the released tutorial leaves:
  * built images, a moved volume, HTTPS, alerts and backups. Visitors and a clerk use it all the
  * time.
  */
@@ -36,7 +36,7 @@ class ShopUpgradeIT {
       """
       services:
         clerk:
-          image: postgres:18.6-alpine
+          image: postgres:18.7-alpine
           init: true
           entrypoint: [sh, -c]
           command:
@@ -49,20 +49,13 @@ class ShopUpgradeIT {
   private final Hosts hosts = Swarms.hosts("upgr", "10.55.78");
   private final WaggleBuild released = Swarms.released();
   private final WaggleSwarm nodes = new WaggleSwarm(hosts, released);
-  private final String recipes =
-      released
-          .script()
-          .resolveSibling(isFrom04() ? "../ear/dist/src/examples" : "../examples")
-          .toString();
+  private final String recipes = released.script().resolveSibling("../examples").toString();
   @AutoClose private final ExampleSwarm example = new ExampleSwarm(FaultSwarm.of(nodes, 3, 0));
   @AutoClose private Pebble ca;
   @AutoClose private Webhook webhook;
 
   @Test
   void no_visitor_and_no_order_is_lost() throws IOException {
-    assertThat(Swarms.releasedCommit())
-        .as("give make RELEASED=e96d416 or 2d70465")
-        .matches("(e96d416|2d70465).*");
     setUpRecipes();
     deployShop();
     String snapshot = old(BACKUP + "list | grep postgres.dump | cut -c -8");
@@ -92,7 +85,6 @@ class ShopUpgradeIT {
     List<String> acknowledged = run("docker service logs --raw shop_clerk").lines().toList();
     run("waggle stack stop clerk");
     assertThat(acknowledged).as("the clerk's output").hasSizeGreaterThan(60);
-    upgradeDatabase();
     assertThat(orders()).containsAll(acknowledged);
     assertThat(databaseMachine()).isEqualTo(second);
 
@@ -103,10 +95,6 @@ class ShopUpgradeIT {
     assertThat(orders()).containsExactly("1");
   }
 
-  private static boolean isFrom04() {
-    return Swarms.releasedCommit().startsWith("2d70465");
-  }
-
   private List<String> orders() {
     return run(PSQL + "'select id from orders'").lines().toList();
   }
@@ -114,7 +102,7 @@ class ShopUpgradeIT {
   private void setUpRecipes() throws IOException {
     example.loadHttps();
     example.load(
-        ALL, "postgres:18.6-alpine", "prom/prometheus:v3.5.3", "prom/alertmanager:v0.33.1");
+        ALL, "postgres:18.7-alpine", "prom/prometheus:v3.13.5", "prom/alertmanager:v0.33.1");
     example.load(List.of(1), "python:3.14-alpine", "restic/restic:0.19.1", "rest-server:local");
     ca = Pebble.start(hosts, home.resolve("ca"), Duration.ofDays(90));
     ca.pointOnlyForTheCa(SITE, 1);
@@ -170,25 +158,11 @@ class ShopUpgradeIT {
 
   private void upgradeProject() {
     run("cp -r " + ExampleSwarm.EXAMPLES + "/backup .; echo Fourth >site/index.html");
-    if (isFrom04()) {
-      run(
-          "sed -i '/traefik/d; /external/d; s/networks: .default, web./x-waggle-site: %s:8000/' compose.yaml"
-              .formatted(SITE));
-    }
     assertThat(run(DEPLOY)).containsPattern("https://" + SITE + " +200");
     assertPage("Fourth");
     assertThat(run(BACKUP + "verify")).as("the released job's snapshot").contains("Verified");
     run(BACKUP + "now");
     assertThat(run(BACKUP + "verify")).contains("public.orders");
-  }
-
-  /** This restarts the single database, so the visitors have gone. */
-  private void upgradeDatabase() throws IOException {
-    run(
-        "sed -i 's/postgres:18.6-alpine/postgres:18.7-alpine\\n    pull_policy: missing/' compose.yaml");
-    Files.delete(home.resolve("shop/compose.override.yaml"));
-    assertThat(run(DEPLOY + " --prune")).contains("18.7-alpine");
-    assertPage("Fourth");
   }
 
   private void assertPage(String heading) {
