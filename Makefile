@@ -17,7 +17,7 @@ ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfail
 # A JDK 21 or newer builds on Payara 7, and 25 adds the packages with a runtime. JAVA=17 does neither,
 # and JAVA=21 only the first.
 DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') $(if $(filter 17 21,$(JAVA)),'-P!runtime') -pl ear/dist -am
-DIST_ITS = $(DIST) verify -Dtest='dev.waggle.dist.*Test' -Dsurefire.failIfNoSpecifiedTests=false \
+DIST_ITS = $(DIST) verify -Dwaggle.skip.units \
   -Dfailsafe.failIfNoSpecifiedTests=false $(if $(SUITE),-Dwaggle.dist.suite=$(SUITE))
 
 .PHONY: help quick lint verify full suite sim compat compat-record golden faults chaos soak upgrade app-servers bench jmh format reproducible dist dist-test playbook-test real-host image
@@ -60,9 +60,11 @@ golden: ## replay the 661 recorded calls of a real swarm on five hosts, in 15 mi
 	  $(if $(SECTIONS),-Dwaggle.golden.sections=$(SECTIONS)) $(if $(TRANSCRIPT),-Dwaggle.golden.transcript='$(abspath $(TRANSCRIPT))')
 
 FAULT_ITS. = *FaultsIT
+FAULT_ITS.managers = ManagerFaultsIT
 FAULT_ITS.rest = *FaultsIT,!ManagerFaultsIT
-faults: ## inject every fault and pairs of faults on real hosts, in an hour. FAULTS=KILL,CUT runs only those and their pairs; PART=2/3 runs the second third of the managers' faults, and PART=rest all other faults (needs dockerd and root)
-	$(ITS) -Dit.test='$(or $(FAULT_ITS.$(PART)),ManagerFaultsIT)' -Dwaggle.faults=$(or $(FAULTS),all) $(if $(PART),-Dwaggle.faults.part=$(PART))
+faults: ## inject every fault and pairs of faults on real hosts, in 90 minutes. FAULTS=KILL,CUT runs only those and their pairs; SEED=7 runs half of the pairs, and SEED=8 the other half; PART=managers runs the managers' faults, and PART=rest all others (needs dockerd and root)
+	$(if $(FAULT_ITS.$(PART)),,$(error PART must be managers or rest))
+	$(ITS) -Dit.test='$(FAULT_ITS.$(PART))' -Dwaggle.faults=$(or $(FAULTS),all) $(if $(SEED),-Dwaggle.faults.seed=$(SEED))
 
 chaos: ## check histories of API calls to three and five managers under faults for linearizability, in ten minutes. Takes MINUTES=2, MANAGERS=3, SEED=7 and FAULTS=PAUSE,KILL; READS=stale must fail. SCENE=power-cuts CUTS=20 cuts the power of all managers instead (needs root and faketime)
 	$(if $(filter-out histories power-cuts,$(SCENE)),$(error SCENE must be histories or power-cuts))
@@ -121,5 +123,5 @@ reproducible: ## build twice and compare the checksums of the jars, the WARs, th
 	.ci/reproducible
 
 .PHONY: release-check
-release-check: ## run every suite on a clone of HEAD, in parts, and print one table. A second call goes on with the parts that have not passed. PARTS='golden faults-1' runs only those; PARTS=--table runs none (needs root, JDK 17 and 25, and most of a day)
+release-check: ## run every suite on clones of HEAD, in parts, and print one table. A second call goes on with the parts that have not passed on this commit. PARTS='golden faults' runs only those; PARTS=--table runs none (needs root, and ten hours on two cores)
 	@.ci/release-check $(PARTS)

@@ -8,7 +8,7 @@ import pathlib
 class Suite:
     name: str
     when: str
-    jdk: str
+    minutes: str
     patterns: list[str]
 
 

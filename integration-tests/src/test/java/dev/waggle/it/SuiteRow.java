@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A row of {@code .ci/suites}. Its patterns match the simple names of ITs. */
-record SuiteRow(String name, String when, String jdk, List<Pattern> patterns) {
+record SuiteRow(String name, String when, String minutes, List<Pattern> patterns) {
   /** The repository root. Not from the working directory: discovery also runs in Maven's JVM. */
   static final Path ROOT =
       Path.of(

@@ -28,10 +28,37 @@ class SuitesTest {
     List<String> its = its();
     assertThat(rows).map(SuiteRow::name).doesNotHaveDuplicates();
     assertThat(rows)
-        .allMatch(row -> (row.when() + row.jdk()).matches("commit|(release|idle)\\d+|manual"));
+        .allMatch(row ->
+            (row.when() + row.minutes())
+                .matches("commit|(release|beside|alone|idle)~?\\d+|manual"));
     assertThat(rows)
         .flatMap(SuiteRow::patterns)
         .allMatch(pattern -> its.stream().anyMatch(pattern.asMatchPredicate()));
+  }
+
+  @Test
+  void the_release_check_fits_ten_hours() {
+    assertThat(minutes("release") + minutes("alone")).isLessThanOrEqualTo(600);
+    assertThat(minutes("beside")).isLessThanOrEqualTo(minutes("release"));
+    assertThat(minutes("idle")).isLessThanOrEqualTo(minutes("alone"));
+  }
+
+  /** It would find its hosts in use. */
+  @Test
+  void no_it_runs_beside_itself() throws IOException {
+    assertThat(its()).noneMatch(it -> isIn("release", it) && isIn("beside", it));
+  }
+
+  private Stream<SuiteRow> rows(String when) {
+    return rows.stream().filter(row -> row.when().equals(when));
+  }
+
+  private int minutes(String when) {
+    return rows(when).mapToInt(row -> Integer.parseInt(row.minutes().replace("~", ""))).sum();
+  }
+
+  private boolean isIn(String when, String it) {
+    return rows(when).anyMatch(row -> row.has(it));
   }
 
   @Test

@@ -1,13 +1,15 @@
 package dev.waggle.it.chaos;
 
+import static dev.waggle.it.chaos.Blow.follower;
+import static dev.waggle.it.chaos.Blow.leader;
 import static dev.waggle.it.chaos.FaultSwarm.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Managers fail, singly and in pairs, while clients write through all of them. With {@code
  * -Dwaggle.faults=all} all pairs of fault kinds are tested. A list of kinds tests the pairs of
- * those.
+ * those, and {@code -Dwaggle.faults.seed} half of them.
  */
 @ExtendWith(SharedSwarm.class)
 @Timeout(1800)
@@ -34,54 +36,17 @@ class ManagerFaultsIT {
               name.equals("all") ? Stream.of(Fault.values()) : Stream.of(Fault.valueOf(name)))
           .toList();
 
-  /** Selects a shard, such as {@code 2/3}, since all pairs take an hour. */
-  private static final String PART = System.getProperty("waggle.faults.part", "1/1");
-
-  /** A fault of the leader, or of a follower. */
-  private record Blow(Fault fault, boolean atLeader) {
-    @Override
-    public String toString() {
-      return fault + (atLeader ? " leader" : " follower");
-    }
-  }
-
-  private static Blow leader(Fault fault) {
-    return new Blow(fault, true);
-  }
-
-  private static Blow follower(Fault fault) {
-    return new Blow(fault, false);
-  }
+  private static final Optional<Long> SEED =
+      Optional.ofNullable(Long.getLong("waggle.faults.seed"));
 
   static Stream<List<Blow>> chosen() {
     return !KINDS.isEmpty()
-        ? part(all(KINDS).toList())
+        ? Blow.singlesAndPairs(KINDS, SEED).stream()
         : Stream.of(
             List.of(leader(Fault.FREEZE)),
             List.of(leader(Fault.POWER_OFF)),
             List.of(leader(Fault.CUT)),
             List.of(leader(Fault.UNPLUG), follower(Fault.KILL)));
-  }
-
-  private static <T> Stream<T> part(List<T> all) {
-    String[] numbers = PART.split("/", 2);
-    int which = Integer.parseInt(numbers[0]) - 1;
-    int parts = Integer.parseInt(numbers[1]);
-    return IntStream.range(0, all.size()).filter(i -> i % parts == which).mapToObj(all::get);
-  }
-
-  private static Stream<List<Blow>> all(List<Fault> kinds) {
-    Stream<List<Blow>> singles =
-        kinds.stream().flatMap(kind -> Stream.of(List.of(leader(kind)), List.of(follower(kind))));
-    Stream<List<Blow>> pairs =
-        kinds.stream()
-            .flatMap(one ->
-                kinds.stream()
-                    .flatMap(other ->
-                        Stream.of(
-                            List.of(leader(one), follower(other)),
-                            List.of(follower(one), follower(other)))));
-    return Stream.concat(singles, pairs);
   }
 
   @ParameterizedTest
@@ -150,7 +115,7 @@ class ManagerFaultsIT {
     });
   }
 
-  @ParameterizedTest(allowZeroInvocations = true) // There may be more shards than orders.
+  @ParameterizedTest
   @MethodSource("orders")
   void all_managers_are_killed_at_once_and_started_in_any_order(
       List<Integer> order, FaultSwarm swarm) {
@@ -180,7 +145,7 @@ class ManagerFaultsIT {
             List.of(3, 2, 1),
             List.of(1, 3, 2),
             List.of(2, 1, 3));
-    return ALL ? part(orders) : orders.stream().limit(2);
+    return ALL ? orders.stream() : orders.stream().limit(2);
   }
 
   @Test
