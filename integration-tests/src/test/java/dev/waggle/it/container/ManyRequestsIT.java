@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ManyRequestsIT {
   private static final int REQUESTS = 3_000;
 
-  /** The server once kept 4 KB of each connection for an hour. */
+  /** An entry in a cache or a timer for each closed connection would take kilobytes. */
   @Test
   void nothing_is_left_of_thousands_of_connections(NodeProcess node) throws Exception {
     node.swarm();
