@@ -7,6 +7,7 @@ import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.agent.core.session.SessionStepper.Ending;
 import dev.waggle.agent.core.session.StatusReporter;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.usage.UsageReport;
 import dev.waggle.protocol.AgentMessage.Heartbeat;
@@ -128,7 +129,8 @@ final class SimSession {
             choice.follows().at(manager.address()),
             Optional.empty(),
             OptionalLong.of(Cluster.FORMAT),
-            agent.table().offer());
+            agent.table().offer(),
+            Optional.of(Release.CURRENT));
     byte[] bytes = Wire.of(hello);
     Runnable none = () -> ended(mine, Ending.NO_SESSION);
     world

@@ -2,6 +2,7 @@ package dev.waggle.protocol;
 
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.usage.UsageReport;
@@ -20,7 +21,7 @@ public sealed interface AgentMessage {
   int FORMAT = 1;
 
   /**
-   * Opens a session. Older versions omit the last four components.
+   * Opens a session.
    *
    * @param processId random, generated at each start of the agent's process
    * @param bootId the kernel's boot id, if it has one
@@ -29,6 +30,7 @@ public sealed interface AgentMessage {
    * @param trust the digest of the CA certificates on the node's disk, for root rotations
    * @param readsFormat the newest state format that the node's version reads
    * @param table the digest of the network table that the agent holds; empty to get the whole table
+   * @param version the release that the node runs; 0.6 says none
    */
   @RecordBuilder
   record Hello(
@@ -41,7 +43,8 @@ public sealed interface AgentMessage {
       OptionalLong epoch,
       Optional<String> trust,
       OptionalLong readsFormat,
-      Optional<TableDigest> table)
+      Optional<TableDigest> table,
+      Optional<Release> version)
       implements AgentMessage, AgentMessageHelloBuilder.With {
 
     /** Creates the hello of a current agent that follows a leader of any epoch. */
@@ -62,7 +65,8 @@ public sealed interface AgentMessage {
           OptionalLong.empty(),
           Optional.empty(),
           OptionalLong.of(Cluster.FORMAT),
-          Optional.empty());
+          Optional.empty(),
+          Optional.of(Release.CURRENT));
     }
   }
 

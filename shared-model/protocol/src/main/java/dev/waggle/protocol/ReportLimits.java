@@ -114,7 +114,8 @@ public final class ReportLimits {
         reported.epoch(),
         reported.trust().map(ReportLimits::text),
         reported.readsFormat(),
-        reported.table().filter(TableDigest::isWellFormed));
+        reported.table().filter(TableDigest::isWellFormed),
+        reported.version());
   }
 
   /** Limits a network report, and adds a warning to it if containers or subnets were dropped. */

@@ -3,6 +3,7 @@ package dev.waggle.model.object;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.node.DataMove;
 import dev.waggle.model.object.node.Impairment;
@@ -53,6 +54,15 @@ public record Node(
     return bookkeeping.observedRole();
   }
 
+  /**
+   * The release that the node ran at its last session. Empty if it has not said or shown one, and
+   * after a leader of 0.6 has written the node: the next session with a newer leader brings it
+   * back.
+   */
+  public Optional<Release> release() {
+    return bookkeeping.release();
+  }
+
   /** Whether the node is a manager, or is being promoted. */
   public boolean mayLead() {
     return role() == Role.MANAGER || spec.wantedRole() == Role.MANAGER;
@@ -94,6 +104,7 @@ public record Node(
    * @param specSince a version since which the spec is unchanged, if one is known; older versions
    *     drop it, and then an update needs the newest version
    * @param downAt when the node was last marked down; older versions store none
+   * @param release see {@link Node#release}
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -117,7 +128,8 @@ public record Node(
       Optional<Map<String, PinNote>> pins,
       Optional<DataMove> move,
       OptionalLong specSince,
-      Optional<Instant> downAt)
+      Optional<Instant> downAt,
+      Optional<Release> release)
       implements NodeBookkeepingBuilder.With {
     public static final String PENDING = "pending";
     public static final String ACCEPTED = "accepted";
@@ -145,6 +157,7 @@ public record Node(
             Optional.empty(),
             Optional.empty(),
             OptionalLong.empty(),
+            Optional.empty(),
             Optional.empty());
 
     public Bookkeeping {

@@ -50,6 +50,7 @@ final class NodeRegistration {
         stored
             .withDownSinceMillis(OptionalLong.empty())
             .withTrust(hello.trust())
+            .withRelease(hello.version())
             .withReadsFormat(hello.readsFormat());
     Node.Bookkeeping withBoot = hello.bootId().map(updated::withBootId).orElse(updated);
     boolean sameProbe = stored.probe().map(ProbeTarget::address).equals(hello.probeAddress());

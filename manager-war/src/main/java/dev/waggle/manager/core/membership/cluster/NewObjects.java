@@ -78,27 +78,11 @@ final class NewObjects {
         joining.description(),
         NodeStatus.of(NodeState.UNKNOWN),
         Optional.empty(),
-        new Node.Bookkeeping(
-            Node.Bookkeeping.ACCEPTED,
-            Optional.of(joining.certificatePem()),
-            raftId,
-            joining.raftAddr(),
-            Optional.of(joining.clusterAddr()),
-            OptionalLong.empty(),
-            joining.role(),
-            Optional.empty(),
-            Optional.empty(),
-            OptionalLong.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            OptionalLong.empty(),
-            OptionalLong.of(epoch),
-            Optional.empty(),
-            OptionalLong.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            OptionalLong.empty(),
-            Optional.empty()));
+        Node.Bookkeeping.WORKER
+            .withCertificatePem(joining.certificatePem())
+            .withRaft(raftId, joining.raftAddr())
+            .withClusterAddr(joining.clusterAddr())
+            .withObservedRole(joining.role())
+            .withCertifiedEpoch(OptionalLong.of(epoch)));
   }
 }
