@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +39,7 @@ class ReleasedDataIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** The address of the manager whose state has format 4. */
+  /** The address of the single managers. */
   private static final String ADDRESS = "10.91.0.1";
 
   /** Own network and PID namespaces: the stored ports must be free, and tasks end with the test. */
@@ -78,7 +77,8 @@ class ReleasedDataIT {
     "268f6a9, 2026-12-28T06:46:41Z, true",
     "1ff6247, 2026-12-31T11:23:27Z, true",
     "2d70465, 2027-01-02T18:22:21Z, true",
-    "e96d416, 2027-01-04T18:17:34Z, true"
+    "e96d416, 2027-01-04T18:17:34Z, true",
+    "7423cb7, 2027-01-09T19:36:50Z, true"
   })
   void what_a_released_version_stored_is_all_there(String version, Instant stored, boolean networks)
       throws Exception {
@@ -105,28 +105,34 @@ class ReleasedDataIT {
     running.replace("store_api", 2);
     awaitRunning(running);
     assertStacksAreKept(version, dir.resolve("waggle/up/1"));
+    if (running.containsKey("books_web")) { // 0.6 was the first to keep logs
+      UnixHttp api = new UnixHttp(dir.resolve("waggle/up/1/waggle.sock"));
+      assertThat(api.get("/waggle/v1/services/talker/logs?since=1").body())
+          .contains("order 1234 has failed");
+    }
   }
 
   /**
-   * One manager with an enlarged ingress, whose standalone containers have addresses from the
-   * leader. Its engine is gone, so nothing releases them. {@code KeptBackupsTest} has its backup.
+   * One manager whose engine is gone. That of 0.2 has an enlarged ingress, and standalone
+   * containers with addresses from the leader. The other is a swarm that 0.6 has created, which has
+   * format 2. {@code KeptBackupsTest} has their backups.
    */
-  @Test
-  void a_state_of_format_4_is_all_there() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"268f6a9-format-4, 2026-12-28T07:44:58Z", "7423cb7-created, 2027-01-09T21:00:06Z"})
+  void what_a_single_manager_stored_is_all_there(String version, Instant stored) throws Exception {
     Hosts.assumePossible();
-    String version = "268f6a9-format-4";
     unpack(version, "node.tar.gz", dir);
     Path data = dir.resolve("waggle");
     start("node", "--data-dir", data.toString(), "--engine", "unix://" + dir.resolve("gone.sock"));
 
     UnixHttp api = new UnixHttp(data.resolve("waggle.sock"));
-    assertAllThere(api, version, Instant.parse("2026-12-28T07:44:58Z"), true);
+    assertAllThere(api, version, stored, true);
     assertThat(data.resolve("history")).isDirectoryNotContaining("glob:**.damaged-*");
   }
 
   /** The files are those of {@code KeptBackupsTest}. */
   @ParameterizedTest
-  @ValueSource(strings = {"268f6a9", "1ff6247", "2d70465", "e96d416"})
+  @ValueSource(strings = {"268f6a9", "1ff6247", "2d70465", "e96d416", "7423cb7"})
   void a_released_backup_is_restored_on_a_new_machine(String version) throws Exception {
     Hosts.assumePossible();
     Path backup = dir.resolve("swarm.bak");
@@ -160,15 +166,17 @@ class ReleasedDataIT {
     assertStacksAreKept(version, data);
   }
 
-  /** Settings and stacks came with 0.3, a stack under the rules 2 with 0.4, and stops with 0.5. */
+  /** Settings and stacks came with 0.3, the rules 2 with 0.4, stops with 0.5, --keep with 0.6. */
   private void assertStacksAreKept(String version, Path data) throws IOException {
     List<String> services = stored(version, "services").findValuesAsText("Name");
     UnixHttp api = new UnixHttp(data.resolve("waggle.sock"));
     if (services.contains("store_api")) {
       ObjectNode settings = (ObjectNode) stored(version, "settings");
       settings.putIfAbsent("Encrypt", BooleanNode.FALSE); // came with 0.5
-      settings.put("KeepLogs", true).put("LogsMaxSize", 1 << 30); // came with 0.6
-      settings.put("LogsMaxAge", Duration.ofDays(7).toNanos());
+      if (!settings.has("KeepLogs")) { // came with 0.6
+        settings.put("KeepLogs", true).put("LogsMaxSize", 1 << 30);
+        settings.put("LogsMaxAge", Duration.ofDays(7).toNanos());
+      }
       assertThat(answer(api, "/waggle/v1/settings")).isEqualTo(settings);
       assertThat(answer(api, "/waggle/v1/stacks/store/revisions"))
           .isEqualTo(stored(version, "revisions"));
@@ -190,10 +198,17 @@ class ReleasedDataIT {
           .contains("~ service till_web\n      ~ State: stopped -> started\n\n")
           .contains("1 to update, 1 service unchanged.", "2 tasks would be pending");
     }
+    if (services.contains("books_web")) {
+      assertThat(answer(api, "/waggle/v1/stacks/books/revisions"))
+          .isEqualTo(stored(version, "books-revisions"));
+      // The revision has the variables, the secret and the profile that this directory lacks.
+      plan("7423cb7", "books", data, "--keep").required();
+    }
   }
 
   /** Plans the unchanged file with which that version has deployed the stack. */
-  private Command.Answer plan(String version, String stack, Path data) throws IOException {
+  private Command.Answer plan(String version, String stack, Path data, String... options)
+      throws IOException {
     Path file = dir.resolve(stack + ".yaml");
     try (InputStream in = resource(version, stack + ".yaml")) {
       Files.copy(in, file);
@@ -201,6 +216,7 @@ class ReleasedDataIT {
     ProcessBuilder plan =
         NodeProcess.builder(
             "stack", "plan", "--exit-code", "--data-dir=" + data, "-c", file.toString(), stack);
+    plan.command().addAll(List.of(options));
     plan.environment().put("RELEASE", "two");
     return new Command(plan.command(), plan.environment()).run(TIMEOUT);
   }

@@ -87,11 +87,11 @@ final class KernelRoutes {
         .or(() -> ip.change("ip", wanted.deletionsFrom(found)));
   }
 
-  /** Reads the kernel's state. Skips other bridges' gateways, which may serve local mode. */
-  private static HostRoutes readRoutes(HostRoutes wanted, IpListings ip) {
+  /** Skips other bridges' gateways, which may serve local mode. */
+  static Set<DeviceAddress> addresses(JsonNode listed, HostRoutes wanted) {
     Set<DeviceAddress> addresses = new HashSet<>();
     String hostCidr = MeshDevices.HOST + "/32";
-    for (JsonNode link : ip.of(Query.ADDRESSES)) {
+    for (JsonNode link : listed) {
       String name = link.path("ifname").asText();
       for (JsonNode held : link.path("addr_info")) {
         DeviceAddress at =
@@ -103,6 +103,10 @@ final class KernelRoutes {
         }
       }
     }
+    return addresses;
+  }
+
+  private static HostRoutes readRoutes(HostRoutes wanted, IpListings ip) {
     Set<Route> routes = new HashSet<>();
     for (JsonNode route : ip.of(Query.ROUTES)) {
       String table = route.path("table").asText();
@@ -115,7 +119,7 @@ final class KernelRoutes {
                 route.path("dev").asText()));
       }
     }
-    return new HostRoutes(addresses, routes);
+    return new HostRoutes(addresses(ip.of(Query.ADDRESSES), wanted), routes);
   }
 
   private static RoutingRules rules(IpListings ip) {

@@ -164,6 +164,37 @@ class KeptBackupsTest {
         .containsEntry("dev.waggle.encrypt", "on");
   }
 
+  /** The swarm of 0.5 after its upgrade, with a stack's key, a verified job and kept logs. */
+  @Test
+  void the_backup_of_0_6_is_restored() throws IOException {
+    ClusterState state = restored("7423cb7.backup", RELEASED);
+
+    assertThat(state.cluster().orElseThrow().bookkeeping().format()).isEqualTo(6);
+    assertThat(state.services().stream()).hasSize(16);
+    assertThat(new Stack(state, "books").revisions()).hasSize(2);
+    assertThat(state.serviceNamed("books_save").orElseThrow().spec().labelsOrEmpty())
+        .containsEntry("dev.waggle.cron.verify", "0 1 29 2 *");
+    assertThat(state.cluster().orElseThrow().bookkeeping().clients())
+        .filteredOn(client -> client.stack().equals(Optional.of("books")))
+        .map(RemoteClient::name)
+        .containsExactly("books-ci");
+    assertThat(state.cluster().orElseThrow().spec().labelsOrEmpty())
+        .containsKeys("dev.waggle.logs-max-age", "dev.waggle.logs-max-size");
+  }
+
+  /** One manager. A new swarm of 0.6 has format 2 until it uses a later feature. */
+  @Test
+  void a_swarm_that_0_6_has_created_is_restored() throws IOException {
+    ClusterState state = restored("7423cb7-created.backup", RELEASED);
+
+    assertThat(state.cluster().orElseThrow().bookkeeping().format()).isEqualTo(2);
+    assertThat(state.services().stream().map(Service::name))
+        .containsExactlyInAnyOrder("web", "watcher");
+    assertThat(state.networks().stream().map(Network::name)).contains("ingress", "shop");
+    assertThat(state.secretNamed("pw").orElseThrow().spec().data())
+        .contains(Payload.of("geheim\n".getBytes(UTF_8)));
+  }
+
   /** Restores the backup as a new machine would. */
   private static ClusterState restored(String name, String passphrase) throws IOException {
     RestoredState read;

@@ -89,7 +89,7 @@ final class SocketRemounter implements AutoCloseable {
       return true;
     }
     try {
-      // SPARE is an extra mount of the socket's directory. Containers of release 0.2 lack it.
+      // Containers of release 0.2 mount only the file.
       List<String> mounts = List.of(SharedSocket.REMOUNT_DIR, socket.file().toString());
       List<String> running =
           queries.runningWithMounts(mounts).stream().map(EngineAnswers::id).toList();

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Deploys each kind of mount, and compares the plans, specs and placement with those of 0.5. A
- * difference changes what users' files do. If it is intended, list it in {@code
+ * Deploys each kind of mount, and compares the plans, specs and placement with those of 0.5 and
+ * 0.6. A difference changes what users' files do. If it is intended, list it in {@code
  * docs/operation/upgrading.md}, and copy only those scenes from {@code target/e96d416-mounts.txt}
  * to {@code corrected-e96d416-mounts.txt}.
  */

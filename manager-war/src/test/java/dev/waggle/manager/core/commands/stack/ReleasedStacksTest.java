@@ -37,7 +37,14 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ReleasedStacksTest {
   private static final List<String> SNAPSHOTS =
-      List.of("1ff6247", "2d70465", "2d70465-rules-2", "e96d416", "e96d416-rules-2");
+      List.of(
+          "1ff6247",
+          "2d70465",
+          "2d70465-rules-2",
+          "e96d416",
+          "e96d416-rules-2",
+          "7423cb7",
+          "7423cb7-rules-2");
   private static final int SETTLE_SECONDS = 20;
 
   private static final List<Project> PROJECTS =
