@@ -21,19 +21,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that released and current nodes can read each other's stored data and messages, since they
- * share a swarm during an upgrade. New fields are safe: older readers ignore them.
- *
- * <p>A manager that drops a service's last good release rolls back to the previous spec, as it
- * always did.
+ * Checks that the present version reads what each release has stored, and that it understands the
+ * nodes of the previous release, and they it. New fields are safe: older readers ignore them.
  */
 class ReleasedSchemaTest {
+  /** Only its schema has the messages, too. Those of earlier releases have the stored types. */
+  private static final String PREVIOUS = "7423cb7";
+
   /** The root types that are stored or sent. Listed by name, since some are not public. */
   private static final List<String> ROOTS =
       List.of(
           "manager.core.state.Transaction",
           "manager.core.state.Snapshot",
-          "manager.core.agents.logs.LogQuery",
           "manager.core.membership.lifecycle.PendingJoin",
           "agent.adapter.store.LocalTaskStore$KeptTask",
           "agent.adapter.store.LocalTaskStore$KeptRuntime",
@@ -48,13 +47,15 @@ class ReleasedSchemaTest {
           "node.AgentDirectory$KeptRemoval",
           "node.MembershipFile",
           "node.AssignedRole",
+          "protocol.NodeIdentity",
+          "cli.up.UpPlan",
+          "manager.core.agents.logs.LogQuery",
           "protocol.AgentMessage",
           "protocol.ManagerMessage",
           "protocol.logs.LogSearch",
           "protocol.data.DataQuery",
           "protocol.data.DataReport",
           "protocol.compact.CompactTable",
-          "protocol.NodeIdentity",
           "protocol.JoinRequest",
           "protocol.JoinGrant",
           "protocol.RenewRequest",
@@ -67,61 +68,31 @@ class ReleasedSchemaTest {
           "protocol.exec.ExecFrame$Open",
           "protocol.exec.ExecFrame$Ready",
           "protocol.exec.ExecFrame$Refusal",
-          "protocol.exec.ExecFrame$Head",
-          "cli.up.UpPlan");
+          "protocol.exec.ExecFrame$Head");
 
   /** Maps class names of released versions to their current names. */
   private static final Map<String, String> RENAMED =
       Map.of(
-          "protocol.RaftSeat",
-          "protocol.RaftMembership",
-          "protocol.lean.LeanTable",
-          "protocol.compact.CompactTable",
-          "manager.core.logs.LogOrder",
-          "manager.core.agents.logs.LogQuery",
           "manager.core.lifecycle.PendingJoin",
           "manager.core.membership.lifecycle.PendingJoin",
-          "protocol.ManagerLife",
-          "protocol.EpochStatus",
           "node.ToldRole",
           "node.AssignedRole",
-          "protocol.Epoch",
-          "protocol.EpochStatus",
           "manager.adapter.node.PendingJoin",
           "manager.core.membership.lifecycle.PendingJoin",
           "up.UpPlan",
-          "cli.up.UpPlan",
-          "protocol.MovedDoors",
-          "protocol.AddressChange");
+          "cli.up.UpPlan");
 
   /** Roots of a released version that are now reached from another root. */
   private static final List<String> FORMER_ROOTS = List.of("agent.core.task.LocalTask");
 
   /**
-   * Subtypes and enum values that released versions do not know, each with the reason why they
-   * never receive it. They could not parse it, and a manager stops at such a log entry.
+   * Subtypes and enum values that the previous release does not know, each with the reason why it
+   * never receives it. It could not parse it, and a manager stops at such a log entry.
    */
-  private static final Map<String, String> NEVER_MET =
-      Map.ofEntries(
-          Map.entry("ManagerMessage.LaterLife", "answers agents that say which life they follow"),
-          Map.entry("ManagerMessage.Networks", "goes to agents that report on networks"),
-          Map.entry("ManagerMessage.Pulls", "goes to agents that read format 6"),
-          Map.entry("ManagerMessage.UnusedImages", "answers agents that ask about images"),
-          Map.entry("ManagerMessage.Volumes", "goes to agents that read format 5"),
-          Map.entry("ManagerMessage.Lean", "goes to agents that ask for it"),
-          Map.entry("ManagerMessage.Packed", "goes to agents that ask for it"),
-          Map.entry(
-              "StoredObject.ConsoleSession",
-              "is stored only in format 3, which waits for all managers (Feature.CONSOLE_SESSIONS)"),
-          Map.entry(
-              "StoredObject.StackRevision", "is stored only in format 5 (Feature.STACK_REVISIONS)"),
-          Map.entry(
-              "StoredObject.StoredImage", "is stored only in format 6 (Feature.STORED_IMAGES)"),
-          Map.entry("ObjectKind.IMAGE", "names only objects of that kind"),
-          Map.entry("ObjectKind.STACK_REVISION", "names only objects of that kind"),
-          Map.entry("ObjectKind.CONSOLE_SESSION", "names only objects of that kind"));
+  private static final Map<String, String> NEVER_MET = Map.of();
 
   private final List<String> troubles = new ArrayList<>();
+  private final List<String> added = new ArrayList<>();
   private final Set<List<String>> seen = new HashSet<>();
   private final Map<String, Type> present =
       Schema.of(ROOTS.stream().<Class<?>>map(Schema::type).toList());
@@ -138,7 +109,19 @@ class ReleasedSchemaTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1c6774b", "3bd6566", "268f6a9", "1ff6247", "2d70465", "e96d416"})
-  void released_and_present_nodes_understand_each_other(String version) throws IOException {
+  void what_an_earlier_release_stored_can_be_read(String version) throws IOException {
+    assertReadable(version);
+  }
+
+  @Test
+  void nodes_of_the_previous_release_and_present_ones_understand_each_other() throws IOException {
+    assertReadable(PREVIOUS);
+    assertThat(added)
+        .as("new, so the previous release cannot read it")
+        .isSubsetOf(NEVER_MET.keySet());
+  }
+
+  private void assertReadable(String version) throws IOException {
     Map<String, Type> released = released(version);
     Stream.concat(ROOTS.stream(), FORMER_ROOTS.stream())
         .filter(released::containsKey)
@@ -197,9 +180,7 @@ class ReleasedSchemaTest {
     if (!old.what().equals("fields")) {
       type.parts().keySet().stream()
           .filter(part -> !old.parts().containsKey(part))
-          .map(part -> name + "." + part)
-          .filter(part -> !NEVER_MET.containsKey(part))
-          .forEach(part -> troubles.add(part + " is new: released versions cannot read it"));
+          .forEach(part -> added.add(name + "." + part));
     }
   }
 }
