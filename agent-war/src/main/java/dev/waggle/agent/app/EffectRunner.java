@@ -125,23 +125,22 @@ final class EffectRunner {
   }
 
   private void begin(Effect effect, Optional<NodeId> node) {
-    if (effect instanceof Effect.Begin begin) {
-      LOG.log(Level.DEBUG, "task {0}: {1}", begin.task().id(), begin.action());
-      runner.begin(
-          begin.task(),
-          begin.action(),
-          outcome -> outcomes.onOutcome(begin.task().id(), begin.action(), outcome));
-    } else if (effect instanceof Effect.Cancel cancel) {
-      runner.cancel(cancel.task());
-    } else if (effect instanceof Effect.RemoveStray stray) {
-      node.ifPresent(n -> runner.runBlocking(() -> removeStray(new TaskRef(n, stray.task()))));
-    } else if (effect instanceof Effect.RemoveOrphan orphan) {
-      runner.runBlocking(() -> removeStray(new TaskRef(orphan.node(), orphan.task())));
-    } else if (effect instanceof Effect.Store put) {
-      LOG.log(Level.DEBUG, "task {0} is {1}", put.task().id(), put.task().state());
-    } else if (!effect.writesToDisk()
-        && !(effect instanceof Effect.Resync)) { // handled by the loop
-      throw new AssertionError("no such effect: " + effect);
+    switch (effect) {
+      case Effect.Begin begin -> {
+        LOG.log(Level.DEBUG, "task {0}: {1}", begin.task().id(), begin.action());
+        runner.begin(
+            begin.task(),
+            begin.action(),
+            outcome -> outcomes.onOutcome(begin.task().id(), begin.action(), outcome));
+      }
+      case Effect.Cancel cancel -> runner.cancel(cancel.task());
+      case Effect.RemoveStray stray ->
+          node.ifPresent(n -> runner.runBlocking(() -> removeStray(new TaskRef(n, stray.task()))));
+      case Effect.RemoveOrphan orphan ->
+          runner.runBlocking(() -> removeStray(new TaskRef(orphan.node(), orphan.task())));
+      case Effect.Store put ->
+          LOG.log(Level.DEBUG, "task {0} is {1}", put.task().id(), put.task().state());
+      case Effect.Forget _, Effect.StoreFence _, Effect.Resync _ -> {} // done by the loop
     }
   }
 

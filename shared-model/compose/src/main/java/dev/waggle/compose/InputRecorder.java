@@ -44,25 +44,26 @@ final class InputRecorder implements Inputs {
       return Optional.empty();
     }
     Sources.Entry entry = read(at, path, maxBytes);
-    if (entry instanceof Sources.Content content) {
-      return Optional.of(content.bytes());
-    }
-    Sources.Absent reason = (Sources.Absent) entry;
-    boolean absent = reason == Sources.Absent.MISSING || reason == Sources.Absent.NO_FILE;
-    if (need == Need.REQUIRED || (need == Need.OPTIONAL && !absent)) {
-      String problem =
-          switch (reason) {
-            case MISSING -> " is missing; add it, or name another";
-            case NO_FILE -> " is a directory or a device; name a regular file";
-            case TOO_LARGE -> " has more than " + maxBytes + " bytes; make it smaller";
-            case UNREADABLE -> " cannot be read; check its permissions";
-          };
-      notes.error(at, "the file " + at.template().orElse(path) + problem);
-      if (absent || sources.needsAllInputs()) {
-        addMissing(Input.Kind.FILE, path);
+    return switch (entry) {
+      case Sources.Content content -> Optional.of(content.bytes());
+      case Sources.Absent reason -> {
+        boolean absent = reason == Sources.Absent.MISSING || reason == Sources.Absent.NO_FILE;
+        if (need == Need.REQUIRED || (need == Need.OPTIONAL && !absent)) {
+          String problem =
+              switch (reason) {
+                case MISSING -> " is missing; add it, or name another";
+                case NO_FILE -> " is a directory or a device; name a regular file";
+                case TOO_LARGE -> " has more than " + maxBytes + " bytes; make it smaller";
+                case UNREADABLE -> " cannot be read; check its permissions";
+              };
+          notes.error(at, "the file " + at.template().orElse(path) + problem);
+          if (absent || sources.needsAllInputs()) {
+            addMissing(Input.Kind.FILE, path);
+          }
+        }
+        yield Optional.empty();
       }
-    }
-    return Optional.empty();
+    };
   }
 
   @Override

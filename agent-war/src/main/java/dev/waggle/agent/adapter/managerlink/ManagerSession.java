@@ -159,17 +159,18 @@ public final class ManagerSession implements AutoCloseable {
   }
 
   private void work() {
-    SessionAction next = awaitAction();
-    while (!(next instanceof SessionAction.Nothing)) {
-      if (next instanceof SessionAction.Connect) {
-        connect();
-      } else if (next instanceof SessionAction.SendHeartbeat) {
-        active.ifPresent(current -> sendHeartbeat(current.session()));
-        signal(step -> step.heartbeatDone(nowMillis()));
-      } else {
-        throw new AssertionError("no such action: " + next);
+    while (true) {
+      switch (awaitAction()) {
+        case SessionAction.Connect _ -> connect();
+        case SessionAction.SendHeartbeat _ -> {
+          active.ifPresent(current -> sendHeartbeat(current.session()));
+          signal(step -> step.heartbeatDone(nowMillis()));
+        }
+        case SessionAction.Await _ -> {} // awaitAction has waited
+        case SessionAction.Nothing _ -> {
+          return;
+        }
       }
-      next = awaitAction();
     }
   }
 

@@ -312,17 +312,14 @@ public final class NodeTasks {
   }
 
   private List<Effect> handleResult(AssignResult reduction, Tick now) {
-    if (reduction instanceof AssignResult.Refused lower) {
-      refusingFence = Optional.of(lower.held());
-      return List.of();
-    }
-    if (reduction instanceof AssignResult.Gap) {
-      return List.of(new Effect.Resync());
-    }
-    if (reduction instanceof AssignResult.Applied applied) {
-      return applyWork(applied, now);
-    }
-    throw new AssertionError("no such reduction: " + reduction);
+    return switch (reduction) {
+      case AssignResult.Refused lower -> {
+        refusingFence = Optional.of(lower.held());
+        yield List.of();
+      }
+      case AssignResult.Gap _ -> List.of(new Effect.Resync());
+      case AssignResult.Applied applied -> applyWork(applied, now);
+    };
   }
 
   private List<Effect> applyWork(AssignResult.Applied applied, Tick now) {

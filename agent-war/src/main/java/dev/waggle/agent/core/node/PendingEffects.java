@@ -45,13 +45,18 @@ public final class PendingEffects {
 
   public void add(List<Effect> effects) {
     for (Effect effect : effects) {
-      if (effect instanceof Effect.Store put) {
-        tasks.put(put.task().id(), Optional.of(put.task()));
-      } else if (effect instanceof Effect.Forget forget) {
-        tasks.put(forget.task(), Optional.empty());
-        savedTasks.remove(forget.task());
-      } else if (effect instanceof Effect.StoreFence highest) {
-        fence = Optional.of(highest);
+      switch (effect) {
+        case Effect.Store put -> tasks.put(put.task().id(), Optional.of(put.task()));
+        case Effect.Forget forget -> {
+          tasks.put(forget.task(), Optional.empty());
+          savedTasks.remove(forget.task());
+        }
+        case Effect.StoreFence highest -> fence = Optional.of(highest);
+        case Effect.Begin _,
+            Effect.RemoveStray _,
+            Effect.RemoveOrphan _,
+            Effect.Cancel _,
+            Effect.Resync _ -> {}
       }
       newEffects.add(effect);
     }

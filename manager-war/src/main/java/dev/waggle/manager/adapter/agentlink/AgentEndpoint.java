@@ -85,10 +85,10 @@ public final class AgentEndpoint extends HttpServlet {
 
   private void respondToHello(HttpServletResponse response, Verdict<ManagerMessage> verdict)
       throws IOException {
-    if (verdict instanceof Verdict.Accepted<ManagerMessage> accepted) {
-      Answers.message(response, 200, accepted.result());
-    } else if (verdict instanceof Verdict.Refused<ManagerMessage> refused) {
-      refuse(response, refused.rejection());
+    switch (verdict) {
+      case Verdict.Accepted<ManagerMessage> accepted ->
+          Answers.message(response, 200, accepted.result());
+      case Verdict.Refused<ManagerMessage> refused -> refuse(response, refused.rejection());
     }
   }
 

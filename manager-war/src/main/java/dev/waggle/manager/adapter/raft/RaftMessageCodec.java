@@ -44,49 +44,55 @@ public final class RaftMessageCodec {
   }
 
   private static void write(RaftMessage message, DataOutputStream out) throws IOException {
-    if (message instanceof Append m) {
-      head(out, APPEND, m.term());
-      out.writeLong(m.prevIndex());
-      out.writeLong(m.prevTerm());
-      out.writeLong(m.commit());
-      out.writeLong(m.round());
-      out.writeInt(m.entries().size());
-      for (LogEntry entry : m.entries()) {
-        out.writeLong(entry.term());
-        out.writeBoolean(entry.internal());
-        out.writeInt(entry.length());
-        out.write(entry.payload());
+    switch (message) {
+      case Append m -> {
+        head(out, APPEND, m.term());
+        out.writeLong(m.prevIndex());
+        out.writeLong(m.prevTerm());
+        out.writeLong(m.commit());
+        out.writeLong(m.round());
+        out.writeInt(m.entries().size());
+        for (LogEntry entry : m.entries()) {
+          out.writeLong(entry.term());
+          out.writeBoolean(entry.internal());
+          out.writeInt(entry.length());
+          out.write(entry.payload());
+        }
       }
-    } else if (message instanceof AppendAnswer m) {
-      head(out, APPEND_ANSWER, m.term());
-      out.writeBoolean(m.accepted());
-      out.writeLong(m.index());
-      out.writeLong(m.round());
-    } else if (message instanceof InstallSnapshot m) {
-      head(out, INSTALL_SNAPSHOT, m.term());
-      writeSnapshot(m.snapshot(), out);
-    } else if (message instanceof VoteRequest m) {
-      head(out, VOTE_REQUEST, m.term());
-      out.writeLong(m.lastTerm());
-      out.writeLong(m.lastIndex());
-      out.writeBoolean(m.preVote());
-    } else if (message instanceof VoteAnswer m) {
-      head(out, VOTE_ANSWER, m.term());
-      out.writeLong(m.roundTerm());
-      out.writeBoolean(m.granted());
-      out.writeBoolean(m.preVote());
-      if (!m.lost().isEmpty() || m.end().isPresent()) {
-        out.writeUTF(m.lost());
+      case AppendAnswer m -> {
+        head(out, APPEND_ANSWER, m.term());
+        out.writeBoolean(m.accepted());
+        out.writeLong(m.index());
+        out.writeLong(m.round());
       }
-      if (m.end().isPresent()) {
-        out.writeLong(m.end().get().term());
-        out.writeLong(m.end().get().index());
+      case InstallSnapshot m -> {
+        head(out, INSTALL_SNAPSHOT, m.term());
+        writeSnapshot(m.snapshot(), out);
       }
-    } else if (message instanceof Unreached m) {
-      head(out, UNREACHED, m.term());
-      out.writeUTF(m.voter());
-    } else {
-      head(out, RESIGNED, message.term());
+      case VoteRequest m -> {
+        head(out, VOTE_REQUEST, m.term());
+        out.writeLong(m.lastTerm());
+        out.writeLong(m.lastIndex());
+        out.writeBoolean(m.preVote());
+      }
+      case VoteAnswer m -> {
+        head(out, VOTE_ANSWER, m.term());
+        out.writeLong(m.roundTerm());
+        out.writeBoolean(m.granted());
+        out.writeBoolean(m.preVote());
+        if (!m.lost().isEmpty() || m.end().isPresent()) {
+          out.writeUTF(m.lost());
+        }
+        if (m.end().isPresent()) {
+          out.writeLong(m.end().get().term());
+          out.writeLong(m.end().get().index());
+        }
+      }
+      case Unreached m -> {
+        head(out, UNREACHED, m.term());
+        out.writeUTF(m.voter());
+      }
+      case Resigned _ -> head(out, RESIGNED, message.term());
     }
   }
 

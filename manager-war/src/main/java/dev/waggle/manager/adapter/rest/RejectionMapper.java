@@ -43,30 +43,29 @@ public final class RejectionMapper implements ExceptionMapper<RejectedException>
   record ErrorAnswer(String message) {}
 
   public static int status(Rejection rejection) {
-    if (rejection instanceof ByStore store) {
-      return switch (store.code()) {
-        case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> 400;
-        case UNAUTHENTICATED -> 401;
-        case PERMISSION_DENIED -> 403;
-        case NOT_FOUND -> 404;
-        case ALREADY_EXISTS -> 409;
-        case UNIMPLEMENTED -> 501;
-        case UNAVAILABLE -> 503;
-        case RESOURCE_EXHAUSTED, DEADLINE_EXCEEDED, INTERNAL, UNKNOWN -> 500;
-      };
-    }
-    if (rejection instanceof ByEngine engine) {
-      return switch (engine.kind()) {
-        case BAD_PARAMETER -> 400;
-        case UNAUTHORIZED -> 401;
-        case FORBIDDEN -> 403;
-        case NOT_FOUND -> 404;
-        case CONFLICT -> 409;
-        case SYSTEM -> 500;
-        case NOT_IMPLEMENTED -> 501;
-        case UNAVAILABLE -> 503;
-      };
-    }
-    throw new AssertionError("unreachable: " + rejection);
+    return switch (rejection) {
+      case ByStore store ->
+          switch (store.code()) {
+            case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> 400;
+            case UNAUTHENTICATED -> 401;
+            case PERMISSION_DENIED -> 403;
+            case NOT_FOUND -> 404;
+            case ALREADY_EXISTS -> 409;
+            case UNIMPLEMENTED -> 501;
+            case UNAVAILABLE -> 503;
+            case RESOURCE_EXHAUSTED, DEADLINE_EXCEEDED, INTERNAL, UNKNOWN -> 500;
+          };
+      case ByEngine engine ->
+          switch (engine.kind()) {
+            case BAD_PARAMETER -> 400;
+            case UNAUTHORIZED -> 401;
+            case FORBIDDEN -> 403;
+            case NOT_FOUND -> 404;
+            case CONFLICT -> 409;
+            case SYSTEM -> 500;
+            case NOT_IMPLEMENTED -> 501;
+            case UNAVAILABLE -> 503;
+          };
+    };
   }
 }

@@ -93,20 +93,18 @@ final class RoleManager implements AutoCloseable {
 
   private void carryOut(RoleStep step)
       throws InterruptedException, ExecutionException, TimeoutException {
-    if (step instanceof RoleStep.Evict evict) {
-      group.remove(evict.raftId()).get(STEP_SECONDS, TimeUnit.SECONDS);
-    } else if (step instanceof RoleStep.HandOver) {
-      group.resign().get(STEP_SECONDS, TimeUnit.SECONDS);
-    } else if (step instanceof RoleStep.Demoted demoted) {
-      Verdict<?> verdict =
-          group
-              .submit(RoleCommands.finishDemotion(demoted.node()))
-              .get(STEP_SECONDS, TimeUnit.SECONDS);
-      if (verdict instanceof Verdict.Refused<?> refused) {
-        throw new ExecutionException(refused.rejection().message(), null);
+    switch (step) {
+      case RoleStep.Evict evict -> group.remove(evict.raftId()).get(STEP_SECONDS, TimeUnit.SECONDS);
+      case RoleStep.HandOver _ -> group.resign().get(STEP_SECONDS, TimeUnit.SECONDS);
+      case RoleStep.Demoted demoted -> {
+        Verdict<?> verdict =
+            group
+                .submit(RoleCommands.finishDemotion(demoted.node()))
+                .get(STEP_SECONDS, TimeUnit.SECONDS);
+        if (verdict instanceof Verdict.Refused<?> refused) {
+          throw new ExecutionException(refused.rejection().message(), null);
+        }
       }
-    } else {
-      throw new AssertionError("unreachable: " + step);
     }
   }
 

@@ -93,25 +93,28 @@ final class JoinRequests implements AutoCloseable {
     String remote = Routing.dialable(join.remote());
     JoinOutcome<JoinGrant> outcome =
         new JoinClient(clock, timeout).join(remote, request(join, remote, timeout), key);
-    if (outcome instanceof JoinOutcome.Granted<JoinGrant> granted) {
-      JoinGrant grant = granted.grant();
-      return new JoinAnswer.Granted(
-          grant,
-          new NodeCredentials(grant.certificate(), join.key(), granted.certificate().root().pem()),
-          addresses.listeners(
-              join.listen(), grant.addr(), join.dataPath(), join.advertise().orElse("")));
-    }
-    if (outcome instanceof JoinOutcome.Unanswered<JoinGrant> unanswered) {
-      return new JoinAnswer.Unanswered(unanswered.why(), unanswered.reached());
-    }
-    Rejection refusal = ((JoinOutcome.Refused<JoinGrant>) outcome).rejection();
-    // At boot, a host name is dialed over IPv6 until DHCP has assigned an IPv4 address.
-    if (configured.isPresent()
-        && !remote.equals(join.remote())
-        && MixedAddresses.asksForIpv4(refusal)) {
-      return new JoinAnswer.Unanswered(refusal.message(), false);
-    }
-    throw new RejectedException(refusal);
+    return switch (outcome) {
+      case JoinOutcome.Granted<JoinGrant> granted -> {
+        JoinGrant grant = granted.grant();
+        yield new JoinAnswer.Granted(
+            grant,
+            new NodeCredentials(
+                grant.certificate(), join.key(), granted.certificate().root().pem()),
+            addresses.listeners(
+                join.listen(), grant.addr(), join.dataPath(), join.advertise().orElse("")));
+      }
+      case JoinOutcome.Unanswered<JoinGrant> unanswered ->
+          new JoinAnswer.Unanswered(unanswered.why(), unanswered.reached());
+      case JoinOutcome.Refused<JoinGrant>(Rejection refusal) -> {
+        // At boot, a host name is dialed over IPv6 until DHCP has assigned an IPv4 address.
+        if (configured.isPresent()
+            && !remote.equals(join.remote())
+            && MixedAddresses.asksForIpv4(refusal)) {
+          yield new JoinAnswer.Unanswered(refusal.message(), false);
+        }
+        throw new RejectedException(refusal);
+      }
+    };
   }
 
   private JoinRequest request(PendingJoin join, String remote, Duration timeout) {

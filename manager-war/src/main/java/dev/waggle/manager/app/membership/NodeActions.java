@@ -51,71 +51,39 @@ final class NodeActions {
   }
 
   void perform(NodeAction action) {
-    if (action instanceof Mark mark) {
-      steps.done(mark.step());
-    } else {
-      changeMembership(action);
-    }
-  }
-
-  private void changeMembership(NodeAction action) {
-    if (action instanceof SaveJoin save) {
-      dataDirectory.save(save.join());
-    } else if (action instanceof Install install) {
-      dataDirectory.install(install.identity(), install.credentials(), install.lock());
-    } else if (action instanceof Save save) {
-      dataDirectory.save(save.identity());
-    } else if (action instanceof SaveRenewed save) {
-      dataDirectory.replace(save.identity(), save.credentials());
-      runtime.switchCertificate(save.credentials());
-    } else if (action instanceof SaveRole save) {
-      dataDirectory.replaceAndDropLog(save.identity(), save.credentials(), save.lock());
-    } else if (action instanceof Wipe) {
-      dataDirectory.wipe();
-    } else if (action instanceof OpenKeys open) {
-      runtime.lock().unlock(open.key());
-    } else if (action instanceof FollowAutolock) {
-      runtime.lock().syncSetting();
-    } else {
-      changeLog(action);
-    }
-  }
-
-  private void changeLog(NodeAction action) {
-    if (action instanceof WriteLog write) {
-      logs.createLog(write.raftId(), write.state());
-    } else if (action instanceof SetLogAside) {
-      setLogAside();
-    } else if (action instanceof CopyLog copyLog) {
-      backup.save(copyLog.identity());
-    } else if (action instanceof PutLogBack) {
-      backup.restore().ifPresent(dataDirectory::save);
-      backup.drop();
-    } else if (action instanceof DropLogCopy) {
-      backup.drop();
-    } else if (action instanceof StartLog start) {
-      startLog(start);
-    } else if (action instanceof ConnectManagers connect) {
-      logs.connect(connect.voters());
-    } else if (action instanceof StopLog) {
-      runtime.closeLog();
-    } else {
-      changePorts(action);
-    }
-  }
-
-  private void changePorts(NodeAction action) {
-    if (action instanceof GreetAsJoining greet) {
-      joins.openListeners(greet.join());
-    } else if (action instanceof GreetAsLocked greet) {
-      runtime.lock().announceLocked(greet.identity());
-    } else if (action instanceof OpenClusterPort open) {
-      runtime.openClusterPort(open.identity());
-    } else if (action instanceof Close close) {
-      joins.close();
-      runtime.close(close.staysManager());
-    } else {
-      throw new AssertionError("unreachable: " + action);
+    switch (action) {
+      case Mark mark -> steps.done(mark.step());
+      case SaveJoin save -> dataDirectory.save(save.join());
+      case Install install ->
+          dataDirectory.install(install.identity(), install.credentials(), install.lock());
+      case Save save -> dataDirectory.save(save.identity());
+      case SaveRenewed save -> {
+        dataDirectory.replace(save.identity(), save.credentials());
+        runtime.switchCertificate(save.credentials());
+      }
+      case SaveRole save ->
+          dataDirectory.replaceAndDropLog(save.identity(), save.credentials(), save.lock());
+      case Wipe _ -> dataDirectory.wipe();
+      case OpenKeys open -> runtime.lock().unlock(open.key());
+      case FollowAutolock _ -> runtime.lock().syncSetting();
+      case WriteLog write -> logs.createLog(write.raftId(), write.state());
+      case SetLogAside _ -> setLogAside();
+      case CopyLog copyLog -> backup.save(copyLog.identity());
+      case PutLogBack _ -> {
+        backup.restore().ifPresent(dataDirectory::save);
+        backup.drop();
+      }
+      case DropLogCopy _ -> backup.drop();
+      case StartLog start -> startLog(start);
+      case ConnectManagers connect -> logs.connect(connect.voters());
+      case StopLog _ -> runtime.closeLog();
+      case GreetAsJoining greet -> joins.openListeners(greet.join());
+      case GreetAsLocked greet -> runtime.lock().announceLocked(greet.identity());
+      case OpenClusterPort open -> runtime.openClusterPort(open.identity());
+      case Close close -> {
+        joins.close();
+        runtime.close(close.staysManager());
+      }
     }
   }
 

@@ -126,20 +126,21 @@ final class NodeLoop implements AutoCloseable {
   }
 
   private void carryOut(NodeEffect effect) {
-    if (effect instanceof NodeEffect.Publish publish) {
-      adapters.publish().accept(publish.status());
-    } else if (effect instanceof NodeEffect.Perform perform) {
-      Runnable action = () -> adapters.perform().accept(perform.action());
-      start(actions, perform.job(), Executors.callable(action, true));
-    } else if (effect instanceof NodeEffect.Send send) {
-      start(queries, send.job(), () -> adapters.answers().handle(send.query()));
-    } else if (effect instanceof NodeEffect.Cancel cancel) {
-      Optional.ofNullable(running.remove(cancel.job())).ifPresent(job -> job.cancel(true));
-    } else if (effect instanceof NodeEffect.Reply reply) {
-      answer(reply.client(), reply.failure());
-    } else if (effect instanceof NodeEffect.Log line) {
-      LOG.log(line.level(), line.message());
-      line.cause().ifPresent(cause -> LOG.log(Level.DEBUG, "stack trace of the failure", cause));
+    switch (effect) {
+      case NodeEffect.Publish publish -> adapters.publish().accept(publish.status());
+      case NodeEffect.Perform perform -> {
+        Runnable action = () -> adapters.perform().accept(perform.action());
+        start(actions, perform.job(), Executors.callable(action, true));
+      }
+      case NodeEffect.Send send ->
+          start(queries, send.job(), () -> adapters.answers().handle(send.query()));
+      case NodeEffect.Cancel cancel ->
+          Optional.ofNullable(running.remove(cancel.job())).ifPresent(job -> job.cancel(true));
+      case NodeEffect.Reply reply -> answer(reply.client(), reply.failure());
+      case NodeEffect.Log line -> {
+        LOG.log(line.level(), line.message());
+        line.cause().ifPresent(cause -> LOG.log(Level.DEBUG, "stack trace of the failure", cause));
+      }
     }
   }
 

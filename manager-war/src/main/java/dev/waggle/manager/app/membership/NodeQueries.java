@@ -71,67 +71,44 @@ final class NodeQueries implements NodeLoop.Answers {
 
   @Override
   public Object handle(NodeQuery<?> query) throws InterruptedException {
-    if (query instanceof AgentRole q) {
-      return q.answer(role());
-    } else if (query instanceof AgentFence q) {
-      return q.answer(agent.fence());
-    } else if (query instanceof ReadAgentReport q) {
-      return q.answer(report(q.self().nodeId()));
-    } else if (query instanceof AgentHoldsAnything q) {
-      return q.answer(agent.hasLeftovers());
-    } else if (query instanceof MachineAddresses q) {
-      NodeIdentity self = q.self();
-      return q.answer(
-          new AddressCheck(
-              addresses.currentListeners(self),
-              self.raftMember().isPresent() && addresses.isGone(self.listeners())));
-    } else if (query instanceof CheckDisk q) {
-      return q.answer(runtime.space().poll());
-    } else if (query instanceof ConfiguredJoin q) {
-      return q.answer(joins.configured());
-    }
-    return handleCertificateQuery(query);
-  }
-
-  private Object handleCertificateQuery(NodeQuery<?> query) throws InterruptedException {
-    if (query instanceof ReadCertificate q) {
-      return q.answer(renewals.currentValidity());
-    } else if (query instanceof NextKey q) {
-      return q.answer(renewals.key(q.reuse()));
-    } else if (query instanceof NextCertificate q) {
-      return q.answer(renewals.renew(q));
-    } else if (query instanceof TryCertificate q) {
-      return q.answer(renewals.isAccepted(q));
-    } else if (query instanceof AskToJoin q) {
-      return q.answer(joins.tryJoin(q.join(), q.timeout()));
-    }
-    return handleManagerQuery(query);
-  }
-
-  private Object handleManagerQuery(NodeQuery<?> query) throws InterruptedException {
-    if (query instanceof JoinVoters q) {
-      return q.answer(voterClient.becomeVoter(q.self()));
-    } else if (query instanceof LeaveVoters q) {
-      return q.answer(voterClient.leaveVoters(q.self()));
-    } else if (query instanceof NewRaftId q) {
-      return q.answer(voterClient.readmit(q.self()));
-    } else if (query instanceof ReportAddresses q) {
-      return q.answer(
-          voterClient.reportAddresses(
-              q.self(), new AddressChange(q.listeners().advertise(), q.listeners().raft())));
-    } else if (query instanceof Submit q) {
-      runtime.current().submitInitial(q.command());
-      return q.answer(true);
-    } else if (query instanceof Epochs q) {
-      return q.answer(poll.epochStatuses(q.managers(), q.beforeForce()));
-    } else if (query instanceof LockedManagers q) {
-      return q.answer(poll.findLocked(q.managers(), q.beforeForce()));
-    } else if (query instanceof PollManagers q) {
-      List<NoLeaderAdvice.Voter> voters = poll.pollAll(q.self(), runtime);
-      runtime.current().setPolledManagers(voters);
-      return q.answer(voters);
-    }
-    throw new AssertionError("unreachable: " + query);
+    return switch (query) {
+      case AgentRole q -> q.answer(role());
+      case AgentFence q -> q.answer(agent.fence());
+      case ReadAgentReport q -> q.answer(report(q.self().nodeId()));
+      case AgentHoldsAnything q -> q.answer(agent.hasLeftovers());
+      case MachineAddresses q -> {
+        NodeIdentity self = q.self();
+        yield q.answer(
+            new AddressCheck(
+                addresses.currentListeners(self),
+                self.raftMember().isPresent() && addresses.isGone(self.listeners())));
+      }
+      case CheckDisk q -> q.answer(runtime.space().poll());
+      case ConfiguredJoin q -> q.answer(joins.configured());
+      case ReadCertificate q -> q.answer(renewals.currentValidity());
+      case NextKey q -> q.answer(renewals.key(q.reuse()));
+      case NextCertificate q -> q.answer(renewals.renew(q));
+      case TryCertificate q -> q.answer(renewals.isAccepted(q));
+      case AskToJoin q -> q.answer(joins.tryJoin(q.join(), q.timeout()));
+      case JoinVoters q -> q.answer(voterClient.becomeVoter(q.self()));
+      case LeaveVoters q -> q.answer(voterClient.leaveVoters(q.self()));
+      case NewRaftId q -> q.answer(voterClient.readmit(q.self()));
+      case ReportAddresses q ->
+          q.answer(
+              voterClient.reportAddresses(
+                  q.self(), new AddressChange(q.listeners().advertise(), q.listeners().raft())));
+      case Submit q -> {
+        runtime.current().submitInitial(q.command());
+        yield q.answer(true);
+      }
+      case Epochs q -> q.answer(poll.epochStatuses(q.managers(), q.beforeForce()));
+      case LockedManagers q -> q.answer(poll.findLocked(q.managers(), q.beforeForce()));
+      case PollManagers q -> {
+        List<NoLeaderAdvice.Voter> voters = poll.pollAll(q.self(), runtime);
+        runtime.current().setPolledManagers(voters);
+        yield q.answer(voters);
+      }
+    };
   }
 
   private Optional<RoleHint> role() {

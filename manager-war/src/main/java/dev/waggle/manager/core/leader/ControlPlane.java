@@ -177,16 +177,17 @@ public final class ControlPlane {
       return; // from a past term, and all its clients have been answered
     }
     InFlightRound round = found.get();
-    if (outcome instanceof Outcome.Committed committed) {
-      round.onCommitted(committed.index());
-      completeApplied();
-    } else if (outcome instanceof Outcome.Void) {
-      drop(round, Rejection.outOfSequence());
-    } else if (outcome instanceof Outcome.NotDone) {
-      drop(round, LeaderErrors.LOST_LEADERSHIP);
-    } else {
-      round.onOutcomeUnknown();
-      inFlight.removeIf(r -> r == round && !isOfThisTerm(r));
+    switch (outcome) {
+      case Outcome.Committed committed -> {
+        round.onCommitted(committed.index());
+        completeApplied();
+      }
+      case Outcome.Void _ -> drop(round, Rejection.outOfSequence());
+      case Outcome.NotDone _ -> drop(round, LeaderErrors.LOST_LEADERSHIP);
+      case Outcome.Unknown _ -> {
+        round.onOutcomeUnknown();
+        inFlight.removeIf(r -> r == round && !isOfThisTerm(r));
+      }
     }
   }
 

@@ -118,21 +118,22 @@ final class RaftRole {
   }
 
   private void receiveInTerm(String from, RaftMessage message) {
-    if (message instanceof RaftMessage.Append m) {
-      follow(from, m);
-    } else if (message instanceof RaftMessage.InstallSnapshot m) {
-      onLeaderMessage(from, m.snapshot().index());
-      replicator.install(from, m.snapshot());
-    } else if (message instanceof RaftMessage.AppendAnswer m) {
-      heartbeats
-          .filter(tracker -> tracker.isReachable(from))
-          .ifPresent(tracker -> onAnswer(tracker, from, m));
-    } else if (message instanceof RaftMessage.Unreached m) {
-      heartbeats.ifPresent(
-          tracker -> tracker.onCutOffReport(new Heartbeats.CutOff(m.voter(), from, now)));
-    } else if (message instanceof RaftMessage.Resigned
-        && elections.leader().equals(Optional.of(from))) {
-      elections.loseLeader(now);
+    switch (message) {
+      case RaftMessage.Append m -> follow(from, m);
+      case RaftMessage.InstallSnapshot m -> {
+        onLeaderMessage(from, m.snapshot().index());
+        replicator.install(from, m.snapshot());
+      }
+      case RaftMessage.AppendAnswer m ->
+          heartbeats
+              .filter(tracker -> tracker.isReachable(from))
+              .ifPresent(tracker -> onAnswer(tracker, from, m));
+      case RaftMessage.Unreached m ->
+          heartbeats.ifPresent(
+              tracker -> tracker.onCutOffReport(new Heartbeats.CutOff(m.voter(), from, now)));
+      case RaftMessage.Resigned _ when elections.leader().equals(Optional.of(from)) ->
+          elections.loseLeader(now);
+      case RaftMessage.VoteRequest _, RaftMessage.VoteAnswer _, RaftMessage.Resigned _ -> {}
     }
   }
 

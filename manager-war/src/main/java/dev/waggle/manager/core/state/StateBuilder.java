@@ -3,12 +3,19 @@ package dev.waggle.manager.core.state;
 import dev.waggle.manager.core.state.ClusterState.Position;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.SecretId;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Config;
+import dev.waggle.model.object.ConsoleSession;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.Volume;
 import java.util.List;
 import java.util.Optional;
 
@@ -73,20 +80,29 @@ final class StateBuilder {
   private void updateIndexes(
       StoredObject changed, Optional<StoredObject> before, Optional<StoredObject> after) {
     allocations = allocations.updated(changed, before, after);
-    if (changed instanceof Task task) {
-      taskIndexes.change(task.id(), as(Task.class, before), as(Task.class, after));
-    } else if (changed instanceof Service) {
-      serviceIndexes = serviceIndexes.updated(as(Service.class, before), as(Service.class, after));
-    } else if (changed instanceof StackRevision) {
-      revisionIndex =
-          revisionIndex.updated(
-              changed.key(), as(StackRevision.class, before), as(StackRevision.class, after));
-    } else if (changed instanceof Secret secret) {
-      secretIndex =
-          secretIndex.updated(secret.id(), as(Secret.class, before), as(Secret.class, after));
-    } else if (changed instanceof Config config) {
-      configIndex =
-          configIndex.updated(config.id(), as(Config.class, before), as(Config.class, after));
+    switch (changed) {
+      case Task task ->
+          taskIndexes.change(task.id(), as(Task.class, before), as(Task.class, after));
+      case Service _ ->
+          serviceIndexes =
+              serviceIndexes.updated(as(Service.class, before), as(Service.class, after));
+      case StackRevision _ ->
+          revisionIndex =
+              revisionIndex.updated(
+                  changed.key(), as(StackRevision.class, before), as(StackRevision.class, after));
+      case Secret secret ->
+          secretIndex =
+              secretIndex.updated(secret.id(), as(Secret.class, before), as(Secret.class, after));
+      case Config config ->
+          configIndex =
+              configIndex.updated(config.id(), as(Config.class, before), as(Config.class, after));
+      case Node _,
+          Network _,
+          Volume _,
+          Cluster _,
+          RetainedSpec _,
+          ConsoleSession _,
+          StoredImage _ -> {}
     }
   }
 

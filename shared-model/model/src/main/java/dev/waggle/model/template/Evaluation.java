@@ -36,19 +36,17 @@ final class Evaluation {
     for (int i = 0; i < parts.size() && jump.isEmpty(); i++) {
       work.step(0);
       TemplatePart part = parts.get(i);
-      if (part instanceof Plain plain) {
-        work.append(out, plain.bytes());
-      } else if (part instanceof Action action) {
-        Value value = frame.value(action.pipeline(), dot);
-        if (action.pipeline().targets().names().isEmpty()) {
-          new Printer(out, work).value(value.printable(), Verb.PLAIN);
+      switch (part) {
+        case Plain plain -> work.append(out, plain.bytes());
+        case Action action -> {
+          Value value = frame.value(action.pipeline(), dot);
+          if (action.pipeline().targets().names().isEmpty()) {
+            new Printer(out, work).value(value.printable(), Verb.PLAIN);
+          }
         }
-      } else if (part instanceof Include include) {
-        include(include, frame, dot);
-      } else if (part instanceof Branch branch) {
-        jump = branch(branch, frame, dot);
-      } else {
-        jump = Optional.of((Jump) part);
+        case Include include -> include(include, frame, dot);
+        case Branch branch -> jump = branch(branch, frame, dot);
+        case Jump taken -> jump = Optional.of(taken);
       }
     }
     work.ascend(WorkBudget.BLOCK);

@@ -50,14 +50,15 @@ final class ServiceRules {
 
   /** Docker accepts any number. Waggle has a limit, so that a typo cannot bring down a swarm. */
   private static Optional<Violation> tasks(ServiceMode mode) {
-    if (mode instanceof ServiceMode.ReplicatedJob job) {
-      return first(
-          () -> tooMany(job.maxConcurrentOrDefault(), "Maximum concurrent jobs"),
-          () -> tooMany(job.totalCompletionsOrDefault(), "Total completed jobs"));
-    }
-    return mode instanceof ServiceMode.Replicated replicated
-        ? tooMany(replicated.wantedTasks(), "Number of replicas")
-        : Optional.empty();
+    return switch (mode) {
+      case ServiceMode.ReplicatedJob job ->
+          first(
+              () -> tooMany(job.maxConcurrentOrDefault(), "Maximum concurrent jobs"),
+              () -> tooMany(job.totalCompletionsOrDefault(), "Total completed jobs"));
+      case ServiceMode.Replicated replicated ->
+          tooMany(replicated.wantedTasks(), "Number of replicas");
+      case ServiceMode.Global _, ServiceMode.GlobalJob _ -> Optional.empty();
+    };
   }
 
   private static Optional<Violation> tooMany(long tasks, String what) {

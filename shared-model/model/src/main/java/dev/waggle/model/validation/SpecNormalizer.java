@@ -78,14 +78,14 @@ public final class SpecNormalizer {
   }
 
   private static ServiceMode mode(ServiceMode sent) {
-    if (sent instanceof ServiceMode.Replicated r) {
-      return new ServiceMode.Replicated(Optional.of(r.wantedTasks()));
-    }
-    if (sent instanceof ServiceMode.ReplicatedJob job) {
-      return new ServiceMode.ReplicatedJob(
-          Optional.of(job.maxConcurrentOrDefault()), Optional.of(job.totalCompletionsOrDefault()));
-    }
-    return sent;
+    return switch (sent) {
+      case ServiceMode.Replicated r -> new ServiceMode.Replicated(Optional.of(r.wantedTasks()));
+      case ServiceMode.ReplicatedJob job ->
+          new ServiceMode.ReplicatedJob(
+              Optional.of(job.maxConcurrentOrDefault()),
+              Optional.of(job.totalCompletionsOrDefault()));
+      case ServiceMode.Global _, ServiceMode.GlobalJob _ -> sent;
+    };
   }
 
   private static TaskSpec task(TaskSpec sent) {

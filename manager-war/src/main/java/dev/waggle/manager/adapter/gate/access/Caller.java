@@ -244,27 +244,23 @@ public sealed interface Caller {
 
   /** Returns the caller's name for the history; empty if the caller is anonymous. */
   default Optional<String> actor() {
-    if (this instanceof Local local) {
-      return Optional.of("uid " + Integer.toUnsignedString(local.uid()));
-    }
-    if (this instanceof Remote client) {
-      return Optional.of("client " + client.name());
-    }
-    if (this instanceof ConsoleUser consoleUser) {
-      return Optional.of(consoleUser.name() + " @ " + consoleUser.host());
-    }
-    return nodeId().isEmpty() ? Optional.empty() : Optional.of("node " + nodeId());
+    return switch (this) {
+      case Local local -> Optional.of("uid " + Integer.toUnsignedString(local.uid()));
+      case Remote client -> Optional.of("client " + client.name());
+      case ConsoleUser user -> Optional.of(user.name() + " @ " + user.host());
+      case Node _, Expired _, Unlisted _, Visitor _, Denied _, Anonymous _ ->
+          nodeId().isEmpty() ? Optional.empty() : Optional.of("node " + nodeId());
+    };
   }
 
   /** Returns the node id from the caller's certificate; "" if the caller is not a node. */
   default String nodeId() {
-    if (this instanceof Expired expired) {
-      return expired.id();
-    }
-    if (this instanceof Unlisted unlisted) {
-      return unlisted.id();
-    }
-    return this instanceof Node node ? node.id() : "";
+    return switch (this) {
+      case Node node -> node.id();
+      case Expired expired -> expired.id();
+      case Unlisted unlisted -> unlisted.id();
+      case Local _, Remote _, ConsoleUser _, Visitor _, Denied _, Anonymous _ -> "";
+    };
   }
 
   /** Whether the caller gets the tighter limits for unauthenticated connections. */

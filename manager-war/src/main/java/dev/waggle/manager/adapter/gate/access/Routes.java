@@ -34,26 +34,22 @@ public final class Routes {
     ANYONE;
 
     boolean permits(Caller caller) {
-      if (caller instanceof Caller.Local) {
-        return true;
-      }
-      if (caller instanceof Caller.Remote) {
-        return this == OPERATORS || this == MANAGERS || this == ANYONE;
-      }
-      if (caller instanceof Caller.Unlisted unlisted && !unlisted.absent()) {
-        return this == FORMER_NODES || this == ANYONE;
-      }
-      if (caller instanceof Caller.Node || caller instanceof Caller.Unlisted) {
-        return this == MANAGERS || this == PEERS
-            ? caller.isManager()
-            : this != LOCAL && this != OPERATORS;
-      }
-      if (caller instanceof Caller.Expired expired) {
-        return this == FORMER_NODES
-            || this == ANYONE
-            || this == RENEWABLE_NODES && expired.renewable();
-      }
-      return this == ANYONE;
+      return switch (caller) {
+        case Caller.Local _ -> true;
+        case Caller.Remote _ -> this == OPERATORS || this == MANAGERS || this == ANYONE;
+        case Caller.Unlisted unlisted when !unlisted.absent() ->
+            this == FORMER_NODES || this == ANYONE;
+        case Caller.Node _, Caller.Unlisted _ ->
+            this == MANAGERS || this == PEERS
+                ? caller.isManager()
+                : this != LOCAL && this != OPERATORS;
+        case Caller.Expired expired ->
+            this == FORMER_NODES
+                || this == ANYONE
+                || this == RENEWABLE_NODES && expired.renewable();
+        case Caller.ConsoleUser _, Caller.Visitor _, Caller.Denied _, Caller.Anonymous _ ->
+            this == ANYONE;
+      };
     }
   }
 

@@ -173,24 +173,24 @@ final class Delivery implements LeaderSearch.RequestSender, BackendHandler.Recei
 
   private HttpRequest head(BackendHandler conn) {
     OutgoingHead head = new OutgoingHead(request, caller);
-    if (conn.target() instanceof Target.Engine) {
-      return head.toEngine().setUri(dialect.target(request.uri()));
-    }
-    if (conn.target() instanceof Target.RemoteEngine) {
-      return head.toEngine();
-    }
-    HttpRequest outgoing;
-    if (conn.target() instanceof Target.Leader) {
-      outgoing = head.toLeader(conn.ownNodeId(), hops, tries.forwarded());
-    } else {
-      outgoing = head.toServer(backends.secret(), tries.forwarded());
-      if (caller.isOperator()) {
-        backends
-            .engineVersions()
-            .builder()
-            .ifPresent(builder -> outgoing.headers().set(Headers.BUILDER, builder));
+    return switch (conn.target()) {
+      case Target.Engine _ -> head.toEngine().setUri(dialect.target(request.uri()));
+      case Target.RemoteEngine _ -> head.toEngine();
+      case Target.Leader _ -> withPeer(head.toLeader(conn.ownNodeId(), hops, tries.forwarded()));
+      case Target.Server _ -> {
+        HttpRequest outgoing = head.toServer(backends.secret(), tries.forwarded());
+        if (caller.isOperator()) {
+          backends
+              .engineVersions()
+              .builder()
+              .ifPresent(builder -> outgoing.headers().set(Headers.BUILDER, builder));
+        }
+        yield withPeer(outgoing);
       }
-    }
+    };
+  }
+
+  private HttpRequest withPeer(HttpRequest outgoing) {
     if (!front.peer().isEmpty() && !outgoing.headers().contains(Headers.PEER)) {
       outgoing.headers().set(Headers.PEER, front.peer());
     }
@@ -296,23 +296,27 @@ final class Delivery implements LeaderSearch.RequestSender, BackendHandler.Recei
     if (tries.isUncertain()) {
       return UNKNOWN_OUTCOME;
     }
-    if (target instanceof Target.Leader leader) {
-      return DockerAnswer.error(
-          500,
-          "rpc error: code = Unknown desc = the connection to the leader "
-              + leader.nodeId()
-              + " broke before it answered"
-              + (isRead() ? "" : ": the request may or may not have been carried out"));
-    }
-    if (target instanceof Target.RemoteEngine remote) {
-      return (cause instanceof Refusal refusal
-              ? refusal
-              : remote.failure(502, "broke off before it answered"))
-          .answer();
-    }
-    String peerName = target instanceof Target.Engine ? "the engine" : "this node's server";
-    return DockerAnswer.error(
-        502, peerName + " broke off before it answered: " + cause.getMessage());
+    return switch (target) {
+      case Target.Leader leader ->
+          DockerAnswer.error(
+              500,
+              "rpc error: code = Unknown desc = the connection to the leader "
+                  + leader.nodeId()
+                  + " broke before it answered"
+                  + (isRead() ? "" : ": the request may or may not have been carried out"));
+      case Target.RemoteEngine remote ->
+          (cause instanceof Refusal refusal
+                  ? refusal
+                  : remote.failure(502, "broke off before it answered"))
+              .answer();
+      case Target.Engine _ -> brokeOff("the engine", cause);
+      case Target.Server _ -> brokeOff("this node's server", cause);
+      case null -> brokeOff("this node's server", cause);
+    };
+  }
+
+  private static DockerAnswer brokeOff(String peer, Throwable cause) {
+    return DockerAnswer.error(502, peer + " broke off before it answered: " + cause.getMessage());
   }
 
   @Override

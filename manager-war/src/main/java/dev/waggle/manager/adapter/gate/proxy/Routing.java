@@ -159,22 +159,24 @@ final class Routing implements HandlerChain.Client {
     if (exchange.isFinished()) {
       return;
     }
-    if (hop instanceof NextHop.Answered local) {
-      exchange.finishWith(local.answer());
-    } else if (hop instanceof NextHop.TakenOver taken) {
-      takeOver(taken);
-    } else if (hop instanceof NextHop.ToNode to) {
-      body.sendContinueIfExpected();
-      delivery.sendOnce(to.target());
-    } else if (hop instanceof NextHop.ToLeader to) {
-      request.setUri(to.target());
-      send(new Route.AtLeader(true));
-    } else {
-      if (hop instanceof NextHop.Rewritten rewritten) {
-        request.setUri(rewritten.target());
-        body.replace(rewritten.body());
+    switch (hop) {
+      case NextHop.Answered local -> exchange.finishWith(local.answer());
+      case NextHop.TakenOver taken -> takeOver(taken);
+      case NextHop.ToNode to -> {
+        body.sendContinueIfExpected();
+        delivery.sendOnce(to.target());
       }
-      send(route);
+      case NextHop.ToLeader to -> {
+        request.setUri(to.target());
+        send(new Route.AtLeader(true));
+      }
+      case NextHop.Unchanged _, NextHop.Rewritten _ -> {
+        if (hop instanceof NextHop.Rewritten rewritten) {
+          request.setUri(rewritten.target());
+          body.replace(rewritten.body());
+        }
+        send(route);
+      }
     }
   }
 
@@ -187,12 +189,10 @@ final class Routing implements HandlerChain.Client {
   }
 
   private void send(Route route) {
-    if (route instanceof Route.Refused refused) {
-      exchange.refuse(refused.status(), refused.message());
-    } else if (route instanceof Route.AtEngine) {
-      sendToEngine();
-    } else {
-      body.buffer(() -> sendToManager(route));
+    switch (route) {
+      case Route.Refused refused -> exchange.refuse(refused.status(), refused.message());
+      case Route.AtEngine _ -> sendToEngine();
+      case Route.Here _, Route.AtLeader _ -> body.buffer(() -> sendToManager(route));
     }
   }
 

@@ -78,9 +78,10 @@ public final class ConnectionPool {
   }
 
   private @Nullable Deque<Idle> queueFor(Target target) {
-    if (target instanceof Target.Server) {
-      return toServer.get();
-    }
-    return target instanceof Target.Leader ? toLeader.get() : null;
+    return switch (target) {
+      case Target.Server _ -> toServer.get();
+      case Target.Leader _ -> toLeader.get();
+      case Target.Engine _, Target.RemoteEngine _ -> null;
+    };
   }
 }

@@ -11,12 +11,18 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Config;
+import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.Volume;
 import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.ManagerMessage;
@@ -126,30 +132,41 @@ final class SwarmTable {
   }
 
   private void markDirty(StoredObject object) {
-    if (object instanceof Task task && task.networksAttachments().isPresent()) {
-      dirtyTasks.add(task.id());
-      task.serviceId().ifPresent(withDirtyTasks::add);
-      if (task.state() == TaskState.STARTING) {
-        task.serviceId().ifPresent(starting::add);
+    switch (object) {
+      case Task task when task.networksAttachments().isPresent() -> {
+        dirtyTasks.add(task.id());
+        task.serviceId().ifPresent(withDirtyTasks::add);
+        if (task.state() == TaskState.STARTING) {
+          task.serviceId().ifPresent(starting::add);
+        }
+        task.attachmentsOrEmpty().forEach(on -> dirtyNetworks.add(on.network().id()));
       }
-      task.attachmentsOrEmpty().forEach(on -> dirtyNetworks.add(on.network().id()));
-    } else if (object instanceof Service service) {
-      dirtyServices.add(service.id());
-      service
-          .stack()
-          .or(() -> OneOff.stack(service.spec().labelsOrEmpty()))
-          .ifPresent(dirtyStacks::add);
-    } else if (object instanceof StackRevision revision) {
-      dirtyStacks.add(revision.stack());
-    } else if (object instanceof Network network) {
-      dirtyNetworks.add(network.id());
-    } else if (object instanceof Cluster) {
-      networks.all().stream()
-          .filter(NetworkRow::ingress)
-          .forEach(row -> dirtyNetworks.add(row.id()));
-    } else if (object instanceof Node node) {
-      dirtyNodes.add(node.id());
-      node.bookkeeping().network().ifPresent(part -> dirtyTasks.addAll(part.reported().stopping()));
+      case Service service -> {
+        dirtyServices.add(service.id());
+        service
+            .stack()
+            .or(() -> OneOff.stack(service.spec().labelsOrEmpty()))
+            .ifPresent(dirtyStacks::add);
+      }
+      case StackRevision revision -> dirtyStacks.add(revision.stack());
+      case Network network -> dirtyNetworks.add(network.id());
+      case Cluster _ ->
+          networks.all().stream()
+              .filter(NetworkRow::ingress)
+              .forEach(row -> dirtyNetworks.add(row.id()));
+      case Node node -> {
+        dirtyNodes.add(node.id());
+        node.bookkeeping()
+            .network()
+            .ifPresent(part -> dirtyTasks.addAll(part.reported().stopping()));
+      }
+      case Task _,
+          Secret _,
+          Config _,
+          Volume _,
+          RetainedSpec _,
+          ConsoleSession _,
+          StoredImage _ -> {}
     }
   }
 

@@ -84,9 +84,10 @@ record ObjectChanges(Ownership own, KeyRefusals refusals) {
   }
 
   private static PayloadSpec withoutData(PayloadSpec spec) {
-    return spec instanceof SecretSpec secret
-        ? secret.withData(Optional.empty())
-        : ((ConfigSpec) spec).withData(Optional.empty());
+    return switch (spec) {
+      case SecretSpec secret -> secret.withData(Optional.empty());
+      case ConfigSpec config -> config.withData(Optional.empty());
+    };
   }
 
   private PayloadSpec plain(boolean secret, String name) {

@@ -55,21 +55,24 @@ public final class StackPayloads {
    * @throws RejectedException when the spec is faulty
    */
   public static Verdict<?> put(Draft draft, PayloadSpec sent, DecisionContext context) {
-    if (sent instanceof SecretSpec secret) {
-      SpecFaults.throwIfPresent(SpecValidator.secret(secret));
-      return put(
-          SecretCommands.SECRET,
-          draft,
-          SecretCommands.newSecret(SpecNormalizer.secret(secret), context),
-          context);
-    }
-    ConfigSpec config = (ConfigSpec) sent;
-    SpecFaults.throwIfPresent(SpecValidator.config(config));
-    return put(
-        ConfigCommands.CONFIG,
-        draft,
-        ConfigCommands.newConfig(SpecNormalizer.config(config), context),
-        context);
+    return switch (sent) {
+      case SecretSpec secret -> {
+        SpecFaults.throwIfPresent(SpecValidator.secret(secret));
+        yield put(
+            SecretCommands.SECRET,
+            draft,
+            SecretCommands.newSecret(SpecNormalizer.secret(secret), context),
+            context);
+      }
+      case ConfigSpec config -> {
+        SpecFaults.throwIfPresent(SpecValidator.config(config));
+        yield put(
+            ConfigCommands.CONFIG,
+            draft,
+            ConfigCommands.newConfig(SpecNormalizer.config(config), context),
+            context);
+      }
+    };
   }
 
   /**

@@ -45,21 +45,21 @@ public final class SessionCommands {
 
   /** Returns the command for the change, attributed to its caller. */
   public static Command<Boolean> of(SessionChange change) {
-    if (change instanceof SessionChange.Link link) {
-      return attributed(
-          link.requester().actor(),
-          link.requester().session(),
-          (draft, context) -> createLink(link, draft, context));
-    }
-    if (change instanceof SessionChange.Open open) {
-      return attributed(
-          open.actor(), Optional.of(open.id()), (draft, context) -> open(open, draft, context));
-    }
-    SessionChange.End end = (SessionChange.End) change;
-    return attributed(
-        end.requester().actor(),
-        end.requester().session(),
-        (draft, context) -> end(end, draft, context));
+    return switch (change) {
+      case SessionChange.Link link ->
+          attributed(
+              link.requester().actor(),
+              link.requester().session(),
+              (draft, context) -> createLink(link, draft, context));
+      case SessionChange.Open open ->
+          attributed(
+              open.actor(), Optional.of(open.id()), (draft, context) -> open(open, draft, context));
+      case SessionChange.End end ->
+          attributed(
+              end.requester().actor(),
+              end.requester().session(),
+              (draft, context) -> end(end, draft, context));
+    };
   }
 
   private static Command<Boolean> attributed(

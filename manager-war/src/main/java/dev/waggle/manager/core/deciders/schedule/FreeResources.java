@@ -34,10 +34,11 @@ public final class FreeResources {
   }
 
   private void add(GenericResource resource) {
-    if (resource instanceof NamedResourceSpec r) {
-      named.computeIfAbsent(r.resourceKind(), _ -> new TreeSet<>()).add(r.value().orElse(""));
-    } else if (resource instanceof DiscreteResourceSpec r) {
-      discrete.merge(r.resourceKind(), r.value().orElse(0L), Long::sum);
+    switch (resource) {
+      case NamedResourceSpec r ->
+          named.computeIfAbsent(r.resourceKind(), _ -> new TreeSet<>()).add(r.value().orElse(""));
+      case DiscreteResourceSpec r ->
+          discrete.merge(r.resourceKind(), r.value().orElse(0L), Long::sum);
     }
   }
 
@@ -125,10 +126,11 @@ public final class FreeResources {
     nanoCpus -= reserved.nanoCpusOrZero();
     memoryBytes -= reserved.memoryBytesOrZero();
     for (GenericResource resource : assigned) {
-      if (resource instanceof NamedResourceSpec r) {
-        named.getOrDefault(r.resourceKind(), new TreeSet<>()).remove(r.value().orElse(""));
-      } else if (resource instanceof DiscreteResourceSpec r) {
-        discrete.merge(r.resourceKind(), -r.value().orElse(0L), Long::sum);
+      switch (resource) {
+        case NamedResourceSpec r ->
+            named.getOrDefault(r.resourceKind(), new TreeSet<>()).remove(r.value().orElse(""));
+        case DiscreteResourceSpec r ->
+            discrete.merge(r.resourceKind(), -r.value().orElse(0L), Long::sum);
       }
     }
   }

@@ -57,19 +57,13 @@ public final class LeaveRule {
 
   /** Returns Docker's message if leaving is refused; empty if the node may leave. */
   public static Optional<String> refusal(LeaverState state, boolean force) {
-    if (state instanceof Outside) {
-      return Optional.of(OUTSIDE);
-    }
-    if (force || state instanceof Worker) {
-      return Optional.empty();
-    }
-    if (state instanceof Locked) {
-      return Optional.of(LOCKED);
-    }
-    if (state instanceof Manager manager) {
-      return Optional.of(MANAGER + reason(manager));
-    }
-    throw new AssertionError("unreachable: " + state);
+    return switch (state) {
+      case Outside _ -> Optional.of(OUTSIDE);
+      case Worker _ -> Optional.empty();
+      case Locked _, Manager _ when force -> Optional.empty();
+      case Locked _ -> Optional.of(LOCKED);
+      case Manager manager -> Optional.of(MANAGER + reason(manager));
+    };
   }
 
   private static String reason(Manager manager) {

@@ -164,34 +164,33 @@ final class Flows {
 
   /** Returns false if the flow has to wait. */
   private boolean execute(Cursor cursor, Flow.Op op) {
-    if (op instanceof Flow.Run run) {
-      inAction = Optional.of(cursor);
-      cursor.await(++jobs, Optional.empty());
-      effects.add(new NodeEffect.Perform(jobs, run.action()));
-      return false;
-    } else if (op instanceof Flow.Ask<?> ask) {
-      cursor.await(++jobs, Optional.of(ask));
-      effects.add(new NodeEffect.Send(jobs, ask.query()));
-      return false;
-    } else if (op instanceof Flow.Pause pause) {
-      cursor.pauseUntil(node.deadlineIn(pause.time()));
-      return false;
-    } else if (op instanceof Flow.Enter enter) {
-      publish(node.status().withState(enter.state(), node.facts().nanos()));
-      exclusive = Optional.empty();
-      takeOwnership(cursor);
-    } else if (op instanceof Flow.Exclusive) {
-      exclusive = Optional.of(cursor);
-    } else if (op instanceof Flow.Show show) {
-      publish(show.change().apply(node.status()));
-    } else if (op instanceof Flow.Then then) {
-      cursor.insert(then.rest().get());
-    } else if (op instanceof Flow.Branch branch) {
-      cursor.insert(branch.succeeded().get());
-    } else if (op instanceof Flow.Reply reply) {
-      cursor.reply(reply.failure()).ifPresent(effects::add);
-    } else if (op instanceof Flow.Log log) {
-      effects.add(log.line());
+    switch (op) {
+      case Flow.Run run -> {
+        inAction = Optional.of(cursor);
+        cursor.await(++jobs, Optional.empty());
+        effects.add(new NodeEffect.Perform(jobs, run.action()));
+        return false;
+      }
+      case Flow.Ask<?> ask -> {
+        cursor.await(++jobs, Optional.of(ask));
+        effects.add(new NodeEffect.Send(jobs, ask.query()));
+        return false;
+      }
+      case Flow.Pause pause -> {
+        cursor.pauseUntil(node.deadlineIn(pause.time()));
+        return false;
+      }
+      case Flow.Enter enter -> {
+        publish(node.status().withState(enter.state(), node.facts().nanos()));
+        exclusive = Optional.empty();
+        takeOwnership(cursor);
+      }
+      case Flow.Exclusive _ -> exclusive = Optional.of(cursor);
+      case Flow.Show show -> publish(show.change().apply(node.status()));
+      case Flow.Then then -> cursor.insert(then.rest().get());
+      case Flow.Branch branch -> cursor.insert(branch.succeeded().get());
+      case Flow.Reply reply -> cursor.reply(reply.failure()).ifPresent(effects::add);
+      case Flow.Log log -> effects.add(log.line());
     }
     return true;
   }

@@ -62,17 +62,17 @@ public final class NodeStepper {
 
   /** Processes the event, and runs all flows until they have to wait. */
   public List<NodeEffect> step(NodeEvent event) {
-    if (event instanceof NodeEvent.Requested call) {
-      flows.request(call.client(), () -> flowOf(call.request()));
-    } else if (event instanceof NodeEvent.Completed done) {
-      flows.onCompleted(done.job(), done.answer());
-    } else if (event instanceof NodeEvent.JobFailed failed) {
-      flows.onFailed(failed.job(), failed.cause());
-    } else if (event instanceof NodeEvent.StateChanged) {
-      flows.wake(stateWatch);
-      if (renewal.onStateChanged()) {
-        flows.wake(renewal);
+    switch (event) {
+      case NodeEvent.Requested call -> flows.request(call.client(), () -> flowOf(call.request()));
+      case NodeEvent.Completed done -> flows.onCompleted(done.job(), done.answer());
+      case NodeEvent.JobFailed failed -> flows.onFailed(failed.job(), failed.cause());
+      case NodeEvent.StateChanged _ -> {
+        flows.wake(stateWatch);
+        if (renewal.onStateChanged()) {
+          flows.wake(renewal);
+        }
       }
+      case NodeEvent.TimePassed _ -> {}
     }
     return flows.advance();
   }
@@ -83,28 +83,19 @@ public final class NodeStepper {
   }
 
   private Flow flowOf(NodeRequest request) {
-    if (request instanceof NodeRequest.CreateSwarm create) {
-      return SwarmFounding.begin(node, create);
-    } else if (request instanceof NodeRequest.Join join) {
-      return SwarmJoin.begin(node, join.join());
-    } else if (request instanceof NodeRequest.Force force) {
-      return ForceNewCluster.begin(node, force);
-    } else if (request instanceof NodeRequest.Leave leave) {
-      return SwarmLeave.begin(node, leave.force());
-    } else if (request instanceof NodeRequest.Unlock unlock) {
-      return NodeStart.unlock(node, unlock.key());
-    } else if (request instanceof NodeRequest.ApplyAutolock) {
-      return flow().run(new FollowAutolock());
-    } else if (request instanceof NodeRequest.GoBack back) {
-      return goBack(back);
-    } else if (request instanceof NodeRequest.AwaitSession await) {
-      return AgentWaits.awaitSession(node, node.deadlineIn(await.timeout()));
-    } else if (request instanceof NodeRequest.AwaitDemotion) {
-      return SwarmLeave.awaitDemotion(node);
-    } else if (request instanceof NodeRequest.AwaitCleanHost) {
-      return AgentWaits.awaitCleanup(node);
-    }
-    throw new AssertionError("unreachable: " + request);
+    return switch (request) {
+      case NodeRequest.CreateSwarm create -> SwarmFounding.begin(node, create);
+      case NodeRequest.Join join -> SwarmJoin.begin(node, join.join());
+      case NodeRequest.Force force -> ForceNewCluster.begin(node, force);
+      case NodeRequest.Leave leave -> SwarmLeave.begin(node, leave.force());
+      case NodeRequest.Unlock unlock -> NodeStart.unlock(node, unlock.key());
+      case NodeRequest.ApplyAutolock _ -> flow().run(new FollowAutolock());
+      case NodeRequest.GoBack back -> goBack(back);
+      case NodeRequest.AwaitSession await ->
+          AgentWaits.awaitSession(node, node.deadlineIn(await.timeout()));
+      case NodeRequest.AwaitDemotion _ -> SwarmLeave.awaitDemotion(node);
+      case NodeRequest.AwaitCleanHost _ -> AgentWaits.awaitCleanup(node);
+    };
   }
 
   private Flow goBack(NodeRequest.GoBack back) {

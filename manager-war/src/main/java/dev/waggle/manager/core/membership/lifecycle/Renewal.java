@@ -209,26 +209,28 @@ final class Renewal implements Flows.Watch {
   /** Stores the new certificate and switches roles if needed. Tasks keep running. */
   private Flow install(Issued next, Optional<String> trigger) {
     RoleChange change = RoleChange.of(node.self(), next.grant());
-    if (change instanceof RoleChange.SameRole same && mayRenew()) {
-      return flow()
-          .run(new SaveRenewed(same.next(), next.credentials()))
-          .branch(() -> onInstalled(next, trigger), this::retryLater);
-    }
-    if (change instanceof RoleChange.NewRole switched && mayRenew()) {
-      NodeIdentity target = switched.next();
-      return flow()
-          .log(Level.INFO, "this node is a " + target.role().apiName() + " now")
-          .enter(new Switching(target))
-          .run(new Close(target.raftMember().isPresent()))
-          .mark(Step.CLOSED)
-          .run(
-              new SaveRole(
-                  target, next.credentials(), next.grant().lock().orElse(LockSetting.NONE)))
-          .branch(() -> onInstalled(next, trigger), failure -> retryLater(failure).fail(failure))
-          .mark(Step.IDENTITY_KEPT)
-          .then(() -> NodeStart.startCertified(node));
-    }
-    return flow(); // the node has begun to leave meanwhile
+    return switch (change) {
+      case RoleChange.SameRole same when mayRenew() ->
+          flow()
+              .run(new SaveRenewed(same.next(), next.credentials()))
+              .branch(() -> onInstalled(next, trigger), this::retryLater);
+      case RoleChange.NewRole switched when mayRenew() -> {
+        NodeIdentity target = switched.next();
+        yield flow()
+            .log(Level.INFO, "this node is a " + target.role().apiName() + " now")
+            .enter(new Switching(target))
+            .run(new Close(target.raftMember().isPresent()))
+            .mark(Step.CLOSED)
+            .run(
+                new SaveRole(
+                    target, next.credentials(), next.grant().lock().orElse(LockSetting.NONE)))
+            .branch(() -> onInstalled(next, trigger), failure -> retryLater(failure).fail(failure))
+            .mark(Step.IDENTITY_KEPT)
+            .then(() -> NodeStart.startCertified(node));
+      }
+      // The node has begun to leave meanwhile.
+      case RoleChange.SameRole _, RoleChange.NewRole _, RoleChange.Foreign _ -> flow();
+    };
   }
 
   private Flow onInstalled(Issued next, Optional<String> trigger) {

@@ -78,9 +78,10 @@ final class SwarmJoin {
         .ask(
             new AskToJoin(state.join(), timeout),
             answer ->
-                answer instanceof JoinAnswer.Granted granted
-                    ? install(granted)
-                    : retry(state, (JoinAnswer.Unanswered) answer, timeout));
+                switch (answer) {
+                  case JoinAnswer.Granted granted -> install(granted);
+                  case JoinAnswer.Unanswered unanswered -> retry(state, unanswered, timeout);
+                });
   }
 
   private static Flow retry(Joining state, JoinAnswer.Unanswered answer, Duration timeout) {

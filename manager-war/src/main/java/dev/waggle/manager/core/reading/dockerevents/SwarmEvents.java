@@ -2,12 +2,19 @@ package dev.waggle.manager.core.reading.dockerevents;
 
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Config;
+import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.Volume;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.spec.service.ServiceMode;
@@ -152,21 +159,25 @@ public final class SwarmEvents {
   }
 
   private void add(StoredObject object, String action, Map<String, String> changes) {
-    if (object instanceof Service service) {
-      add("service", action, object, service.name(), changes);
-    } else if (object instanceof Node node) {
-      add(
-          "node",
-          action,
-          object,
-          node.spec().name().filter(name -> !name.isEmpty()).orElse(node.hostname()),
-          changes);
-    } else if (object instanceof Network network) {
-      add("network", action, object, network.name(), changes);
-    } else if (object instanceof Secret secret) {
-      add("secret", action, object, secret.name(), changes);
-    } else if (object instanceof Config config) {
-      add("config", action, object, config.name(), changes);
+    switch (object) {
+      case Service service -> add("service", action, object, service.name(), changes);
+      case Node node ->
+          add(
+              "node",
+              action,
+              object,
+              node.spec().name().filter(name -> !name.isEmpty()).orElse(node.hostname()),
+              changes);
+      case Network network -> add("network", action, object, network.name(), changes);
+      case Secret secret -> add("secret", action, object, secret.name(), changes);
+      case Config config -> add("config", action, object, config.name(), changes);
+      case Task _,
+          Volume _,
+          Cluster _,
+          RetainedSpec _,
+          ConsoleSession _,
+          StackRevision _,
+          StoredImage _ -> {}
     }
   }
 

@@ -6,12 +6,19 @@ import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Config;
+import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.Volume;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,18 +43,21 @@ public final class Changes {
   private record Subject(String type, String name, Object spec) {
 
     static Optional<Subject> of(StoredObject object) {
-      if (object instanceof Service service) {
-        return Optional.of(new Subject("service", service.name(), service.spec()));
-      } else if (object instanceof Node node) {
-        return Optional.of(new Subject("node", node.displayName(), node.spec()));
-      } else if (object instanceof Secret secret) {
-        return Optional.of(new Subject("secret", secret.name(), secret.spec()));
-      } else if (object instanceof Config config) {
-        return Optional.of(new Subject("config", config.name(), config.spec()));
-      } else if (object instanceof Network network) {
-        return Optional.of(new Subject("network", network.name(), network.spec()));
-      }
-      return Optional.empty();
+      return switch (object) {
+        case Service service -> Optional.of(new Subject("service", service.name(), service.spec()));
+        case Node node -> Optional.of(new Subject("node", node.displayName(), node.spec()));
+        case Secret secret -> Optional.of(new Subject("secret", secret.name(), secret.spec()));
+        case Config config -> Optional.of(new Subject("config", config.name(), config.spec()));
+        case Network network -> Optional.of(new Subject("network", network.name(), network.spec()));
+        case Task _,
+            Volume _,
+            Cluster _,
+            RetainedSpec _,
+            ConsoleSession _,
+            StackRevision _,
+            StoredImage _ ->
+            Optional.empty();
+      };
     }
   }
 

@@ -121,63 +121,61 @@ public final class HistoryRows {
       return Optional.empty();
     }
     StoredObject object = subject.get();
-    if (object instanceof Task task) {
-      return task(task, before(event, Task.class));
-    } else if (object instanceof Service service) {
-      return service(service, before(event, Service.class));
-    } else if (object instanceof Node node) {
-      return node(node, before(event, Node.class));
-    } else if (object instanceof Cluster cluster) {
-      return cluster(cluster, before(event, Cluster.class));
-    } else if (object instanceof Secret secret) {
-      return Optional.of(payload(secret, before(event, Secret.class)));
-    } else if (object instanceof Config config) {
-      return Optional.of(payload(config, before(event, Config.class)));
-    } else if (object instanceof Network network) {
-      return Optional.of(
-          HistoryFacts.named(network.name())
-              .withMessage(
-                  Overlay.of(network)
-                      .map(overlay ->
-                          overlay.pools().configs().stream()
-                              .flatMap(pool -> pool.subnet().stream())
-                              .collect(Collectors.joining(", ", "subnet ", "")))
-                      .orElse("")));
-    } else if (object instanceof Volume volume) {
-      HistoryFacts current = volume(volume);
-      boolean isSame =
-          before(event, Volume.class).map(HistoryRows::volume).equals(Optional.of(current));
-      return isSame ? Optional.empty() : Optional.of(current);
-    } else if (object instanceof StoredImage image) {
-      boolean isSame =
-          before(event, StoredImage.class)
-              .filter(old -> old.holders().isEmpty() == image.holders().isEmpty())
-              .isPresent();
-      return isSame ? Optional.empty() : Optional.of(storedImage(image));
-    } else if (object instanceof StackRevision revision) {
-      RevisionSummary summary = revision.summary();
-      return event.before().isEmpty() && summary.origin() != RevisionSummary.Origin.FOUND
-          ? Optional.of(
-              HistoryFacts.named(revision.stack())
-                  .withState(summary.origin().apiName())
+    return switch (object) {
+      case Task task -> task(task, before(event, Task.class));
+      case Service service -> service(service, before(event, Service.class));
+      case Node node -> node(node, before(event, Node.class));
+      case Cluster cluster -> cluster(cluster, before(event, Cluster.class));
+      case Secret secret -> Optional.of(payload(secret, before(event, Secret.class)));
+      case Config config -> Optional.of(payload(config, before(event, Config.class)));
+      case Network network ->
+          Optional.of(
+              HistoryFacts.named(network.name())
                   .withMessage(
-                      "revision "
-                          + summary.number()
-                          + summary.target().map(old -> ", as " + old + " was").orElse("")))
-          : Optional.empty();
-    } else if (object instanceof ConsoleSession session) {
-      return Optional.of(
-          HistoryFacts.named(session.name())
-              .withState(session.isOpened() ? "opened" : "link")
-              .withMessage(
-                  session.role().apiName()
-                      + " until "
-                      + session
-                          .createdAt()
-                          .plus(session.lifetime())
-                          .truncatedTo(ChronoUnit.SECONDS)));
-    }
-    return Optional.empty(); // a retained spec: the service's row covers it
+                      Overlay.of(network)
+                          .map(overlay ->
+                              overlay.pools().configs().stream()
+                                  .flatMap(pool -> pool.subnet().stream())
+                                  .collect(Collectors.joining(", ", "subnet ", "")))
+                          .orElse("")));
+      case Volume volume -> {
+        HistoryFacts current = volume(volume);
+        boolean isSame =
+            before(event, Volume.class).map(HistoryRows::volume).equals(Optional.of(current));
+        yield isSame ? Optional.empty() : Optional.of(current);
+      }
+      case StoredImage image -> {
+        boolean isSame =
+            before(event, StoredImage.class)
+                .filter(old -> old.holders().isEmpty() == image.holders().isEmpty())
+                .isPresent();
+        yield isSame ? Optional.empty() : Optional.of(storedImage(image));
+      }
+      case StackRevision revision -> {
+        RevisionSummary summary = revision.summary();
+        yield event.before().isEmpty() && summary.origin() != RevisionSummary.Origin.FOUND
+            ? Optional.of(
+                HistoryFacts.named(revision.stack())
+                    .withState(summary.origin().apiName())
+                    .withMessage(
+                        "revision "
+                            + summary.number()
+                            + summary.target().map(old -> ", as " + old + " was").orElse("")))
+            : Optional.empty();
+      }
+      case ConsoleSession session ->
+          Optional.of(
+              HistoryFacts.named(session.name())
+                  .withState(session.isOpened() ? "opened" : "link")
+                  .withMessage(
+                      session.role().apiName()
+                          + " until "
+                          + session
+                              .createdAt()
+                              .plus(session.lifetime())
+                              .truncatedTo(ChronoUnit.SECONDS)));
+      case RetainedSpec _ -> Optional.empty(); // the service's row covers it
+    };
   }
 
   private static HistoryFacts storedImage(StoredImage image) {

@@ -43,17 +43,16 @@ public final class ServiceStatusCounts {
 
   private static long desired(ServiceSpec spec, List<Task> tasks) {
     ServiceMode mode = spec.modeOrDefault();
-    if (mode instanceof ServiceMode.Replicated) {
-      return spec.replicas();
-    }
-    if (mode instanceof ServiceMode.ReplicatedJob job) {
-      return job.maxConcurrentOrDefault();
-    }
-    return tasks.stream()
-        .filter(ServiceStatusCounts::isStillWanted)
-        .map(Task::nodeId)
-        .distinct()
-        .count();
+    return switch (mode) {
+      case ServiceMode.Replicated _ -> spec.replicas();
+      case ServiceMode.ReplicatedJob job -> job.maxConcurrentOrDefault();
+      case ServiceMode.Global _, ServiceMode.GlobalJob _ ->
+          tasks.stream()
+              .filter(ServiceStatusCounts::isStillWanted)
+              .map(Task::nodeId)
+              .distinct()
+              .count();
+    };
   }
 
   private static boolean isRunning(ClusterState state, Task task) {

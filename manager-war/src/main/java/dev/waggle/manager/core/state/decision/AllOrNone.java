@@ -56,19 +56,20 @@ public final class AllOrNone implements Command<AllOrNone.Results> {
   }
 
   private static EngineKind kind(Rejection refusal) {
-    if (refusal instanceof Rejection.ByStore store) {
-      return switch (store.code()) {
-        case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> EngineKind.BAD_PARAMETER;
-        case UNAUTHENTICATED -> EngineKind.UNAUTHORIZED;
-        case PERMISSION_DENIED -> EngineKind.FORBIDDEN;
-        case NOT_FOUND -> EngineKind.NOT_FOUND;
-        case ALREADY_EXISTS -> EngineKind.CONFLICT;
-        case UNIMPLEMENTED -> EngineKind.NOT_IMPLEMENTED;
-        case UNAVAILABLE -> EngineKind.UNAVAILABLE;
-        case RESOURCE_EXHAUSTED, DEADLINE_EXCEEDED, INTERNAL, UNKNOWN ->
-            refusal.equals(Rejection.outOfSequence()) ? EngineKind.CONFLICT : EngineKind.SYSTEM;
-      };
-    }
-    return ((Rejection.ByEngine) refusal).kind();
+    return switch (refusal) {
+      case Rejection.ByStore store ->
+          switch (store.code()) {
+            case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> EngineKind.BAD_PARAMETER;
+            case UNAUTHENTICATED -> EngineKind.UNAUTHORIZED;
+            case PERMISSION_DENIED -> EngineKind.FORBIDDEN;
+            case NOT_FOUND -> EngineKind.NOT_FOUND;
+            case ALREADY_EXISTS -> EngineKind.CONFLICT;
+            case UNIMPLEMENTED -> EngineKind.NOT_IMPLEMENTED;
+            case UNAVAILABLE -> EngineKind.UNAVAILABLE;
+            case RESOURCE_EXHAUSTED, DEADLINE_EXCEEDED, INTERNAL, UNKNOWN ->
+                refusal.equals(Rejection.outOfSequence()) ? EngineKind.CONFLICT : EngineKind.SYSTEM;
+          };
+      case Rejection.ByEngine byEngine -> byEngine.kind();
+    };
   }
 }

@@ -29,23 +29,17 @@ public sealed interface Verdict<R> {
 
   /** Applies {@code next} to the result. A refusal is passed on unchanged. */
   default <T> Verdict<T> then(Function<R, Verdict<T>> next) {
-    if (this instanceof Accepted<R> accepted) {
-      return next.apply(accepted.result());
-    }
-    if (this instanceof Refused<R> refused) {
-      return new Refused<>(refused.rejection());
-    }
-    throw new AssertionError("unreachable: " + this);
+    return switch (this) {
+      case Accepted<R> accepted -> next.apply(accepted.result());
+      case Refused<R> refused -> new Refused<>(refused.rejection());
+    };
   }
 
   /** Returns the result, or throws the rejection as a {@link RejectedException}. */
   default R orThrow() {
-    if (this instanceof Accepted<R> accepted) {
-      return accepted.result();
-    }
-    if (this instanceof Refused<R> refused) {
-      throw new RejectedException(refused.rejection());
-    }
-    throw new AssertionError("unreachable: " + this);
+    return switch (this) {
+      case Accepted<R> accepted -> accepted.result();
+      case Refused<R> refused -> throw new RejectedException(refused.rejection());
+    };
   }
 }

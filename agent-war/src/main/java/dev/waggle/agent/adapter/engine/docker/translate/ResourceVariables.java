@@ -28,9 +28,9 @@ final class ResourceVariables {
   }
 
   private static String value(GenericResource resource) {
-    if (resource instanceof NamedResourceSpec named) {
-      return named.value().orElse("");
-    }
-    return Long.toString(((DiscreteResourceSpec) resource).value().orElse(0L));
+    return switch (resource) {
+      case NamedResourceSpec named -> named.value().orElse("");
+      case DiscreteResourceSpec discrete -> Long.toString(discrete.value().orElse(0L));
+    };
   }
 }

@@ -36,17 +36,17 @@ final class RunTranslator {
     List<Map<String, String>> files = new ArrayList<>();
     List<String> names = new ArrayList<>();
     for (RunDevice device : devices(run, resources)) {
-      if (device instanceof RunDevice.HostFile file) {
-        files.add(
-            Map.of(
-                "PathOnHost",
-                file.onHost(),
-                "PathInContainer",
-                file.inContainer(),
-                "CgroupPermissions",
-                file.permissions()));
-      } else if (device instanceof RunDevice.Cdi cdi) {
-        names.add(cdi.name());
+      switch (device) {
+        case RunDevice.HostFile file ->
+            files.add(
+                Map.of(
+                    "PathOnHost",
+                    file.onHost(),
+                    "PathInContainer",
+                    file.inContainer(),
+                    "CgroupPermissions",
+                    file.permissions()));
+        case RunDevice.Cdi cdi -> names.add(cdi.name());
       }
     }
     List<Map<String, Object>> requests = new ArrayList<>();
