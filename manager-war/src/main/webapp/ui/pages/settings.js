@@ -290,8 +290,7 @@ const MANAGER_COLUMNS = [
   {
     title: "Version",
     size: "m",
-    cell: ({ Waggle }) =>
-      mark(Waggle === "current" ? "ok" : Waggle ? "warn" : "off", capital(Waggle ?? "unknown")),
+    cell: ({ Waggle }) => titled(Waggle ?? "–"),
   },
   { title: "Engine", size: "s", wide: true, cell: ({ Engine }) => titled(Engine ?? "–") },
 ];
@@ -299,7 +298,8 @@ const MANAGER_COLUMNS = [
 function managers() {
   const { data, error } = view("nodes", { sort: "role", limit: "20" });
   const Rows = data?.Rows.filter(({ Role }) => Role !== "worker") ?? [];
-  const mixed = Rows.some(({ Waggle }) => Waggle && Waggle !== "current");
+  const versions = new Set(Rows.flatMap(({ Waggle }) => Waggle ?? []));
+  const mixed = versions.size > 1 || versions.has("unknown");
   return html`${table({
     label: "Managers",
     source: { data: data && { Rows }, error },

@@ -16,6 +16,7 @@ import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.Paths;
 import dev.waggle.protocol.PullReport;
+import dev.waggle.protocol.logs.LogSearch;
 import dev.waggle.protocol.network.MemberRow;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.EventLoop;
@@ -357,7 +358,7 @@ final class PlayedAgent {
     long pause = ThreadLocalRandom.current().nextLong(500, 1_000);
     connections.upgrade(
         new LeaderRoute(manager, false),
-        Paths.CALL,
+        Paths.CALL + "?" + LogSearch.OFFER + "=1",
         _ -> {},
         () -> loop.schedule(() -> standBy(manager), pause, TimeUnit.MILLISECONDS));
   }

@@ -7,6 +7,7 @@ import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.adapter.security.PeerRule;
 import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.node.NodeDescription;
@@ -48,7 +49,8 @@ record PlayedNode(String address, JoinGrant grant, SSLContext tls, Hello hello) 
             Optional.empty(),
             Optional.empty(),
             OptionalLong.of(Cluster.FORMAT),
-            OptionalLong.empty());
+            OptionalLong.empty(),
+            Optional.of(Release.CURRENT));
     JoinClient client = new JoinClient(InstantSource.system(), Duration.ofSeconds(20));
     for (int attempt = 1; ; attempt++) {
       JoinOutcome<JoinGrant> outcome = client.join(manager, request, key);

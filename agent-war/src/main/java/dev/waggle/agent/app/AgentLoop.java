@@ -17,6 +17,7 @@ import dev.waggle.agent.core.task.TaskAction;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.FrozenText;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.object.node.DiskShortage;
 import dev.waggle.node.AgentSocket.Condition;
 import dev.waggle.node.Threads;
@@ -70,6 +71,7 @@ final class AgentLoop
   private final SelfDescription self;
   private final Optional<String> remark;
   private final long remarkUntilMillis;
+  private boolean hasOldLeader;
   private final Consumer<Throwable> onFailure;
   private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
   private final EngineRunner runner;
@@ -390,6 +392,7 @@ final class AgentLoop
   private Optional<String> remarks() {
     return Stream.of(
             epochs.remark().stream(), // first, because the leader parses it and truncates
+            hasOldLeader ? Stream.of(Release.tooOld("the leader")) : Stream.<String>empty(),
             disks.warnings(engineDirectories(), nowMillis()).stream(),
             images.sweeper().warning().stream(),
             volumes.warning().stream(),
@@ -452,6 +455,8 @@ final class AgentLoop
       if (message instanceof ManagerMessage.Complete complete
           && AssignmentReducer.isAdmitted(tasks.work(), complete.set().fence())) {
         complete.set().logs().ifPresent(ports.logs()::onRules);
+        // Only a leader before 0.6 sends no rules. Ending the session would get the tasks replaced.
+        hasOldLeader = complete.set().logs().isEmpty();
       }
       enqueue(tasks.onMessage(message, now()));
       volumes.core().onMessage(message, tasks.work(), nowMillis());

@@ -24,6 +24,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.node.RemovedImages;
@@ -418,6 +419,22 @@ class AgentLoopTest {
       assertThat(original.heartbeats)
           .anyMatch(heartbeat -> heartbeat.remark().orElse("").contains("restore at drill:2377"));
     }
+  }
+
+  @Test
+  void a_leader_before_0_6_is_told_so_and_still_obeyed() throws IOException {
+    join();
+    awaitSession(1);
+    manager.send(complete(fence(1, 5), task(1, TaskState.RUNNING, "sleep 100")));
+    awaitReport(id(1), TaskState.RUNNING);
+    Optional<String> line = Optional.of(Release.tooOld("the leader"));
+    await().atMost(BUDGET).until(() -> manager.heartbeats.getLast().remark().equals(line));
+
+    manager.send(
+        new ManagerMessage.Complete(
+            new AssignmentSet(
+                fence(1, 6), 2, List.of(), List.of(), List.of(), Optional.of(LogRules.DEFAULT))));
+    await().atMost(BUDGET).until(() -> manager.heartbeats.getLast().remark().isEmpty());
   }
 
   private static ManagerMessage complete(Fence fence, AssignedTask... tasks) {

@@ -7,6 +7,7 @@ import dev.waggle.manager.adapter.security.JoinOutcome;
 import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.JoinGrant;
 import dev.waggle.protocol.JoinRequest;
@@ -94,7 +95,8 @@ final class PortClient {
             Optional.empty(),
             Optional.empty(),
             OptionalLong.empty(),
-            OptionalLong.empty());
+            OptionalLong.empty(),
+            Optional.of(Release.CURRENT));
     JoinOutcome<JoinGrant> outcome =
         new JoinClient(InstantSource.system(), LIMIT).join(manager, request, key);
     if (!(outcome instanceof JoinOutcome.Granted<JoinGrant> granted)) {

@@ -19,6 +19,7 @@ import dev.waggle.manager.core.raft.RaftStartException;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.HttpAnswer;
@@ -231,7 +232,8 @@ class FormerManagerIT {
               Optional.empty(),
               Optional.empty(),
               OptionalLong.empty(),
-              OptionalLong.empty());
+              OptionalLong.empty(),
+              Optional.of(Release.CURRENT));
       assertThatThrownBy(() -> leader.admission().join(request, "127.0.0.1"))
           .hasMessageContaining("expected HOST:PORT");
     }

@@ -12,6 +12,7 @@ import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.JoinOutcome;
 import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.JoinGrant;
@@ -78,7 +79,8 @@ class TimeoutsIT {
             Optional.empty(),
             Optional.of(GREETING),
             OptionalLong.of(Cluster.FORMAT),
-            timeoutMillis);
+            timeoutMillis,
+            Optional.of(Release.CURRENT));
     JoinClient client = new JoinClient(InstantSource.system(), TIMEOUT);
     return threads.submit(() -> client.join(leader.clusterAddress(), request, key));
   }

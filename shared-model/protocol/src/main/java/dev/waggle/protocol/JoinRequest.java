@@ -1,12 +1,12 @@
 package dev.waggle.protocol;
 
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.spec.Availability;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * {@code POST /waggle/v1/join}: a machine asks to become a node. Older versions omit the last three
- * components.
+ * {@code POST /waggle/v1/join}: a machine asks to become a node.
  *
  * @param token the join token, which decides the role
  * @param certificateRequest PEM text. A second request with the same key counts as a retry
@@ -16,6 +16,7 @@ import java.util.OptionalLong;
  *     node is detected before it becomes a manager
  * @param readsFormat the newest state format that the node's version reads
  * @param patienceMillis the node's timeout for this request
+ * @param version the release that the node runs; 0.6 says none
  */
 public record JoinRequest(
     String token,
@@ -26,7 +27,8 @@ public record JoinRequest(
     Optional<String> dataPathAddr,
     Optional<String> greeting,
     OptionalLong readsFormat,
-    OptionalLong patienceMillis) {
+    OptionalLong patienceMillis,
+    Optional<Release> version) {
 
   @Override
   public String toString() {

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param certificateRequest PEM text
  * @param raftAddr host and port of the node's Raft port, used if it is a manager
  * @param held the node's current certificate as PEM text, because it may have missed earlier
- *     responses. Empty from older versions
+ *     responses. Over the network the leader takes the one of the TLS connection instead
  */
 public record RenewRequest(
     String certificateRequest, Optional<String> raftAddr, Optional<String> held) {}

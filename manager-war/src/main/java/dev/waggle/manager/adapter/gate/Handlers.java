@@ -94,7 +94,7 @@ final class Handlers {
             swarm(
                 "GET " + Paths.SESSION + "/*/" + Paths.HEARTBEAT, new HeartbeatStreams(heartbeats)),
             swarm("GET " + Paths.SESSION + "/*/" + Paths.ASSIGNMENTS, assignments),
-            swarm("GET " + Paths.CALL, new CallOffer(calls)),
+            swarm("GET " + Paths.CALL, new CallOffer(calls, heartbeats)),
             swarm("GET /services/*/logs", new LogRequest(calls)),
             swarm("GET /tasks/*/logs", new LogRequest(calls)),
             swarm("GET " + Paths.STACKS + "/*/logs", new SearchRequest(calls, true)),

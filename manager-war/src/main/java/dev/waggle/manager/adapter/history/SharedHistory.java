@@ -44,7 +44,7 @@ final class SharedHistory implements AutoCloseable {
   private boolean failureLogged;
   private final PostgresTrust trust;
 
-  /** Redacts rows after each start, because an older manager may have added unredacted ones. */
+  /** Redacts what 0.0 and 0.1 have stored. It runs after each start: the database has no mark. */
   private final RowCleaning cleaning = new RowCleaning();
 
   /**

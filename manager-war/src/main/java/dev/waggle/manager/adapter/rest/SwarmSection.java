@@ -14,6 +14,7 @@ import dev.waggle.manager.core.membership.cluster.QuorumMargin;
 import dev.waggle.manager.core.membership.cluster.RootRotator;
 import dev.waggle.manager.core.membership.cluster.SwarmMembership;
 import dev.waggle.manager.core.reading.console.ViewSource;
+import dev.waggle.manager.core.reading.health.MixedReleases;
 import dev.waggle.manager.core.reading.monitor.Monitor;
 import dev.waggle.manager.core.reading.policy.PolicyWarnings;
 import dev.waggle.manager.core.state.ClusterState;
@@ -103,6 +104,7 @@ public class SwarmSection {
     ImageCleanup.warnings(state, views.liveStatuses()).forEach(warning -> warn(section, warning));
     ImageCopies.warning(state).ifPresent(warning -> warn(section, warning));
     Autolock.warning(state).ifPresent(warning -> warn(section, warning));
+    MixedReleases.warning(state).ifPresent(warning -> warn(section, warning));
     RootRotator.warning(state, Instant.now()).ifPresent(warning -> warn(section, warning));
     state.cluster().stream()
         .flatMap(cluster -> ClientRules.valid(cluster, Instant.now()))

@@ -29,7 +29,7 @@ public final class RestoreClient {
 
   private static final int OK = 200;
   private static final int NO_CONTENT = 204;
-  private static final int NOT_FOUND = 404;
+
   private static final int CONFLICT = 409;
   private static final int UNAVAILABLE = 503;
 
@@ -105,9 +105,7 @@ public final class RestoreClient {
   }
 
   private static void requireSuccess(HttpAnswer answer) throws IOException {
-    if (answer.status() == NOT_FOUND) {
-      throw new IOException("its version of Waggle is too old to be called");
-    }
+
     if (answer.status() != OK && answer.status() != NO_CONTENT) {
       throw new IOException(JoinClient.message(answer));
     }

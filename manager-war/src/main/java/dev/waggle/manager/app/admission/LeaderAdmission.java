@@ -5,6 +5,7 @@ import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.JoinToken;
 import dev.waggle.manager.adapter.security.SameKey;
 import dev.waggle.manager.app.manager.LeaderContext;
+import dev.waggle.manager.app.manager.UnsaidVersions;
 import dev.waggle.manager.core.commands.node.MixedAddresses;
 import dev.waggle.manager.core.membership.cluster.Admission;
 import dev.waggle.manager.core.membership.cluster.Admitted;
@@ -20,6 +21,7 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.net.HostAndPort;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.JoinTokens;
@@ -90,6 +92,10 @@ public final class LeaderAdmission implements Admission {
     Role role =
         JoinToken.roleOf(request.token(), tokens(cluster))
             .orElseThrow(() -> new RejectedException(JoinToken.REFUSED));
+    Release.refusal("the joining node", UnsaidVersions.of(request))
+        .ifPresent(why -> {
+          throw new RejectedException(Rejection.failedPrecondition(why));
+        });
     OlderNodes.refusal(state, request, role)
         .ifPresent(why -> {
           throw new RejectedException(why);

@@ -34,7 +34,7 @@ public final class ReachabilityCheck implements AutoCloseable {
   private static final int GREETING_BYTES = 16;
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
-  /** Allows for one lost SYN, and fits twice into the 5 s that older nodes wait for a join. */
+  /** Allows for one lost SYN. */
   private static final long MIN_WAIT_MILLIS = 2_000;
 
   private static final long MAX_WAIT_MILLIS = 15_000;

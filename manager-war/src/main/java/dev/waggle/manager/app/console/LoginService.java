@@ -3,6 +3,7 @@ package dev.waggle.manager.app.console;
 import dev.waggle.manager.adapter.gate.access.ConsoleUsers;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.core.commands.session.ConsoleLogins;
+import dev.waggle.manager.core.commands.session.LinkCreators;
 import dev.waggle.manager.core.commands.session.LinkTerms;
 import dev.waggle.manager.core.commands.session.Requester;
 import dev.waggle.manager.core.commands.session.SessionChange;
@@ -12,14 +13,12 @@ import dev.waggle.manager.core.commands.session.SignIn;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.api.LinkRequest;
 import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.object.ConsoleSession;
 import java.net.InetSocketAddress;
@@ -33,6 +32,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Handles console logins. Generates the secrets of login links and sessions, and has the leader
@@ -44,7 +44,7 @@ public final class LoginService implements ConsoleLogins {
 
   private static final Duration PAUSE = Duration.ofMillis(5);
   private static final String LOCAL_LINK_WARNING =
-      "This link is view-only, and works on this manager until it stops, because ";
+      "This link is view-only, and works on this manager until it stops, because no leader answers; start more than half of the managers, then ask for a new link";
 
   /**
    * The dependencies that all requests share.
@@ -76,22 +76,17 @@ public final class LoginService implements ConsoleLogins {
     LinkTerms terms = LinkTerms.of(request).orThrow();
     LocalSwarm self = parts.self().get();
     requireNoWorker(self);
-    // Check locally first: a leader of an older version does not know the request.
-    Optional<Rejection> unsupported =
-        Features.refusal(parts.state().get(), Feature.CONSOLE_SESSIONS, nodeId());
+
     // Open the port first, so that a failure to bind leaves no link behind.
     parts.port().open();
     try {
-      if (unsupported.isPresent()) {
-        throw new RejectedException(unsupported.get());
-      }
+
       String code = secrets.code();
       ConsoleSessionId id = secrets.id();
       parts.leader().accept(new SessionChange.Link(id, terms, Secrets.hash(code), caller));
       return grant(awaitApplied(id, _ -> true), code, Optional.empty());
     } catch (RejectedException e) {
-      String why = fallbackReason(e.rejection()).orElseThrow(() -> e);
-      if (caller.session().isPresent()) {
+      if (!LeaderErrors.contains(e.rejection()) || caller.session().isPresent()) {
         throw e;
       }
       // Use a new code, since the leader may still store the first link.
@@ -99,19 +94,8 @@ public final class LoginService implements ConsoleLogins {
       return grant(
           sessions.addLocal(secrets.id(), terms, Secrets.hash(code), caller.actor()),
           code,
-          Optional.of(LOCAL_LINK_WARNING + why));
+          Optional.of(LOCAL_LINK_WARNING));
     }
-  }
-
-  private static Optional<String> fallbackReason(Rejection refusal) {
-    if (LeaderErrors.contains(refusal)) {
-      return Optional.of(
-          "no leader answers; start more than half of the managers, then ask for a new link");
-    }
-    return refusal instanceof Rejection.ByStore store
-            && store.code() == Rejection.StoreCode.FAILED_PRECONDITION
-        ? Optional.of(refusal.reason())
-        : Optional.empty();
   }
 
   private static void requireNoWorker(LocalSwarm self) {
@@ -234,12 +218,52 @@ public final class LoginService implements ConsoleLogins {
 
   @Override
   public void end(String id, boolean keepDerived) {
-    new SessionEnding(parts, caller).end(id, keepDerived);
+    ConsoleSessionId target =
+        sessions
+            .all()
+            .flatMap(one -> Stream.concat(Stream.of(one.id()), LinkCreators.of(one).stream()))
+            .filter(candidate -> candidate.value().equals(id))
+            .findFirst()
+            .orElseThrow(() -> new RejectedException(notFound(id)));
+    if (sessions.isLocal(target)) {
+      sessions.endLocal(target::equals);
+      return;
+    }
+    // The target itself may have ended before, and left only those that it made.
+    Stream<ConsoleSessionId> made =
+        keepDerived
+            ? Stream.empty()
+            : LinkCreators.madeBy(
+                    target, sessions.find(target), parts.state().get().consoleSessions().stream())
+                .stream()
+                .map(ConsoleSession::id);
+    endStored(
+        new SessionChange.End(Optional.of(target), caller, Optional.of(keepDerived)),
+        Stream.concat(Stream.of(target), made).toList());
+  }
+
+  private Rejection notFound(String id) {
+    Rejection plain = Rejection.notFound("session", id);
+    return sessions.all().noneMatch(LinkCreators::hasUnknownMakers)
+        ? plain
+        : new Rejection.ByEngine(
+            Rejection.EngineKind.NOT_FOUND,
+            plain.message()
+                + ", but it may have made sessions whose makers an older version did not store:"
+                + " if it was stolen, run \"waggle console end all\"");
   }
 
   @Override
   public void endAll() {
-    new SessionEnding(parts, caller).endAll();
+    sessions.endLocal(_ -> true);
+    endStored(
+        new SessionChange.End(Optional.empty(), caller),
+        parts.state().get().consoleSessions().stream().map(ConsoleSession::id).toList());
+  }
+
+  private void endStored(SessionChange.End end, List<ConsoleSessionId> ids) {
+    parts.leader().accept(end);
+    await(() -> ids.stream().allMatch(id -> sessions.find(id).isEmpty()));
   }
 
   /** Waits until the change is applied locally, where the caller's next request is checked. */
@@ -251,7 +275,7 @@ public final class LoginService implements ConsoleLogins {
         .orElseThrow(() -> new RejectedException(LeaderErrors.DEADLINE));
   }
 
-  static void await(BooleanSupplier applied) {
+  private static void await(BooleanSupplier applied) {
     long start = System.nanoTime();
     while (!applied.getAsBoolean() && System.nanoTime() - start < APPLY_TIMEOUT.toNanos()) {
       LockSupport.parkNanos(PAUSE.toNanos());

@@ -217,6 +217,10 @@ final class ControlLoop implements AutoCloseable {
     return call(answer -> leader.open(hello, address, answer, clock.millis()));
   }
 
+  void endSession(NodeId node) {
+    post(() -> leader.endSession(node));
+  }
+
   CompletableFuture<Verdict<Integer>> report(NodeId node, SessionId session, Statuses statuses) {
     return call(answer -> leader.report(node, session, statuses, answer, clock.millis()));
   }

@@ -68,6 +68,7 @@ public final class CurrentManager
   private static final long TIMEOUT_SECONDS = 6;
   private final Supplier<LocalStatus> status;
   private final NodeFacts facts;
+  private final UnsaidVersions unsaid = new UnsaidVersions();
   private volatile Runnable sessionsListener = () -> {};
   private final List<Runnable> stateListeners = new CopyOnWriteArrayList<>();
   private volatile Optional<ManagerRuntime> runtime = Optional.empty();
@@ -341,8 +342,17 @@ public final class CurrentManager
             : address;
     leaderLoop()
         .ifPresentOrElse(
-            control -> control.openSession(hello, from).thenAccept(answer),
+            control ->
+                control
+                    .openSession(unsaid.complete(hello, System.nanoTime()), from)
+                    .thenAccept(answer),
             () -> answer.accept(Verdict.refused(LeaderErrors.NO_LEADER)));
+  }
+
+  @Override
+  public void onOldOffer(NodeId node) {
+    unsaid.onOldOffer(node, System.nanoTime());
+    leaderLoop().ifPresent(control -> control.endSession(node));
   }
 
   /** Handles a node's heartbeat. Only the leader has sessions. */

@@ -146,10 +146,6 @@ public final class MachineProbes implements AutoCloseable {
             if (answer.status() == 200) {
               ProbeAnswer reply = EngineJson.api().fromJson(answer.body(), ProbeAnswer.class);
               results(manager.nodeId(), batch, reply).forEach(result);
-              // An older manager probes only the first address of a batch.
-              batch.stream()
-                  .skip(1L + reply.also().size())
-                  .forEach(one -> probeVia(manager, List.of(one), result));
             }
           });
     }

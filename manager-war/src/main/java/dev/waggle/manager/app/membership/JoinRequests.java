@@ -14,6 +14,7 @@ import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.SwarmJoinRequest;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.node.host.Routing;
 import dev.waggle.protocol.JoinGrant;
@@ -136,7 +137,8 @@ final class JoinRequests implements AutoCloseable {
         join.dataPath(),
         Optional.of(greeter.orElseThrow().greeting()),
         OptionalLong.of(Cluster.FORMAT),
-        OptionalLong.of(timeout.toMillis()));
+        OptionalLong.of(timeout.toMillis()),
+        Optional.of(Release.CURRENT));
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.waggle.manager.core.leader.CommandQueue.Lane;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.ForwardedRequest;
@@ -215,10 +216,22 @@ public final class Leader {
   /** See {@link Dispatcher#open}. */
   public void open(
       Hello hello, String address, Consumer<Verdict<ManagerMessage>> answer, long nowMillis) {
-    if (chargeOrRefuse(hello.nodeId(), WriteBudget.Cost.SESSION, answer, nowMillis)) {
+    if (!chargeOrRefuse(hello.nodeId(), WriteBudget.Cost.SESSION, answer, nowMillis)) {
+      return;
+    }
+    // Not in the command: a refused node asks every second, and that needs no round.
+    Optional<Rejection> refusal =
+        isLeading() ? dispatcher.refuseRelease(state(), hello, nowMillis) : Optional.empty();
+    if (refusal.isPresent()) {
+      answer.accept(Verdict.refused(refusal.get()));
+    } else {
       plane.enqueue(
           Lane.SESSIONS, dispatcher.open(hello, address), answer, Optional.empty(), nowMillis);
     }
+  }
+
+  public void endSession(NodeId node) {
+    dispatcher.endSession(node);
   }
 
   /** See {@link Dispatcher#report}. */

@@ -11,8 +11,12 @@ import dev.waggle.manager.adapter.gate.agents.HeartbeatReceiver;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
 import dev.waggle.manager.core.reading.history.EntryLog;
 import dev.waggle.manager.core.reading.history.HistoryTail;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.SessionId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,6 +35,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -85,6 +90,7 @@ public final class TestNode implements AutoCloseable {
   public volatile Optional<String> swarm = Optional.empty();
   public volatile HeartbeatReceiver heartbeats = (_, _, _, answer) -> answer.accept(NO_SESSION);
   public volatile Assignments assignments = (_, _, _, answer) -> answer.accept(false);
+  public volatile Consumer<NodeId> oldOffers = _ -> {};
   public volatile Optional<Path> engineSocket;
   public volatile Optional<SSLContext> tls = Optional.empty();
   public volatile Certificates.CertificateStatus worth = Certificates.CertificateStatus.VALID;
@@ -109,8 +115,21 @@ public final class TestNode implements AutoCloseable {
                 () -> engineSocket,
                 leaders,
                 id -> !formerManagers.contains(id),
-                (node, session, heartbeat, answer) ->
-                    heartbeats.receive(node, session, heartbeat, answer),
+                new HeartbeatReceiver() {
+                  @Override
+                  public void receive(
+                      NodeId node,
+                      SessionId session,
+                      Heartbeat heartbeat,
+                      Consumer<HeartbeatResult> answer) {
+                    heartbeats.receive(node, session, heartbeat, answer);
+                  }
+
+                  @Override
+                  public void onOldOffer(NodeId node) {
+                    oldOffers.accept(node);
+                  }
+                },
                 (node, session, to, answer) -> assignments.stream(node, session, to, answer),
                 new EventSources(journal, (wanted, answer) -> history.read(wanted, answer)),
                 () -> tls,

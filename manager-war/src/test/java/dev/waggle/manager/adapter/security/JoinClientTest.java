@@ -16,6 +16,7 @@ import dev.waggle.manager.adapter.security.JoinOutcome.Unanswered;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.object.JoinTokens;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.Epoch;
@@ -418,7 +419,8 @@ class JoinClientTest {
         Optional.empty(),
         Optional.empty(),
         OptionalLong.empty(),
-        OptionalLong.empty());
+        OptionalLong.empty(),
+        Optional.of(Release.CURRENT));
   }
 
   private String address() {

@@ -159,17 +159,6 @@ class EndedSessionsTest {
   }
 
   @Test
-  void a_released_leader_is_told_each_of_them_also_by_one_who_ends_with_them() {
-    annaInvitesBobWhoInvitesCarl();
-    manager.leaderIsReleased = true;
-    session("dora", as("carl"));
-
-    end("anna", as("bob"));
-
-    assertThat(names()).containsExactly("ben");
-  }
-
-  @Test
   void the_list_says_what_will_end_and_a_request_may_keep_it() {
     annaInvitesBobWhoInvitesCarl();
     assertThat(manager.logins(ROOT).list())

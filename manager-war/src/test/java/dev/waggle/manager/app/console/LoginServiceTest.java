@@ -18,7 +18,6 @@ import dev.waggle.manager.core.commands.session.SessionChange;
 import dev.waggle.manager.core.commands.session.SessionCommands;
 import dev.waggle.manager.core.commands.session.SessionSummary;
 import dev.waggle.manager.core.commands.session.SignIn;
-import dev.waggle.manager.core.commands.session.Swarms;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.api.LinkGrant;
@@ -27,7 +26,6 @@ import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.spec.Role;
 import dev.waggle.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -199,20 +197,6 @@ class LoginServiceTest {
         .contains("viewer " + anna.id() + " host1 local");
     manager.logins(ROOT).end(anna.id(), false);
     assertThat(manager.get("/waggle/v1/history", anna.with()).status()).isEqualTo(401);
-  }
-
-  @Test
-  void beside_an_older_manager_the_leader_is_not_even_asked() {
-    manager.state =
-        Clusters.clusterWith(ofFormat(2), Swarms.member("m2", Role.MANAGER, Swarms.OLDER));
-    LinkGrant link = manager.link(ConsoleRole.ADMINISTRATOR);
-    manager.logins(ROOT).open(new SignIn(link.code(), false, false));
-    manager.logins(ROOT).endAll();
-
-    assertThat(link.local()).isTrue();
-    assertThat(link.warning().orElseThrow()).contains("view-only", "such a version: m2; upgrade");
-    assertThat(manager.sent).isEmpty();
-    assertThat(manager.logins(ROOT).list()).isEmpty();
   }
 
   @Test

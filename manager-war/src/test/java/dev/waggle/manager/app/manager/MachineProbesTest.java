@@ -142,11 +142,6 @@ class MachineProbesTest {
     assertThat(queries).hasSize(6);
   }
 
-  @Test
-  void an_older_manager_is_asked_for_each_machine_alone() {
-    assertThat(opinionsOn(12)).allMatch(ProbeResult::answered);
-  }
-
   /** Returns the other manager's results for dummy addresses. Each probe's time is its index. */
   private Set<ProbeResult> opinionsOn(int machines) {
     String open = "127.0.0.1:" + other.getAddress().getPort();

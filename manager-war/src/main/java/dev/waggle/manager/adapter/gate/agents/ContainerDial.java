@@ -80,7 +80,7 @@ final class ContainerDial {
     waitedMillis += POLL_MILLIS;
     if (waitedMillis > (calls.expectsConnection(target.node()) ? QUEUE_MILLIS : CONNECT_MILLIS)) {
       fail(
-          "is not connected to this manager: it is stopped, frozen, unreachable or runs an older version; use the docker command on that node");
+          "is not connected to this manager: it is stopped, frozen or unreachable; use the docker command on that node");
     } else {
       client.eventLoop().schedule(this::poll, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -125,7 +125,7 @@ final class ContainerDial {
   /** Retries once: a node closes its idle connection when it gets a new certificate. */
   private void onClosed() {
     if (retried) {
-      fail("has closed the connection: try again, and upgrade it if it runs an older version");
+      fail("has closed the connection: try again");
     } else {
       retried = true;
       pollAgain();

@@ -28,4 +28,7 @@ public interface HeartbeatReceiver {
     receive(node, session, heartbeat, _ -> {});
     return true;
   }
+
+  /** The node has offered a connection without log searches, so it is older than 0.6. */
+  default void onOldOffer(NodeId node) {}
 }

@@ -24,7 +24,7 @@ public record LogRequest(NodeCalls calls) implements Handler {
     return false;
   }
 
-  /** Sets a header that makes the leader's gate return the log order instead of the logs. */
+  /** Sets a header without which a leader of 0.6 would return the logs instead of the order. */
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     if (!request.isForwarded()) {
@@ -36,11 +36,10 @@ public record LogRequest(NodeCalls calls) implements Handler {
   @Override
   public Optional<CompletableFuture<NextHop>> replaceAnswer(
       ApiRequest request, HttpResponse answer) {
-    boolean passedBack = request.isForwarded() && request.head().headers().contains(Headers.LOGS);
-    if (passedBack || !answer.headers().contains(Headers.LOGS)) {
+    if (request.isForwarded() || !answer.headers().contains(Headers.LOGS)) {
       return Optional.empty();
     }
-    // Check the role here: an older leader gives console users the forwarding manager's rights.
+
     boolean idsOnly = !request.origin().has(ConsoleRole.ADMINISTRATOR);
     byte[] order = answer.headers().get(Headers.LOGS).getBytes(StandardCharsets.US_ASCII);
     LogAnswer.Body body =

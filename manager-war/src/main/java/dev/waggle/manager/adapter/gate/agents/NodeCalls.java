@@ -15,8 +15,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -33,7 +31,7 @@ public final class NodeCalls {
   private final Map<NodeId, NodeCall> idle = new HashMap<>();
   private final Map<NodeId, SharedPool> inUse = new HashMap<>();
   private final Map<NodeId, Long> takenNanos = new HashMap<>();
-  private final Set<NodeId> withoutSearch = ConcurrentHashMap.newKeySet();
+
   private final SharedPool allInUse;
   private final SharedPool readers;
   private volatile Supplier<Optional<ClusterState>> state = Optional::empty;
@@ -89,12 +87,7 @@ public final class NodeCalls {
   }
 
   /** Upgrades an agent's request and keeps its connection, replacing the previous one. */
-  void addIdle(NodeId node, ClientConnection agent, boolean takesSearches) {
-    if (takesSearches) {
-      withoutSearch.remove(node);
-    } else {
-      withoutSearch.add(node);
-    }
+  void addIdle(NodeId node, ClientConnection agent) {
     NodeCall call = NodeCall.takeOver(agent);
     NodeCall previous;
     synchronized (this) {
@@ -136,11 +129,6 @@ public final class NodeCalls {
       @Override
       public boolean isFull(NodeId node) {
         return hasNoRoom(node, caller);
-      }
-
-      @Override
-      public boolean takesSearches(NodeId node) {
-        return !withoutSearch.contains(node);
       }
     };
   }

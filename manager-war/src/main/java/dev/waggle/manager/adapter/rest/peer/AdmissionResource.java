@@ -60,12 +60,10 @@ public class AdmissionResource {
       byte[] body) {
     NodeId node = CallerNode.of(caller);
     RenewRequest request = RequestBody.decode(body, RenewRequest.class);
-    // An older manager forwards no certificate, so fall back to the one in the request.
     Optional<String> currentPem =
-        presented.isEmpty()
-            ? request.held()
-            : Optional.of(
-                "-----BEGIN CERTIFICATE-----\n" + presented + "\n-----END CERTIFICATE-----\n");
+        Optional.of(presented)
+            .filter(text -> !text.isEmpty())
+            .map(text -> "-----BEGIN CERTIFICATE-----\n" + text + "\n-----END CERTIFICATE-----\n");
     return admission.renew(
         node, new RenewRequest(request.certificateRequest(), request.raftAddr(), currentPem));
   }

@@ -16,6 +16,7 @@ import dev.waggle.manager.core.state.decision.SoftState;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.usage.UsageCollector;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
@@ -55,6 +56,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
   private final WriteBudget budget = new WriteBudget();
   private final DegradedNodes degraded = new DegradedNodes(sessions, liveness);
   private final RejoinBarrier barrier = new RejoinBarrier();
+  private final RefusedNodes refused = new RefusedNodes();
   private final Map<NodeId, TableDigest> tableDigests = new HashMap<>();
   private final LiveStatusCache statusCache = new LiveStatusCache();
   private long revision;
@@ -114,6 +116,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
       NodeRegistration.register(draft, node.get(), hello, address, context);
       SessionId id = new SessionId(context.freshId());
       reports.forget(hello.nodeId());
+      refused.forget(hello.nodeId());
       tableDigests.remove(hello.nodeId());
       hello.table().ifPresent(digest -> tableDigests.put(hello.nodeId(), digest));
       degraded.onSessionOpened(draft.state(), node.get(), context.clusterMillis());
@@ -132,6 +135,27 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
               Optional.of(draft.state().nodes().size()),
               true));
     };
+  }
+
+  /**
+   * Refuses a member whose release does not work with this one. Every release takes this answer as
+   * a reason to try again. The node keeps its tasks meanwhile, as one that was stopped does.
+   */
+  public Optional<Rejection> refuseRelease(ClusterState state, Hello hello, long atMillis) {
+    Optional<Node> member = state.nodes().get(hello.nodeId());
+    Optional<String> why =
+        member.flatMap(node -> Release.refusal(node.displayName(), hello.version()));
+    if (why.isPresent() && !sessions.has(hello.nodeId())) {
+      refused.onRefused(member.get(), hello.version(), why.get(), atMillis);
+      liveness.onRefused(hello.nodeId(), hello.bootId().orElse(""), atMillis);
+      revision++;
+    }
+    return why.map(Rejection::failedPrecondition);
+  }
+
+  /** Ends the node's session, so that its agent says hello again. */
+  public void endSession(NodeId node) {
+    sessions.close(node);
   }
 
   private static boolean followsEarlierEpoch(Hello hello, ClusterState state) {
@@ -335,6 +359,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
   public void newTerm(ClusterState state, long clusterMillis) {
     sessions.clear();
     reports.clear();
+    refused.clear();
     pulls.clear();
     tableDigests.clear();
     statusCache.clear();
@@ -393,6 +418,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
   public boolean wantsRound() {
     return readinessChanged
         || reports.wantsRound()
+        || refused.wantsRound()
         || degraded.wantsRound()
         || !liveness.toMarkDown().isEmpty()
         || !liveness.toMarkStarting().isEmpty()
@@ -440,6 +466,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
         context,
         id -> budget.spend(draft.state(), id, WriteBudget.Cost.CHANGE, context.clusterMillis()));
     degraded.write(draft, context);
+    refused.write(draft);
   }
 
   private static void markProbeAnswered(Draft draft, Node node, DecisionContext context) {
@@ -453,7 +480,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
   /** Returns the live node statuses that differ from the stored ones. */
   public SortedMap<NodeId, LiveStatus> liveStatuses(ClusterState state) {
     return statusCache.get(
-        new LiveStatuses(sessions, liveness, reports, degraded, termSinceMillis, nowMillis),
+        new LiveStatuses(
+            sessions, liveness, reports, degraded, refused, termSinceMillis, nowMillis),
         state,
         revision());
   }

@@ -23,6 +23,7 @@ record LiveStatuses(
     NodeLiveness liveness,
     NodeReports reports,
     DegradedNodes degraded,
+    RefusedNodes refused,
     long termSinceMillis,
     long nowMillis) {
 
@@ -43,6 +44,10 @@ record LiveStatuses(
     state.nodes().stream()
         .filter(node -> liveness.isLocked(node, nowMillis))
         .forEach(node -> live.put(node.id(), LOCKED));
+    state
+        .nodes()
+        .forEach(
+            node -> refused.status(node, nowMillis).ifPresent(why -> live.put(node.id(), why)));
     for (NodeId id : degraded.impairments().missed().keySet()) {
       Optional<NodeStatus> stored = state.nodes().get(id).map(Node::status);
       if (stored.filter(status -> status.state() != NodeState.DOWN).isPresent()) {

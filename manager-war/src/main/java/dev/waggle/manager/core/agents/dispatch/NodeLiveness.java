@@ -33,6 +33,8 @@ import java.util.TreeSet;
  *   <li>late → Down: a worker has not rejoined a restored swarm within ten times grace; probes do
  *       not shorten that
  *   <li>late → late: a manager reports that it is locked, which restarts its grace
+ *   <li>late → late: its agent is refused for its release. Until ten times grace after that, only a
+ *       machine that is off is Down
  *   <li>late → late: agents refuse the leader's expired certificate. Until ten times grace after
  *       that, only a machine that is off is Down
  *   <li>late → healthy: a heartbeat arrives
@@ -95,6 +97,10 @@ final class NodeLiveness {
     }
     toMarkDown.remove(node);
     toMarkStarting.remove(node);
+  }
+
+  void onRefused(NodeId node, String bootId, long atMillis) {
+    Optional.ofNullable(watches.get(node)).ifPresent(watch -> watch.onRefused(bootId, atMillis));
   }
 
   void onRaftContact(NodeId node, long atMillis) {
@@ -314,7 +320,9 @@ final class NodeLiveness {
       return Optional.of("heartbeat failure: no heartbeat for " + seconds(silence));
     }
     long sinceHeartbeat = nowMillis - Math.max(watch.heartbeatMillis(), watch.lockedMillis(node));
-    if (!awaitsCa(nowMillis) && sinceHeartbeat >= timeout(watch, timeouts.hungMillis())) {
+    if (!awaitsCa(nowMillis)
+        && !watch.wasRefusedSince(node, nowMillis - timeouts.stoppedMillis())
+        && sinceHeartbeat >= timeout(watch, timeouts.hungMillis())) {
       OptionalLong stopped = stoppedMillis(node);
       long downtime = nowMillis - stopped.orElse(nowMillis);
       if (stopped.isEmpty()) {

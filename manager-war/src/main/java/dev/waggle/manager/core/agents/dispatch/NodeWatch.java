@@ -20,6 +20,7 @@ final class NodeWatch {
   private long failedProbeMillis = NEVER;
   private final LastGreeting locked = new LastGreeting();
   private final LastGreeting starting = new LastGreeting();
+  private final LastGreeting refused = new LastGreeting();
   private boolean hadHeartbeat;
   private OptionalLong probedMillis = OptionalLong.empty();
   private boolean answered;
@@ -35,6 +36,7 @@ final class NodeWatch {
   void onHeartbeat(long nowMillis) {
     heartbeatMillis = Math.max(heartbeatMillis, nowMillis);
     hadHeartbeat = true;
+    refused.clear();
     extensionMillis = 0;
     probesNeeded = PROBES;
     failedProbes.clear();
@@ -49,6 +51,18 @@ final class NodeWatch {
     if (raftMillis > answerMillis) {
       failedProbes.clear();
     }
+  }
+
+  /** Records a refused hello. It shows that the machine is on, but is no heartbeat. */
+  void onRefused(String bootId, long atMillis) {
+    refused.update(bootId, atMillis);
+    answerMillis = Math.max(answerMillis, atMillis);
+    leaderAnswerMillis = Math.max(leaderAnswerMillis, atMillis);
+  }
+
+  /** Whether the node was refused after that time, and has had no session since. */
+  boolean wasRefusedSince(Node node, long sinceMillis) {
+    return refused.millis(node) > sinceMillis;
   }
 
   void onProbeSent(long nowMillis) {
@@ -151,7 +165,8 @@ final class NodeWatch {
   }
 
   /**
-   * When a node last reported a status to a probe. Ignored after a reboot, which ends all tasks.
+   * When a node without a session last told its status. Ignored after a reboot, which ends all
+   * tasks.
    */
   private static final class LastGreeting {
     private long millis = NEVER;
@@ -160,6 +175,10 @@ final class NodeWatch {
     void update(String inBoot, long atMillis) {
       millis = Math.max(millis, atMillis);
       bootId = inBoot;
+    }
+
+    void clear() {
+      millis = NEVER;
     }
 
     long millis(Node node) {

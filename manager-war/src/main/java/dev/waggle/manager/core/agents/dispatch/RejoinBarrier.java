@@ -23,7 +23,7 @@ final class RejoinBarrier {
 
   static final Rejection ORIGINAL_RUNNING =
       Rejection.unavailable(
-          "this manager was restored from a backup of a swarm that still ran, and takes a node only after \"waggle rejoin\" on it. Upgrade a node of 0.2 or older first, or restore again");
+          "this manager was restored from a backup of a swarm that still ran, and takes a node only after \"waggle rejoin\" on it. Or restore again");
 
   private final Set<NodeId> readyToRejoin = new HashSet<>();
 

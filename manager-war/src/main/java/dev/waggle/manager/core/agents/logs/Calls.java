@@ -14,11 +14,6 @@ public interface Calls {
   /** Returns whether the limit of open calls is reached, for that node or in total. */
   boolean isFull(NodeId node);
 
-  /** Returns false if the node has offered a connection of a version that cannot search logs. */
-  default boolean takesSearches(NodeId node) {
-    return true;
-  }
-
   /** A connection to an agent, used for one client's request. */
   interface Call {
     void send(byte[] bytes);

@@ -28,7 +28,7 @@ final class SearchedNode implements Calls.Listener {
   private final Runnable wakeUp;
   private final List<String> warnings = new ArrayList<>();
   private Optional<Calls.Call> call = Optional.empty();
-  private Optional<OlderNodeSearch> older = Optional.empty();
+
   private ByteBuffer unread = ByteBuffer.allocate(0);
   private OptionalLong waitsSince = OptionalLong.empty();
   private boolean isClosed;
@@ -54,7 +54,6 @@ final class SearchedNode implements Calls.Listener {
   /** While the client does not read, neither does the manager, and that is not the node's fault. */
   void resetTimeout() {
     waitsSince = OptionalLong.empty();
-    older.ifPresent(OlderNodeSearch::resetTimeout);
   }
 
   /** Formats the line that {@link #next} has returned last. */
@@ -64,13 +63,12 @@ final class SearchedNode implements Calls.Listener {
 
   /** Returns the next line, if it has arrived. */
   Optional<SearchFrame> next(ClusterState state, long millis) {
-    if (call.isEmpty() && older.isEmpty()) {
-      begin(state);
+    if (call.isEmpty()) {
+      begin();
     }
     try {
       while (!hasEnded) {
-        Optional<SearchFrame> frame =
-            older.isPresent() ? older.get().next(millis) : SearchFrame.decode(unread);
+        Optional<SearchFrame> frame = SearchFrame.decode(unread);
         if (frame.isEmpty()) {
           await(millis);
           break;
@@ -92,11 +90,10 @@ final class SearchedNode implements Calls.Listener {
     return Optional.empty();
   }
 
-  private void begin(ClusterState state) {
+  private void begin() {
     if (node.status().state() == NodeState.DOWN) {
       fail("is Down");
-    } else if (!calls.takesSearches(node.id())) {
-      older = Optional.of(new OlderNodeSearch(node.id(), state, request.search(), calls, wakeUp));
+
     } else {
       call = calls.call(node.id(), this);
       call.ifPresent(open -> open.send(request.frame().array()));
@@ -110,8 +107,7 @@ final class SearchedNode implements Calls.Listener {
     waitsSince = OptionalLong.of(waitsSince.orElse(millis));
     if (isClosed) {
       fail("closed the connection");
-    } else if (older.isPresent()
-        || millis - waitsSince.getAsLong() < NodeLogs.READ_TIMEOUT_MILLIS) {
+    } else if (millis - waitsSince.getAsLong() < NodeLogs.READ_TIMEOUT_MILLIS) {
       call.ifPresent(Calls.Call::read);
     } else if (call.isPresent()) {
       fail("does not answer");
@@ -168,7 +164,6 @@ final class SearchedNode implements Calls.Listener {
   void close() {
     hasEnded = true;
     call.ifPresent(Calls.Call::close);
-    older.ifPresent(OlderNodeSearch::close);
   }
 
   @Override

@@ -4,9 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Task;
@@ -33,23 +31,13 @@ public final class CrashLoop implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
     List<Task> looping = draft.hasDirtyObjects() ? draft.state().loopingTasks() : List.of();
-    // An older leader would never end a loop, so end loops at once while manager versions are
-    // mixed. That check reads all nodes, so it runs only after a relevant change.
-    boolean mixedVersions =
-        !looping.isEmpty()
-            && (!draft.changedNodes().isEmpty()
-                || looping.stream()
-                    .anyMatch(task ->
-                        task.state().isBefore(TaskState.ASSIGNED) && draft.hasChanged(task)))
-            && !Features.isAvailable(draft.state(), Feature.POLICIES);
+
     for (Task task : looping) {
-      if (mixedVersions || recoversAtMillis(task) <= context.clusterMillis()) {
+      if (recoversAtMillis(task) <= context.clusterMillis()) {
         Failures loop = task.bookkeeping().failures().orElseThrow();
-        Failures ended =
-            task.state() == TaskState.RUNNING
-                ? loop.asRecovered()
-                : Failures.first(context.wallClock(), loop.error());
-        draft.put(task.withBookkeeping(task.bookkeeping().withFailures(Optional.of(ended))));
+
+        draft.put(
+            task.withBookkeeping(task.bookkeeping().withFailures(Optional.of(loop.asRecovered()))));
       }
     }
   }
@@ -60,7 +48,7 @@ public final class CrashLoop implements Decider {
     if (loop.isEmpty() || !DesiredState.isWanted(task) || DesiredState.isJobDone(task)) {
       return Optional.empty();
     }
-    // Check the time too: a downgraded leader would not write the recovery.
+    // Check the time too: the recovery is written only in the next round.
     return recoversAtMillis(task) > state.clusterMillis() ? loop : Optional.empty();
   }
 

@@ -64,7 +64,7 @@ public final class CallList {
             + addr
             + " had a leader. So this swarm calls no more nodes. To keep the original, run \"docker swarm leave --force\" here, and \"waggle rejoin --back "
             + addr
-            + "\" on each node that has followed this one. To keep this one, stop the original's managers, and run \"waggle rejoin\" on each missing node; upgrade a node of 0.2 or older first. Or restore again.");
+            + "\" on each node that has followed this one. To keep this one, stop the original's managers, and run \"waggle rejoin\" on each missing node. Or restore again.");
   }
 
   /** Orders the next round. Skips nodes that refused, since older versions forget a refusal. */

@@ -8,8 +8,8 @@ import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.meta.Words;
-import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.Platform;
@@ -31,7 +31,7 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
   /**
    * One node.
    *
-   * @param waggle current, older or newer than this manager; nodes report no version number
+   * @param waggle its release, or "unknown" while a leader of 0.6 stores none; empty for the past
    * @param pins the volumes that are pinned to it
    */
   public record Row(
@@ -135,11 +135,10 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
   }
 
   private static Optional<String> waggle(SwarmHealth swarmHealth, Node node) {
-    long format = node.bookkeeping().readsFormat().orElse(0);
+
     if (swarmHealth.facts().managers().isEmpty() || node.hostname().isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(
-        format == Cluster.FORMAT ? "current" : format < Cluster.FORMAT ? "older" : "newer");
+    return Optional.of(node.release().map(Release::text).orElse("unknown"));
   }
 }

@@ -92,7 +92,7 @@ class ContainerStreamTest {
 
   private CalledAgent standby() throws IOException {
     Wire agent = Wire.tls(clusterPort, ca.worker(id("w")));
-    assertThat(agent.get(Paths.CALL).status()).isEqualTo(101);
+    assertThat(agent.get(Paths.CALL + "?search=1").status()).isEqualTo(101);
     return new CalledAgent(agent);
   }
 
@@ -351,7 +351,7 @@ class ContainerStreamTest {
     try (CalledAgent again = standby()) {
       again.opened();
     }
-    assertAnswer(client.answer(), 503, "older version");
+    assertAnswer(client.answer(), 503, "has closed the connection");
     try (CalledAgent agent = standby()) {
       client.request("GET", WEB + "/top");
       agent.opened();

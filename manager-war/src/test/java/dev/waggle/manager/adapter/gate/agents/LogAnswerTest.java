@@ -18,6 +18,7 @@ import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.upstream.LeaderView;
 import dev.waggle.manager.core.agents.logs.LogQuery;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.Headers;
 import dev.waggle.protocol.Paths;
 import dev.waggle.protocol.logs.LogFrame;
@@ -30,6 +31,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,15 +97,6 @@ class LogAnswerTest {
   }
 
   @Test
-  void the_leader_sends_them_itself_through_a_manager_of_an_older_version() throws IOException {
-    try (Wire agent = standby(leaderPort);
-        Wire older = Wire.tls(leaderPort, ca.manager("older"))) {
-      ask(older, agent, Headers.HOPS + ": 1");
-      assertPassed(agent, older);
-    }
-  }
-
-  @Test
   void a_node_has_one_waiting_connection_and_may_say_nothing_on_it() throws IOException {
     try (Wire first = standby(clusterPort);
         Wire second = standby(clusterPort)) {
@@ -120,6 +113,16 @@ class LogAnswerTest {
       assertThat(removed.get(Paths.CALL).status()).isEqualTo(403);
       assertThat(local.get(Paths.CALL).status()).isEqualTo(403);
     }
+  }
+
+  @Test
+  void an_offer_without_searches_is_refused_and_reported() throws IOException {
+    List<NodeId> old = new CopyOnWriteArrayList<>();
+    follower.oldOffers = old::add;
+    try (Wire agent = Wire.tls(clusterPort, ca.worker(id("w")))) {
+      assertThat(agent.get(Paths.CALL).status()).isEqualTo(409);
+    }
+    assertThat(old).containsExactly(new NodeId(id("w")));
   }
 
   @Test
@@ -154,7 +157,7 @@ class LogAnswerTest {
 
   private Wire standby(InetSocketAddress at) throws IOException {
     Wire agent = Wire.tls(at, ca.worker(id("w")));
-    assertThat(agent.get(Paths.CALL).status()).isEqualTo(101);
+    assertThat(agent.get(Paths.CALL + "?search=1").status()).isEqualTo(101);
     return agent;
   }
 

@@ -45,7 +45,7 @@ class NodeCallsTest {
   /** Opens calls until one is refused, and returns how many succeeded. */
   private int callsOf(Caller caller, IntFunction<NodeId> nodes) {
     for (int count = 0; ; count++) {
-      calls.addIdle(nodes.apply(count), standby(), true);
+      calls.addIdle(nodes.apply(count), standby());
       Optional<NodeCall> call = calls.take(nodes.apply(count), caller);
       if (call.isEmpty()) {
         return count;

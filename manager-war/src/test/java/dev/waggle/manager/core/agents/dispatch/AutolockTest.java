@@ -13,6 +13,7 @@ import dev.waggle.manager.core.membership.cluster.TokenRotation;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
@@ -164,7 +165,8 @@ class AutolockTest {
             Optional.empty(),
             Optional.empty(),
             OptionalLong.empty(),
-            OptionalLong.empty());
+            OptionalLong.empty(),
+            Optional.of(Release.CURRENT));
 
     assertThat(OlderNodes.refusal(world.state, old, Role.MANAGER)).isPresent();
     assertThat(OlderNodes.refusal(world.state, old, Role.WORKER)).isEmpty();

@@ -39,7 +39,7 @@ class SearchMergeTest implements Calls, LogMerge.Output {
 
   private final Map<NodeId, Listener> listeners = new HashMap<>();
   private final Set<NodeId> open = new HashSet<>();
-  private final Set<NodeId> older = new HashSet<>();
+
   private final List<String> written = new ArrayList<>();
   private final SearchMerge merge =
       new SearchMerge(
@@ -147,30 +147,6 @@ class SearchMergeTest implements Calls, LogMerge.Output {
   }
 
   @Test
-  void an_older_nodes_live_lines_are_filtered_here() {
-    older.add(nodeId("n2"));
-    merge.pump(state, 0);
-    says("n1", line(GONE, 2, "order 2"), END);
-    String full = "x".repeat(LogFrame.TEXT_BYTES - 2) + "or";
-    says(
-        "n2",
-        live(LogFrame.Kind.STDOUT, 1, "order 1\n", 0),
-        live(LogFrame.Kind.STDOUT, 3, "other\n", 0),
-        live(LogFrame.Kind.STDERR, 4, full, 4),
-        live(LogFrame.Kind.MORE, 4, "der\n", 0),
-        LogFrame.end(taskId("b"), "").encoded());
-
-    assertThat(merge.pump(state, 1)).isTrue();
-    assertThat(texts())
-        .containsExactly(
-            "order 1",
-            "order 2",
-            full + "der",
-            "n2 runs an older version, which keeps no lines of removed tasks: upgrade it");
-    assertThat(open).isEmpty();
-  }
-
-  @Test
   void nothing_found_in_a_range_beyond_the_retention_says_how_long_that_is() {
     merge.pump(state, 0);
     says("n1", END);
@@ -229,11 +205,6 @@ class SearchMergeTest implements Calls, LogMerge.Output {
   @Override
   public boolean isFull(NodeId node) {
     return false;
-  }
-
-  @Override
-  public boolean takesSearches(NodeId node) {
-    return !older.contains(node);
   }
 
   @Override

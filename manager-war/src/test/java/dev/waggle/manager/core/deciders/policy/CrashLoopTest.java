@@ -15,10 +15,8 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
@@ -28,7 +26,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -274,25 +271,6 @@ class CrashLoopTest {
     report(world.running("web").getFirst(), TaskState.RUNNING, "");
     assertThat(line()).contains("(2 times)");
     world.pass(1);
-    assertThat(line()).isEqualTo("ok");
-  }
-
-  @Test
-  void no_loop_is_left_to_a_manager_that_would_never_end_it() {
-    deploy();
-    end(2, TaskState.FAILED);
-    Node older = world.node("n2");
-    world.change(draft ->
-        draft.put(
-            older.withBookkeeping(
-                older
-                    .bookkeeping()
-                    .withObservedRole(Role.MANAGER)
-                    .withReadsFormat(OptionalLong.of(4)))));
-    assertThat(line()).isEqualTo("ok");
-    world.end(world.running("web"), TaskState.FAILED);
-    assertThat(line()).contains("failed and starts again");
-    awaitRunning();
     assertThat(line()).isEqualTo("ok");
   }
 

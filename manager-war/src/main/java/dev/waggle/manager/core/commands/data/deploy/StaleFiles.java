@@ -105,7 +105,7 @@ record StaleFiles(
     if (!holders.isEmpty() && !complete) {
       doubts.add(
           digests.isEmpty()
-              ? "the console and older clients do not compare files"
+              ? "the console does not compare files"
               : "some of yours are unreadable, or the stack has more than %s files or %s to compare"
                   .formatted(FileDigests.MAX_FILES, Words.bytes(FileDigests.MAX_BYTES)));
     }
@@ -139,7 +139,7 @@ record StaleFiles(
       for (Map.Entry<String, String> file : one.digests().entrySet()) {
         String digest = theirs.get(file.getKey());
         if (digest == null) {
-          one.doubts().add(node.displayName() + " runs an older version, or cannot read all files");
+          one.doubts().add(node.displayName() + " cannot read all files");
         } else if (!digest.equals(file.getValue())) {
           stale.add(node.id());
           differing.add(file.getKey());

@@ -155,8 +155,8 @@ class StaleFilesTest extends MovedProject {
   @ParameterizedTest
   @CsvSource({
     "silent node,n2 does not answer",
-    "older node,n2 runs an older version",
-    "older client,older clients",
+    "unreadable,n2 cannot read all files",
+    "console,the console does not compare",
     "too many files,more than 10000 files"
   })
   void what_cannot_be_compared_warns_each_time_and_passes_strict(String cause, String reason) {
@@ -165,8 +165,8 @@ class StaleFilesTest extends MovedProject {
     Optional<FileDigests> some = Optional.of(new FileDigests(Map.of("main.js", "one"), false));
     switch (cause) {
       case "silent node" -> disks.silent.add("n2");
-      case "older node" -> disks.older.add("n2");
-      case "older client" -> directories.replaceAll((_, it) -> it.withDigests(Optional.empty()));
+      case "unreadable" -> disks.older.add("n2");
+      case "console" -> directories.replaceAll((_, it) -> it.withDigests(Optional.empty()));
       default -> directories.replaceAll((_, it) -> it.withDigests(some));
     }
     for (int deploys = 0; deploys < 2; deploys++) {
