@@ -1,12 +1,11 @@
 package dev.waggle.protocol;
 
+import dev.waggle.model.meta.Contents;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Printable;
-import dev.waggle.model.object.node.CsiInfo;
 import dev.waggle.model.object.node.EngineDescription;
 import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.object.node.TlsInfo;
-import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.spec.Platform;
 import dev.waggle.model.spec.Resources;
 import dev.waggle.model.spec.network.PortConfig;
@@ -49,9 +48,6 @@ public final class ReportLimits {
 
   /** The maximum length of a node's standalone containers (about 300), to fit a heartbeat. */
   private static final int MAX_STANDALONE_CHARS = 96_000;
-
-  /** A row's text has a longer field name than the one that is sent, which must not count. */
-  private static final int LONGER_NAME = "trafficState".length() - "Duty".length();
 
   private static final int MAX_ADDRESSES = 16;
 
@@ -121,10 +117,7 @@ public final class ReportLimits {
   /** Limits a network report, and adds a warning to it if containers or subnets were dropped. */
   public static NetworkReport network(NetworkReport reported) {
     List<MemberRow> standalone =
-        limit(
-            reported.standaloneContainers(),
-            MAX_STANDALONE_CHARS,
-            container -> container.toString().length() - LONGER_NAME);
+        limit(reported.standaloneContainers(), MAX_STANDALONE_CHARS, Contents::size);
     List<String> used = limit(reported.used(), subnet -> ENTRY + subnet.length());
     List<String> troubles = new ArrayList<>();
     if (standalone.size() < reported.standaloneContainers().size()) {
@@ -165,10 +158,8 @@ public final class ReportLimits {
             extra(reported.platform().extra())),
         resources(reported.resources()),
         engine(reported.engine()),
-        String.valueOf(reported.tlsInfo()).length() <= MAX_LIST
-            ? tls(reported.tlsInfo())
-            : TlsInfo.EMPTY,
-        reported.csiInfo().map(all -> limit(clean(all), (CsiInfo one) -> one.toString().length())));
+        Contents.size(reported.tlsInfo()) <= MAX_LIST ? tls(reported.tlsInfo()) : TlsInfo.EMPTY,
+        reported.csiInfo().map(all -> limit(clean(all), Contents::size)));
   }
 
   private static TlsInfo tls(TlsInfo reported) {
@@ -182,9 +173,7 @@ public final class ReportLimits {
     return new Resources(
         reported.nanoCpus(),
         reported.memoryBytes(),
-        reported
-            .genericResources()
-            .map(all -> limit(clean(all), (GenericResource one) -> one.toString().length())),
+        reported.genericResources().map(all -> limit(clean(all), Contents::size)),
         extra(reported.extra()));
   }
 
@@ -213,7 +202,7 @@ public final class ReportLimits {
         + length(port.name())
         + length(port.protocol())
         + length(port.publishMode())
-        + port.extra().toString().length();
+        + Contents.size(port.extra());
   }
 
   private static int length(Optional<String> text) {
@@ -221,7 +210,7 @@ public final class ReportLimits {
   }
 
   private static Extra extra(Extra reported) {
-    return reported.toString().length() <= MAX_TEXT && isClean(reported) ? reported : Extra.NONE;
+    return Contents.size(reported) <= MAX_TEXT && isClean(reported) ? reported : Extra.NONE;
   }
 
   private static <T> List<T> clean(List<T> all) {
@@ -230,8 +219,7 @@ public final class ReportLimits {
 
   /** Unknown fields are kept as JSON, where a control character appears as a backslash escape. */
   private static boolean isClean(Object entry) {
-    String text = entry.toString();
-    return Printable.isSafe(text) && text.indexOf('\\') < 0;
+    return Contents.allTexts(entry, text -> Printable.isSafe(text) && text.indexOf('\\') < 0);
   }
 
   private static <T> List<T> limit(List<T> all, ToIntFunction<T> size) {

@@ -32,7 +32,11 @@ public record Audit(
   /** Sorts the lists, so that the same facts are equal and give the same rules. */
   public Audit {
     strangeMacs = Map.copyOf(strangeMacs);
-    proxied = proxied.stream().distinct().sorted(Comparator.comparing(Proxied::toString)).toList();
+    Comparator<Proxied> order =
+        Comparator.comparing(Proxied::ip)
+            .thenComparing(Proxied::protocol)
+            .thenComparingInt(Proxied::port);
+    proxied = proxied.stream().distinct().sorted(order).toList();
     bridges = bridges.stream().sorted().toList();
     troubles = List.copyOf(troubles);
   }

@@ -2,6 +2,7 @@ package dev.waggle.model.validation;
 
 import static dev.waggle.model.validation.Violation.bad;
 
+import dev.waggle.model.meta.Contents;
 import dev.waggle.model.spec.cluster.ExternalCa;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -27,7 +28,7 @@ final class ExternalCaRules {
     if (!protocol.equalsIgnoreCase("cfssl")) {
       return Optional.of("invalid protocol: " + GoText.quoted(protocol));
     }
-    if (ca.toString().length() > MAX_LENGTH) {
+    if (Contents.size(ca) > MAX_LENGTH) {
       return Optional.of(
           "URL, options and certificate of an external CA have at most "
               + MAX_LENGTH

@@ -54,12 +54,6 @@ public record MemberRow(
     public String apiName() {
       return this == NOT_YET_SERVING ? "COMING" : name();
     }
-
-    /** {@link RowHash} hashes this text, and all versions must get the same hash. */
-    @Override
-    public String toString() {
-      return apiName();
-    }
   }
 
   /**

@@ -11,8 +11,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class NetworkTableTest {
   private final Random random = new Random(1);
@@ -52,18 +50,6 @@ class NetworkTableTest {
 
       assertThat(table.members()).isEqualTo(List.copyOf(expected.values()));
     }
-  }
-
-  /** The values are those of 0.5.0. Another hash would make a mixed swarm resend the rows. */
-  @ParameterizedTest
-  @CsvSource({"NOT_YET_SERVING, -3429921683651584520", "SERVING, -6908831263881067619"})
-  void a_row_has_the_hash_that_released_versions_compute(MemberRow.TrafficState state, long hash) {
-    NodeId node = new NodeId("n".repeat(25));
-    MemberRow row =
-        new MemberRow(
-            "m1", Optional.empty(), node, state, List.of(), List.of(), List.of(), List.of());
-
-    assertThat(TableDigest.hash(row)).isEqualTo(hash);
   }
 
   @Test

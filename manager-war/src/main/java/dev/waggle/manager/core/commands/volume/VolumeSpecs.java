@@ -3,6 +3,7 @@ package dev.waggle.manager.core.commands.volume;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.VolumeCreateRequest;
+import dev.waggle.model.meta.Contents;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.spec.volume.CapacityRange;
@@ -38,7 +39,7 @@ final class VolumeSpecs {
     require(
         !sent.driver().isEmpty() && Printable.isSafe(sent.driver()), "driver must be specified");
     require(
-        sent.toString().length() <= MAX_CHARACTERS,
+        Contents.size(sent) <= MAX_CHARACTERS,
         "a cluster volume's spec, labels and options must not exceed "
             + MAX_CHARACTERS
             + " characters");

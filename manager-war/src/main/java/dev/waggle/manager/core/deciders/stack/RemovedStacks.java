@@ -2,6 +2,7 @@ package dev.waggle.manager.core.deciders.stack;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.meta.Contents;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.volume.Mount;
@@ -39,8 +40,7 @@ public final class RemovedStacks {
             stack.directory(),
             Optional.of(AbsentNames.reservedBy(stack).isEmpty()),
             Optional.of(written(stack))));
-    while (all.size() > MAX_STACKS
-        || (all.size() > 1 && all.toString().length() > MAX_CHARACTERS)) {
+    while (all.size() > MAX_STACKS || (all.size() > 1 && Contents.size(all) > MAX_CHARACTERS)) {
       all.removeLast();
     }
     draft

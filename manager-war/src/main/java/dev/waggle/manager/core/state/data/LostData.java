@@ -4,6 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Contents;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.LeftData;
@@ -69,7 +70,7 @@ public final class LostData {
         0,
         new LeftData(
             node.id(), node.displayName(), certificates, ranUntil(draft.state(), node), notes));
-    while (all.size() > MAX_NODES || (all.size() > 1 && all.toString().length() > MAX_CHARACTERS)) {
+    while (all.size() > MAX_NODES || (all.size() > 1 && Contents.size(all) > MAX_CHARACTERS)) {
       all.removeLast();
     }
     store(draft, all);
