@@ -62,14 +62,7 @@ class YamlTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "UTF-8,true",
-    "UTF-16LE,true",
-    "UTF-16BE,true",
-    "UTF-16LE,false",
-    "UTF-16BE,false",
-    "windows-1252,false"
-  })
+  @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true", "UTF-16BE,true"})
   void each_encoding_and_line_end_gives_the_same(String charset, boolean mark) {
     for (String end : List.of("\n", "\r\n", "\r")) {
       Function<String, byte[]> saved =
@@ -81,9 +74,23 @@ class YamlTest {
               .file("mon café.env", saved.apply("A=é\nB=b\n"));
       for (Dialect dialect : Dialect.values()) {
         assertThat(folder.in(dialect).at("web.environment")).isEqualTo("{A: é, B: b}");
-        assertThat(folder.notes().contains("compose.yaml:4: is not UTF-8"))
-            .isEqualTo(charset.startsWith("windows"));
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"windows-1252, 4, 2", "UTF-16LE, 1, 1", "UTF-16BE, 1, 1"})
+  void another_encoding_is_refused_at_its_line(String name, int inYaml, int inEnv) {
+    Charset charset = Charset.forName(name);
+    byte[] yaml = (Folder.WEB + "    user: café\n").getBytes(charset);
+    byte[] env = "A=a\nB=é\n".getBytes(charset);
+    String refusal = ": is not UTF-8; save the file as UTF-8";
+
+    assertThat(new Folder().file("compose.yaml", yaml).notes())
+        .isEqualTo("compose.yaml:" + inYaml + refusal);
+    for (String file : List.of(".env", "a.env")) {
+      assertThat(Folder.web("env_file: " + file).file(file, env).notes())
+          .isEqualTo(file + ":" + inEnv + refusal);
     }
   }
 

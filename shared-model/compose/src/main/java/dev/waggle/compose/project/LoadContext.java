@@ -12,6 +12,7 @@ import dev.waggle.model.stack.ProjectPaths;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -32,6 +33,7 @@ final class LoadContext {
   final Notes notes;
 
   private final Set<String> reported = new HashSet<>();
+  private final Map<String, DecodedText> texts = new HashMap<>();
 
   LoadContext(Dialect dialect, Inputs inputs, Notes notes) {
     this.dialect = dialect;
@@ -57,7 +59,9 @@ final class LoadContext {
     usage.composeFiles.add(path);
     budget.spend(at, COST_PER_FILE, bytes.get().size());
     List<Node> documents =
-        YamlReader.read(path, text(path, bytes.get(), Need.REQUIRED), budget, notes);
+        text(path, bytes.get(), Need.REQUIRED)
+            .map(text -> YamlReader.read(path, text, budget, notes))
+            .orElse(List.of());
     if (isDocker() && documents.size() > 1) {
       warnDialectsDiffer(documents.get(1), "only the first document is read", "merges them all");
       return documents.subList(0, 1);
@@ -68,12 +72,12 @@ final class LoadContext {
   Optional<EnvFile> envFile(Node at, String path, Need need, boolean raw) {
     return inputs
         .file(at, path, MAX_FILE_BYTES, need)
-        .map(bytes ->
+        .flatMap(bytes -> text(path, bytes, need))
+        .map(text ->
             usage
                 .envFiles
                 .computeIfAbsent(path, _ -> new HashMap<>())
-                .computeIfAbsent(
-                    raw, _ -> new EnvFile(path, text(path, bytes, need), raw, budget)));
+                .computeIfAbsent(raw, _ -> new EnvFile(path, text, raw, budget)));
   }
 
   /** Returns an env file's entries, and charges them to the budget. */
@@ -126,13 +130,16 @@ final class LoadContext {
     return template.text();
   }
 
-  private String text(String path, Payload bytes, Need need) {
-    DecodedText decoded = DecodedText.of(bytes);
-    if (decoded.invalidLine() > 0 && need != Need.PROBE) {
-      notes.warning(
-          Node.at(path, decoded.invalidLine()),
-          "is not UTF-8 and is read as Windows-1252; save the file as UTF-8");
+  /** Empty if the file has another encoding: a guess could deploy a wrong password. */
+  private Optional<String> text(String path, Payload bytes, Need need) {
+    DecodedText decoded = texts.computeIfAbsent(path, _ -> DecodedText.of(bytes));
+    if (decoded.invalidLine() == 0) {
+      return Optional.of(decoded.text());
     }
-    return decoded.text();
+    if (need != Need.PROBE) {
+      usage.incomplete = true;
+      notes.error(Node.at(path, decoded.invalidLine()), "is not UTF-8; save the file as UTF-8");
+    }
+    return Optional.empty();
   }
 }

@@ -1,6 +1,5 @@
 package dev.waggle.model.policy;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.model.spec.Payload;
@@ -30,10 +29,7 @@ public final class RegistryAccount {
   /** Parses a secret that {@link Labels#registry} accepted, or throws. No error quotes it. */
   public static RegistryAccount of(Payload data) {
     BadValue.unless(data.size() <= MAX_BYTES, "the secret must hold USER:PASSWORD in 8 KB at most");
-    byte[] bytes = data.bytes();
-    // Windows PowerShell writes UTF-16. Its BOM bytes never occur in UTF-8.
-    boolean utf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
-    Matcher login = LOGIN.matcher(new String(bytes, utf16 ? UTF_16 : UTF_8));
+    Matcher login = LOGIN.matcher(new String(data.bytes(), data.charset()));
     BadValue.unless(login.matches(), "the secret must hold USER:PASSWORD");
     return new RegistryAccount(login.group(1), login.group(2));
   }

@@ -1,7 +1,11 @@
 package dev.waggle.model.spec;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,11 @@ public final class Payload {
   /** Streams the bytes without copying the array. */
   public InputStream stream() {
     return new ByteArrayInputStream(bytes);
+  }
+
+  /** UTF-8, unless a byte order mark says UTF-16, which Windows PowerShell writes. */
+  public Charset charset() {
+    return bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE ? UTF_16 : UTF_8;
   }
 
   public int size() {
