@@ -93,6 +93,7 @@ public final class Layering {
                 PROTOCOL,
                 JSPECIFY,
                 "java.lang..",
+                "java.math",
                 "java.time..",
                 "java.util",
                 "java.util.function",

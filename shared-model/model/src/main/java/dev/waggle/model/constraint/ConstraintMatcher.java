@@ -1,5 +1,6 @@
 package dev.waggle.model.constraint;
 
+import dev.waggle.model.net.IpPrefix;
 import dev.waggle.model.object.Node;
 import java.util.List;
 import java.util.Locale;
@@ -22,8 +23,19 @@ public final class ConstraintMatcher {
 
   private static boolean matches(Node node, Constraint constraint) {
     return isAddress(constraint)
-        ? AddressRange.accepts(constraint, node.status().addr().orElse(""))
+        ? acceptsAddress(constraint, node.status().addr().orElse(""))
         : attribute(node, constraint).filter(constraint::accepts).isPresent();
+  }
+
+  /** False for either operator if the constraint's value or the node's address is invalid. */
+  private static boolean acceptsAddress(Constraint constraint, String address) {
+    // As in Docker, ::ffff:10.0.0.1 means 10.0.0.1.
+    String value = constraint.value().replaceFirst("(?i)^::ffff:(?=\\d+\\.)", "");
+    boolean isEqual = constraint.operator() == Constraint.Operator.EQUAL;
+    return IpPrefix.parse(value)
+        .or(() -> IpPrefix.parseAddress(value))
+        .flatMap(range -> IpPrefix.parseAddress(address).map(range::contains))
+        .equals(Optional.of(isEqual));
   }
 
   private static boolean isAddress(Constraint constraint) {

@@ -38,6 +38,10 @@ public record IpPrefix(String text, BigInteger bits, int width, int length) {
     return Ipv6.parse(text).map(bits -> new IpPrefix(text, bits, V6, V6));
   }
 
+  boolean isIpv6() {
+    return width == V6;
+  }
+
   public boolean contains(IpPrefix other) {
     int rest = width - length;
     return width == other.width

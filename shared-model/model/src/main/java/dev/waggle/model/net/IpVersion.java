@@ -10,7 +10,7 @@ public enum IpVersion {
   /** Returns the family of an address with an optional port, or empty for a host name. */
   public static Optional<IpVersion> of(String address) {
     String host = HostAndPort.parseWithDefault(address).host();
-    return Ipv4.parse(host).isPresent() ? Optional.of(V4) : Ipv6.parse(host).map(_ -> V6);
+    return IpPrefix.parseAddress(host).map(ip -> ip.isIpv6() ? V6 : V4);
   }
 
   @Override

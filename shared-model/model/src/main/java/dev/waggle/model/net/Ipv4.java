@@ -1,5 +1,6 @@
 package dev.waggle.model.net;
 
+import java.net.Inet4Address;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.OptionalLong;
@@ -15,25 +16,15 @@ public final class Ipv4 {
 
   /** Parses dotted decimal notation. Returns empty for any other text. */
   public static OptionalLong parse(String text) {
-    long number = 0;
-    int dots = 0;
-    int octet = -1;
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c == '.' && octet >= 0) {
-        number = number << 8 | octet;
-        dots++;
-        octet = -1;
-      } else if (c >= '0' && c <= '9' && octet != 0) {
-        octet = Math.max(octet, 0) * 10 + c - '0';
-      } else {
-        return OptionalLong.empty();
-      }
-      if (octet > 255) {
-        return OptionalLong.empty();
-      }
+    try {
+      Inet4Address address = Inet4Address.ofLiteral(text);
+      // The JDK also takes "1.2.3" and leading zeros, which Docker refuses.
+      return address.getHostAddress().equals(text)
+          ? OptionalLong.of(Integer.toUnsignedLong(ByteBuffer.wrap(address.getAddress()).getInt()))
+          : OptionalLong.empty();
+    } catch (IllegalArgumentException _) {
+      return OptionalLong.empty();
     }
-    return dots == 3 && octet >= 0 ? OptionalLong.of(number << 8 | octet) : OptionalLong.empty();
   }
 
   /**

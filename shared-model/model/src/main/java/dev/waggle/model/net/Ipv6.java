@@ -1,8 +1,9 @@
 package dev.waggle.model.net;
 
 import java.math.BigInteger;
+import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -10,31 +11,25 @@ import java.util.regex.Pattern;
 /** IPv6 addresses, from their text to an unsigned number and back; never looks a name up. */
 public final class Ipv6 {
   private static final int GROUPS = 8;
-  private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]{1,4}");
+  private static final Pattern HEX_GROUPS =
+      Pattern.compile("\\p{XDigit}{0,4}(?::\\p{XDigit}{0,4}){2,8}");
+  private static final BigInteger MAPPED = BigInteger.valueOf(0xffffL << Integer.SIZE);
 
   private Ipv6() {}
 
   /** Parses hexadecimal groups. Returns empty for brackets, a zone or an embedded IPv4 part. */
   public static Optional<BigInteger> parse(String text) {
-    int gap = text.indexOf("::");
-    List<String> groups = new ArrayList<>(groups(gap < 0 ? text : text.substring(0, gap)));
-    if (gap >= 0) {
-      List<String> tail = groups(text.substring(gap + 2));
-      groups.addAll(Collections.nCopies(Math.max(1, GROUPS - groups.size() - tail.size()), "0"));
-      groups.addAll(tail);
-    }
-    if (groups.size() != GROUPS || !groups.stream().allMatch(HEX.asMatchPredicate())) {
+    if (!HEX_GROUPS.matcher(text).matches()) {
       return Optional.empty();
     }
-    BigInteger number = BigInteger.ZERO;
-    for (String group : groups) {
-      number = number.shiftLeft(16).or(new BigInteger(group, 16));
+    try {
+      InetAddress address = InetAddress.ofLiteral(text);
+      BigInteger number = new BigInteger(1, address.getAddress());
+      // The JDK turns ::ffff:0:0/96 into IPv4.
+      return Optional.of(address instanceof Inet4Address ? number.or(MAPPED) : number);
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
     }
-    return Optional.of(number);
-  }
-
-  private static List<String> groups(String text) {
-    return text.isEmpty() ? List.of() : List.of(text.split(":", -1));
   }
 
   /** Formats an address as Docker and Linux do (RFC 5952). */

@@ -1,8 +1,6 @@
 package dev.waggle.model.net;
 
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.regex.Pattern;
 
 /**
  * An IPv4 subnet, such as {@code 10.0.1.0/24}.
@@ -11,8 +9,6 @@ import java.util.regex.Pattern;
  * @param length of the prefix, 0 to 32
  */
 public record Subnet(long first, int length) implements Comparable<Subnet> {
-  private static final Pattern LENGTH = Pattern.compile("[12]?[0-9]|3[0-2]");
-
   public Subnet {
     if (length < 0 || length > 32) {
       throw new IllegalArgumentException("invalid prefix length: " + length);
@@ -22,12 +18,9 @@ public record Subnet(long first, int length) implements Comparable<Subnet> {
 
   /** Parses CIDR notation. Returns empty for any other text. */
   public static Optional<Subnet> parse(String cidr) {
-    int slash = cidr.indexOf('/');
-    String length = cidr.substring(slash + 1);
-    OptionalLong address = Ipv4.parse(Ipv4.withoutLength(cidr));
-    return slash > 0 && address.isPresent() && LENGTH.matcher(length).matches()
-        ? Optional.of(new Subnet(address.getAsLong(), Integer.parseInt(length)))
-        : Optional.empty();
+    return IpPrefix.parse(cidr)
+        .filter(prefix -> !prefix.isIpv6())
+        .map(prefix -> new Subnet(prefix.bits().longValue(), prefix.length()));
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.membership.cluster;
 
+import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -16,17 +18,10 @@ public final class UnlockKeys {
    * @param ids random base-36 ids; the key is the low 256 of the 380 bits of three ids
    */
   public static String generate(Supplier<String> ids) {
-    String digits = ids.get() + ids.get() + ids.get();
-    byte[] key = new byte[BYTES];
-    for (int digit = 0; digit < digits.length(); digit++) {
-      int carry = Character.digit(digits.charAt(digit), BASE);
-      for (int at = BYTES - 1; at >= 0; at--) {
-        carry += BASE * Byte.toUnsignedInt(key[at]);
-        key[at] = (byte) carry;
-        carry >>= Byte.SIZE;
-      }
-    }
-    return text(key);
+    BigInteger number = new BigInteger(ids.get() + ids.get() + ids.get(), BASE);
+    // The high bit keeps a small number's leading zeros.
+    byte[] bytes = number.setBit(BYTES * Byte.SIZE).toByteArray();
+    return text(Arrays.copyOfRange(bytes, bytes.length - BYTES, bytes.length));
   }
 
   public static String text(byte[] key) {
