@@ -367,6 +367,13 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>1.28.0</version>
+        <exclusions>
+          <!-- Tar does not need it. -->
+          <exclusion>
+            <groupId>commons-codec</groupId>
+            <artifactId>commons-codec</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- docker-java's own dependencies disagree on these. -->
       <dependency>
