@@ -22,6 +22,12 @@
       <artifactId>protocol</artifactId>
     </dependency>
     <dependency>
+      <!-- For SocketLink, which only the WARs use. -->
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>dev.waggle</groupId>
       <artifactId>model</artifactId>
       <type>test-jar</type>
@@ -62,6 +68,7 @@
               <includes>
                 <include>dev/waggle/node/LocalHttp*.class</include>
                 <include>dev/waggle/node/HttpAnswer*.class</include>
+                <include>dev/waggle/node/http/Http*.class</include>
               </includes>
             </configuration>
           </execution>

@@ -1,20 +1,19 @@
 package dev.waggle.node;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.node.http.HttpHead;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * An HTTP client for a unix socket: one connection for each request, each with a timeout.
  *
- * <p>The launcher uses it before the server starts, from {@code http.jar}. So this class, {@link
- * LocalHttpExchange} and {@link HttpAnswer} may use only the JDK.
+ * <p>The launcher uses it before the server starts, from {@code http.jar}. So this class and those
+ * that it needs may use only the JDK.
  */
 public final class LocalHttp {
   private static final Duration PING_TIMEOUT = Duration.ofSeconds(10);
@@ -72,18 +71,17 @@ public final class LocalHttp {
         limit);
   }
 
-  public static byte[] request(String method, String path, String json, Stream<String> headers) {
+  public static byte[] request(String method, String path, String json, Stream<String> headers)
+      throws IOException {
     byte[] body = json.getBytes(UTF_8);
-    String head =
-        method
-            + " "
-            + path
-            + " HTTP/1.1\r\nHost: waggle\r\n"
-            + headers.map(line -> line + "\r\n").collect(Collectors.joining())
-            + (body.length > 0 ? "Content-Type: application/json\r\n" : "")
-            + (method.equals("POST") ? "Content-Length: " + body.length + "\r\n" : "")
-            + "\r\n";
-    ByteBuffer request = ByteBuffer.allocate(head.length() + body.length);
-    return request.put(head.getBytes(US_ASCII)).put(body).array();
+    HttpHead head = HttpHead.request(method, path, "waggle").with(headers.toArray(String[]::new));
+    if (body.length > 0) {
+      head = head.with("Content-Type: application/json");
+    }
+    if (method.equals("POST")) {
+      head = head.with("Content-Length: " + body.length);
+    }
+    byte[] bytes = head.bytes();
+    return ByteBuffer.allocate(bytes.length + body.length).put(bytes).put(body).array();
   }
 }

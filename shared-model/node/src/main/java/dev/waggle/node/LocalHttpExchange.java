@@ -1,11 +1,7 @@
 package dev.waggle.node;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import dev.waggle.node.http.HttpReader;
 import dev.waggle.protocol.Headers;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -18,28 +14,21 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Locale;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** One connection of {@link LocalHttp}. It streams the response, and joins its chunks. */
+/** One connection of {@link LocalHttp}. It streams the response, within its timeouts. */
 public final class LocalHttpExchange implements AutoCloseable {
-  private static final int PART_BYTES = 64 << 10;
+  private static final int PART_BYTES = 32 << 10;
   private static final int MAX_BYTES = 16 << 20;
-  private static final int MAX_LINE_BYTES = 64 << 10;
-  private static final long UNTIL_CLOSED = Long.MAX_VALUE;
 
-  private final InputStream in;
+  private final InputStream connection;
+  private final HttpReader response = HttpReader.ofResponse(this::receive, PART_BYTES);
   private final CompletableFuture<Boolean> timedOut = new CompletableFuture<>();
   private Optional<Duration> maxSilence = Optional.empty();
-  private int status;
-  private Optional<String> warning = Optional.empty();
-  private boolean moreChunks;
-
-  /** The remaining bytes of the body, or of the current chunk. */
-  private long remaining = UNTIL_CLOSED;
 
   /**
    * Reads a response from any connection.
@@ -48,7 +37,7 @@ public final class LocalHttpExchange implements AutoCloseable {
    */
   @SuppressWarnings("FutureReturnValueIgnored")
   public LocalHttpExchange(InputStream connection, Duration limit, Consumer<Boolean> atEnd) {
-    in = new BufferedInputStream(connection);
+    this.connection = connection;
     timedOut.completeOnTimeout(true, limit.toNanos(), TimeUnit.NANOSECONDS).thenAccept(atEnd);
   }
 
@@ -74,15 +63,12 @@ public final class LocalHttpExchange implements AutoCloseable {
 
   /** Waits for the head of the response. */
   public int status() throws IOException {
-    if (status == 0) {
-      readHead();
-    }
-    return status;
+    return response.awaitHead().status();
   }
 
-  /** Returns the head's {@link Headers#WARNING}, once that has been read. */
-  public Optional<String> warning() {
-    return warning;
+  /** Waits for the head, and returns its {@link Headers#WARNING}. */
+  public Optional<String> warning() throws IOException {
+    return response.awaitHead().header(Headers.WARNING);
   }
 
   /**
@@ -91,53 +77,14 @@ public final class LocalHttpExchange implements AutoCloseable {
    * @throws IOException if the body is cut off, or on timeout
    */
   public byte[] read() throws IOException {
-    status();
-    if (remaining == 0 && moreChunks) {
-      remaining = number(line().split(";", 2)[0], 16);
-      moreChunks = remaining > 0;
-      if (!moreChunks) {
-        line(); // read the final CRLF, or the server would log a write error
-      }
-    }
-    int size = (int) Math.min(remaining, PART_BYTES);
-    byte[] part = bytes(size);
-    if (remaining != UNTIL_CLOSED) {
-      if (part.length < size) {
-        throw truncated();
-      }
-      remaining -= size;
-      if (remaining == 0 && moreChunks) {
-        line();
-      }
-    }
-    return part;
+    byte[] part = new byte[PART_BYTES];
+    int count = response.read(part);
+    return count == PART_BYTES ? part : Arrays.copyOf(part, Math.max(0, count));
   }
 
-  /** The body as it arrives, or the raw connection after an upgrade. */
-  public InputStream body() throws IOException {
-    status();
-    return remaining == UNTIL_CLOSED
-        ? in
-        : new InputStream() {
-          private InputStream part = InputStream.nullInputStream();
-
-          @Override
-          public int read() throws IOException {
-            return current().read();
-          }
-
-          @Override
-          public int read(byte[] bytes, int offset, int length) throws IOException {
-            return length == 0 ? 0 : current().read(bytes, offset, length);
-          }
-
-          private InputStream current() throws IOException {
-            if (part.available() == 0) {
-              part = new ByteArrayInputStream(LocalHttpExchange.this.read());
-            }
-            return part;
-          }
-        };
+  /** The body as it arrives, or the raw connection after an upgrade. Throws as {@link #read}. */
+  public InputStream body() {
+    return response;
   }
 
   /** The whole response, with a body of at most 16 MiB. */
@@ -146,53 +93,15 @@ public final class LocalHttpExchange implements AutoCloseable {
   }
 
   public HttpAnswer answer(int maxBytes) throws IOException {
-    ByteArrayOutputStream body = new ByteArrayOutputStream();
-    for (byte[] part = read(); part.length > 0; part = read()) {
-      body.write(part);
-      if (body.size() > maxBytes) {
-        throw new IOException("the answer is larger than " + maxBytes + " bytes");
-      }
+    byte[] body = response.readNBytes(maxBytes);
+    if (response.read() >= 0) {
+      throw new IOException("the answer is larger than " + maxBytes + " bytes");
     }
-    return new HttpAnswer(status, body.toByteArray());
-  }
-
-  private void readHead() throws IOException {
-    String start = new String(bytes("HTTP/1.1 200".length()), ISO_8859_1);
-    if (!start.matches("HTTP/1\\.\\d [1-9]\\d\\d")) {
-      throw translate(
-          new IOException(
-              start.isEmpty() ? "the connection was closed" : "the answer is not HTTP"));
-    }
-    line();
-    for (String header = line(); !header.isEmpty(); header = line()) {
-      String[] field = header.toLowerCase(Locale.ROOT).split(":\\s*", 2);
-      if (field.length == 2 && field[0].equals("content-length")) {
-        remaining = number(field[1], 10);
-      }
-      if (field.length == 2 && field[0].equalsIgnoreCase(Headers.WARNING)) {
-        warning = Optional.of(header.split(":\\s*", 2)[1]);
-      }
-      moreChunks |= field[0].equals("transfer-encoding");
-    }
-    status = Integer.parseInt(start.substring("HTTP/1.1 ".length()));
-    remaining = moreChunks || status == 204 ? 0 : remaining;
-  }
-
-  private String line() throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (byte[] next = bytes(1); next.length > 0; next = bytes(1)) {
-      if (next[0] == '\n') {
-        return line.toString().strip();
-      }
-      if (line.append((char) next[0]).length() > MAX_LINE_BYTES) {
-        throw new IOException("the answer is not HTTP");
-      }
-    }
-    throw truncated();
+    return new HttpAnswer(status(), body);
   }
 
   @SuppressWarnings("FutureReturnValueIgnored")
-  private byte[] bytes(int count) throws IOException {
+  private int receive(byte[] into, int offset, int length) throws IOException {
     CompletableFuture<Boolean> silence = new CompletableFuture<>();
     if (maxSilence.isPresent()) {
       silence
@@ -204,28 +113,12 @@ public final class LocalHttpExchange implements AutoCloseable {
           });
     }
     try {
-      return in.readNBytes(count);
+      return connection.read(into, offset, length);
     } catch (IOException e) {
       throw translate(e);
     } finally {
       silence.complete(false);
     }
-  }
-
-  private static long number(String text, int radix) throws IOException {
-    try {
-      long number = Long.parseLong(text.strip(), radix);
-      if (number >= 0) {
-        return number;
-      }
-    } catch (NumberFormatException _) {
-      // Reported below.
-    }
-    throw truncated();
-  }
-
-  private static IOException truncated() {
-    return new IOException("the answer was cut off");
   }
 
   private IOException translate(IOException failure) {

@@ -20,7 +20,7 @@ class ArchitectureTest {
   /** The HTTP client is packaged separately, as {@code http.jar}. */
   @Test
   void the_http_client_uses_the_jdk_only() {
-    String client = "dev\\.waggle\\.node\\.(LocalHttp|HttpAnswer).*";
+    String client = "dev\\.waggle\\.node\\.(LocalHttp|HttpAnswer|http\\.Http).*";
     classes()
         .that()
         .haveNameMatching(client)

@@ -149,7 +149,7 @@ class LocalHttpTest {
       for (int length = 1; length < whole.length(); length++) {
         cut.set(whole.substring(0, length));
         assertThatThrownBy(() -> node.client().get("/x", LIMIT), cut.get())
-            .hasMessageMatching("the answer (was cut off|is not HTTP)");
+            .hasMessage("the answer was cut off");
       }
     }
   }

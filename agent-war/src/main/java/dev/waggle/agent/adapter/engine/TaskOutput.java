@@ -37,7 +37,11 @@ public interface TaskOutput extends Closeable {
     ENDED
   }
 
-  /** Passes some of the available output to {@code sink}. */
+  /**
+   * Passes some of the available output to {@code sink}.
+   *
+   * @throws IOException also if the stream is cut before the end of the log
+   */
   ReadResult read(Sink sink) throws IOException;
 
   @Override

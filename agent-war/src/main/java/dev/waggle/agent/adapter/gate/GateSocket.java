@@ -1,14 +1,11 @@
 package dev.waggle.agent.adapter.gate;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import dev.waggle.json.EngineJson;
 import dev.waggle.node.ConnectionThreads;
-import dev.waggle.node.HttpHead;
 import dev.waggle.node.SocketReserve;
-import java.io.BufferedInputStream;
+import dev.waggle.node.http.HttpHead;
+import dev.waggle.node.http.HttpReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -21,18 +18,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * The agent's HTTP server on a unix socket. Its only client is the gate, the node's API proxy, so
- * it parses only the HTTP that the gate sends. Each request has a thread, and may block.
+ * The agent's HTTP server on a unix socket. Its only client is the gate, the node's API proxy. Each
+ * request has a thread, and may block.
  */
 public final class GateSocket implements AutoCloseable {
   private static final Logger LOG = System.getLogger(GateSocket.class.getName());
-  private static final Pattern HEAD =
-      Pattern.compile("(?is)POST (\\S+) .*\r\ncontent-length: *(\\d{1,5})\r\n.*");
-
+  private static final int MAX_BODY_BYTES = 100_000;
   private static final int MAX_CONCURRENT = 48;
   private static final int BACKLOG = 1_024;
 
@@ -88,22 +81,25 @@ public final class GateSocket implements AutoCloseable {
   }
 
   private void serve(SocketChannel client) throws IOException, InterruptedException {
-    Answer answer = answer(new BufferedInputStream(Channels.newInputStream(client)));
+    Answer answer = answer(HttpReader.ofRequest(Channels.newInputStream(client)::read));
     byte[] json = EngineJson.log().toJsonBytes(answer.body());
-    String head = "HTTP/1.1 " + answer.status() + " -\r\nContent-Length: " + json.length;
     OutputStream out = Channels.newOutputStream(client);
-    out.write((head + "\r\n\r\n").getBytes(US_ASCII));
+    out.write(HttpHead.response(answer.status(), json.length).bytes());
     out.write(json);
   }
 
-  private Answer answer(InputStream in) throws IOException, InterruptedException {
-    Matcher head = HEAD.matcher(HttpHead.read(in));
-    Endpoint endpoint = head.matches() ? endpoints.get(head.group(1)) : null;
+  private Answer answer(HttpReader request) throws IOException, InterruptedException {
+    HttpHead head = request.awaitHead();
+    Endpoint endpoint = head.method().equals("POST") ? endpoints.get(head.target()) : null;
     if (endpoint == null) {
       return Answer.error(404, "page not found");
     }
+    byte[] body = request.readNBytes(MAX_BODY_BYTES);
+    if (request.read() >= 0) {
+      return Answer.error(413, "the request is larger than " + MAX_BODY_BYTES + " bytes");
+    }
     try {
-      return endpoint.answer(in.readNBytes(Integer.parseInt(head.group(2))));
+      return endpoint.answer(body);
     } catch (RuntimeException e) {
       LOG.log(Level.ERROR, "internal error in a request of the gate", e);
       return Answer.error(500, "internal error on this node: " + e);

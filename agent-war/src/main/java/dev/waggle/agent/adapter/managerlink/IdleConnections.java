@@ -1,8 +1,8 @@
 package dev.waggle.agent.adapter.managerlink;
 
 import dev.waggle.model.id.NodeId;
-import dev.waggle.node.HttpHead;
 import dev.waggle.node.Threads;
+import dev.waggle.node.http.HttpHead;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.Paths;
 import dev.waggle.protocol.logs.LogSearch;
@@ -14,7 +14,6 @@ import java.net.ProtocolException;
 import java.net.Socket;
 import java.net.SocketOption;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -237,12 +236,12 @@ public final class IdleConnections {
 
   /** Upgrades the connection from HTTP to a raw stream at the given path. */
   static void upgrade(Socket call, String path) throws IOException {
-    String request =
-        "GET " + path + " HTTP/1.1\r\nHost: manager\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n";
-    call.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-    String head = HttpHead.read(call.getInputStream());
-    if (!head.startsWith("HTTP/1.1 101 ")) {
-      throw new ProtocolException(head.substring(0, head.indexOf("\r")));
+    HttpHead request =
+        HttpHead.request("GET", path, "manager").with("Connection: Upgrade", "Upgrade: tcp");
+    call.getOutputStream().write(request.bytes());
+    HttpHead response = HttpHead.ofResponse(call.getInputStream());
+    if (response.status() != 101) {
+      throw new ProtocolException(response.firstLine());
     }
   }
 }

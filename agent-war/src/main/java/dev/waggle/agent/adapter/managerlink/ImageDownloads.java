@@ -116,16 +116,12 @@ public final class ImageDownloads implements ImageRelay.Opener {
       throws InterruptedException {
     long offset = receiver.offset();
     Stream<String> range = offset == 0 ? Stream.empty() : Stream.of("Range: bytes=" + offset + "-");
-    byte[] request =
-        LocalHttp.request(
-            "GET",
-            Paths.AGENT_IMAGES + "/" + file,
-            "",
-            Stream.concat(Stream.of("Connection: close"), range));
+    Stream<String> headers = Stream.concat(Stream.of("Connection: close"), range);
+    String path = Paths.AGENT_IMAGES + "/" + file;
     // An interrupt ends the reads of a channel, but not those of a plain socket.
     try (SocketChannel channel = SocketChannel.open()) {
       Socket socket = connections.dial(channel.socket(), manager);
-      socket.getOutputStream().write(request);
+      socket.getOutputStream().write(LocalHttp.request("GET", path, "", headers));
       socket.setSoTimeout((int) readTimeout.toMillis());
       try (var answer = new LocalHttpExchange(socket.getInputStream(), NO_LIMIT, _ -> {})) {
         if (answer.status() != (offset == 0 ? 200 : 206)) {

@@ -7,7 +7,8 @@ import dev.waggle.model.image.Blob;
 import dev.waggle.model.policy.RegistryAccount;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.node.ConnectionThreads;
-import dev.waggle.node.HttpHead;
+import dev.waggle.node.http.HttpHead;
+import dev.waggle.node.http.HttpReader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,9 +22,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.security.MessageDigest;
 import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,10 +33,10 @@ import java.util.regex.Pattern;
  */
 final class LoopbackRegistry implements ImageRelay {
   private static final Logger LOG = System.getLogger(LoopbackRegistry.class.getName());
-  private static final Pattern REQUEST = Pattern.compile("(GET|HEAD) /v2/(\\S*) ");
-  private static final Pattern LOGIN = Pattern.compile("(?im)^authorization: *basic (\\S+)$");
-  private static final Pattern RANGE = Pattern.compile("(?im)^range: *bytes=(\\d{1,18})-$");
-  private static final String BLOBS = REPOSITORY + "/blobs/";
+  private static final Pattern LOGIN = Pattern.compile("(?i)basic (\\S+)");
+  private static final Pattern RANGE = Pattern.compile("(?i)bytes=(\\d{1,18})-");
+  private static final String ROOT = "/v2/";
+  private static final String BLOBS = ROOT + REPOSITORY + "/blobs/";
   private static final int TLS_HANDSHAKE = 0x16;
   private static final int HEAD_TIMEOUT_MILLIS = 10_000;
   private static final int MAX_CONCURRENT = 16;
@@ -105,18 +104,17 @@ final class LoopbackRegistry implements ImageRelay {
       writeHead(out, 400, 0); // engines try TLS first, and would wait 10 s for an answer
     } else {
       in.reset();
-      answer(HttpHead.read(in), out);
+      answer(HttpReader.ofRequest(in::read).awaitHead(), out);
     }
   }
 
-  private void answer(String head, OutputStream out) throws IOException, InterruptedException {
-    Matcher request = REQUEST.matcher(head);
-    if (!request.lookingAt() || !hasLogin(head)) {
+  private void answer(HttpHead head, OutputStream out) throws IOException, InterruptedException {
+    if (!head.method().matches("GET|HEAD") || !hasLogin(head)) {
       writeHead(out, 401, 0, "WWW-Authenticate: Basic realm=\"waggle\"");
       return;
     }
-    boolean hasBody = request.group(1).equals("GET");
-    String path = request.group(2);
+    boolean hasBody = head.method().equals("GET");
+    String path = head.target();
     Optional<Blob> blob =
         path.startsWith(BLOBS) ? image.blob(path.substring(BLOBS.length())) : Optional.empty();
     if (blob.isPresent()) {
@@ -124,7 +122,7 @@ final class LoopbackRegistry implements ImageRelay {
       if (hasBody) {
         image.copy(blob.get(), offset, out);
       }
-    } else if (path.equals(REPOSITORY + "/manifests/" + image.digest())) {
+    } else if (path.equals(ROOT + REPOSITORY + "/manifests/" + image.digest())) {
       writeHead(
           out,
           200,
@@ -135,22 +133,22 @@ final class LoopbackRegistry implements ImageRelay {
         out.write(image.manifest());
       }
     } else {
-      writeHead(out, path.isEmpty() ? 200 : 404, 0);
+      writeHead(out, path.equals(ROOT) ? 200 : 404, 0);
     }
   }
 
-  private boolean hasLogin(String head) {
-    Matcher sent = LOGIN.matcher(head);
-    return sent.find()
+  private boolean hasLogin(HttpHead head) {
+    Matcher sent = LOGIN.matcher(head.header("Authorization").orElse(""));
+    return sent.matches()
         && MessageDigest.isEqual(
             Base64.getEncoder().encode(login), sent.group(1).getBytes(US_ASCII));
   }
 
   /** Returns where the body begins. Other ranges than the rest of the blob are ignored. */
-  private static long writeBlobHead(OutputStream out, String request, long size)
+  private static long writeBlobHead(OutputStream out, HttpHead request, long size)
       throws IOException {
-    Matcher range = RANGE.matcher(request);
-    long offset = range.find() ? Long.parseLong(range.group(1)) : size;
+    Matcher range = RANGE.matcher(request.header("Range").orElse(""));
+    long offset = range.matches() ? Long.parseLong(range.group(1)) : size;
     if (offset >= size) {
       writeHead(out, 200, size);
       return 0;
@@ -162,9 +160,6 @@ final class LoopbackRegistry implements ImageRelay {
 
   private static void writeHead(OutputStream out, int status, long length, String... headers)
       throws IOException {
-    StringJoiner head = new StringJoiner("\r\n", "", "\r\n\r\n");
-    head.add("HTTP/1.1 " + status + " -").add("Connection: close").add("Content-Length: " + length);
-    List.of(headers).forEach(head::add);
-    out.write(head.toString().getBytes(US_ASCII));
+    out.write(HttpHead.response(status, length).with(headers).bytes());
   }
 }

@@ -1,6 +1,7 @@
 package dev.waggle.agent.app.exec;
 
 import dev.waggle.node.Threads;
+import dev.waggle.node.http.HttpHead;
 import dev.waggle.protocol.exec.ExecFrame;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -43,7 +44,7 @@ final class EngineRelay {
     alive.start();
     try {
       Threads.daemon("waggle-agent-call-output", this::passOutput).start();
-      send(request.head());
+      send(request.head().bytes());
       passBody();
       passInput();
       manager.write(ExecFrame.DELIVERED.encodeEmpty());
@@ -65,13 +66,11 @@ final class EngineRelay {
         }
         send(bytes);
       } else if (bytes.length > 0) {
-        send(Integer.toHexString(bytes.length) + "\r\n");
-        send(bytes);
-        send("\r\n");
+        send(HttpHead.chunk(bytes));
       }
     }
     if (chunked) {
-      send("0\r\n\r\n");
+      send(HttpHead.chunk(new byte[0]));
     }
   }
 
@@ -93,10 +92,6 @@ final class EngineRelay {
 
   private Optional<byte[]> nextData() throws IOException {
     return manager.next(ExecFrame.DATA);
-  }
-
-  private void send(String text) {
-    send(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
   private void send(byte[] bytes) {

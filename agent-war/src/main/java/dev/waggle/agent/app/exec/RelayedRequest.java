@@ -1,7 +1,10 @@
 package dev.waggle.agent.app.exec;
 
+import dev.waggle.node.http.HttpHead;
 import dev.waggle.protocol.exec.ContainerOperation;
 import dev.waggle.protocol.exec.ExecFrame;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
@@ -12,7 +15,7 @@ import java.util.regex.Pattern;
  * @param length the body's length in bytes; negative if chunked
  * @param hijackStatus the status with which the engine switches the connection to a raw stream
  */
-record RelayedRequest(String head, long length, OptionalInt hijackStatus) {
+record RelayedRequest(HttpHead head, long length, OptionalInt hijackStatus) {
   private static final Pattern VERSION = Pattern.compile("[0-9.]+");
   private static final Pattern QUERY = Pattern.compile("[!-~\\x80-\\xff]*");
   private static final Pattern VALUE = Pattern.compile("[\\t -~]*");
@@ -22,29 +25,29 @@ record RelayedRequest(String head, long length, OptionalInt hijackStatus) {
    */
   static RelayedRequest of(ContainerOperation operation, String id, ExecFrame.Head source)
       throws RefusedCall {
-    StringBuilder head = new StringBuilder(operation.method()).append(' ');
+    StringBuilder line = new StringBuilder(operation.method()).append(' ');
     if (source.apiVersion().isPresent()) {
-      head.append("/v").append(checked("API version", source.apiVersion().get(), VERSION));
+      line.append("/v").append(checked("API version", source.apiVersion().get(), VERSION));
     }
-    head.append(operation.path(id));
+    line.append(operation.path(id));
     if (!source.query().isEmpty()) {
-      head.append('?').append(checked("query", source.query(), QUERY));
+      line.append('?').append(checked("query", source.query(), QUERY));
     }
-    head.append(source.oldHttp() && source.length() >= 0 ? " HTTP/1.0" : " HTTP/1.1");
-    head.append("\r\nHost: localhost\r\n");
+    line.append(source.oldHttp() && source.length() >= 0 ? " HTTP/1.0" : " HTTP/1.1");
+    List<String> headers = new ArrayList<>(List.of("Host: localhost"));
     for (String name : ExecFrame.Head.HEADERS) {
       String value = source.headers().get(name);
       if (value != null) {
-        head.append(name).append(": ").append(checked(name, value, VALUE)).append("\r\n");
+        headers.add(name + ": " + checked(name, value, VALUE));
       }
     }
     boolean upgrade = operation.mayHijack() && source.headers().containsKey("Upgrade");
-    head.append(upgrade ? "Connection: Upgrade\r\n" : "Connection: close\r\n");
-    head.append(
+    headers.add(upgrade ? "Connection: Upgrade" : "Connection: close");
+    headers.add(
         source.length() < 0 ? "Transfer-Encoding: chunked" : "Content-Length: " + source.length());
     // A 200 may also be an ordinary response. That is safe, because the engine then closes.
     return new RelayedRequest(
-        head + "\r\n\r\n",
+        new HttpHead(line.toString(), headers),
         source.length(),
         operation.mayHijack() ? OptionalInt.of(upgrade ? 101 : 200) : OptionalInt.empty());
   }

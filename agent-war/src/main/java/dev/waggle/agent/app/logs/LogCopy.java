@@ -85,7 +85,7 @@ final class LogCopy implements LineSink {
     if (!store.allows(origin)) {
       store.whole().remove(origin.task());
     } else if (lastLineNanos() > newestNanos) {
-      // The stream of an engine that dies just ends, as a whole log does.
+      // The time is up, or the engine has ended its stream early but in good order.
       throw new IOException("the copy lacks the last line");
     }
   }

@@ -7,6 +7,7 @@ import static dev.waggle.cli.doctor.Finding.warn;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.node.http.HttpHead;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.Paths;
 import java.io.ByteArrayInputStream;
@@ -19,7 +20,6 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
@@ -117,17 +117,13 @@ final class Clocks {
     try (Socket socket = tls.getSocketFactory().createSocket()) {
       socket.setSoTimeout(LIMIT_MILLIS);
       socket.connect(manager.address(), LIMIT_MILLIS);
-      String request = "GET " + Paths.ROOT + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
-      socket.getOutputStream().write(request.getBytes(ISO_8859_1));
+      HttpHead request = HttpHead.request("GET", Paths.ROOT, "x").with("Connection: close");
+      socket.getOutputStream().write(request.bytes());
       String date =
-          new String(socket.getInputStream().readNBytes(16_384), ISO_8859_1)
-              .lines()
-              .filter(line -> line.matches("(?i)date: .*"))
-              .findFirst()
+          HttpHead.ofResponse(socket.getInputStream())
+              .header("Date")
               .orElseThrow(() -> new IOException("its answer has no date"));
-      return ZonedDateTime.parse(
-              date.substring("date: ".length()), DateTimeFormatter.RFC_1123_DATE_TIME)
-          .toInstant();
+      return DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from);
     }
   }
 

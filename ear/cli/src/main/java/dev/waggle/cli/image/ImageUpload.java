@@ -1,6 +1,5 @@
 package dev.waggle.cli.image;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.cli.command.Connection;
@@ -12,6 +11,7 @@ import dev.waggle.model.image.UploadTerms;
 import dev.waggle.model.meta.Words;
 import dev.waggle.node.LocalHttpExchange;
 import dev.waggle.node.Threads;
+import dev.waggle.node.http.HttpHead;
 import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -59,14 +59,11 @@ record ImageUpload(ImageApi api, DockerCli engine) {
     try (Duplex line = manager.open();
         LocalHttpExchange answer =
             new LocalHttpExchange(line.in(), UPLOAD_TIMEOUT, _ -> hangUp(line))) {
+      String query = "?repository=" + URLEncoder.encode(repository, UTF_8) + "&" + files.query();
       byte[] head =
-          "POST %s?repository=%s&%s HTTP/1.1\r\nHost: waggle\r\nContent-Type: application/octet-stream\r\nContent-Length: %s\r\n\r\n"
-              .formatted(
-                  Paths.IMAGE_UPLOAD,
-                  URLEncoder.encode(repository, UTF_8),
-                  files.query(),
-                  files.length())
-              .getBytes(US_ASCII);
+          HttpHead.request("POST", Paths.IMAGE_UPLOAD + query, "waggle")
+              .with("Content-Type: application/octet-stream", "Content-Length: " + files.length())
+              .bytes();
       // The manager reports progress, and may refuse, while the body is still being sent.
       Threads.daemon("upload", () -> write(head, files, line)).start();
       answer.limitSilence(SILENCE);

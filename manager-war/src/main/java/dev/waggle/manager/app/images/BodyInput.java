@@ -3,7 +3,6 @@ package dev.waggle.manager.app.images;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.images.BlockInput;
 import dev.waggle.node.LocalHttpExchange;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.function.LongConsumer;
 
@@ -11,7 +10,6 @@ import java.util.function.LongConsumer;
 final class BodyInput extends BlockInput {
   private final LocalHttpExchange exchange;
   private final LongConsumer onBytes;
-  private ByteArrayInputStream part = new ByteArrayInputStream(new byte[0]);
 
   /**
    * @throws IOException with the other side's message, unless it answers with success
@@ -31,11 +29,9 @@ final class BodyInput extends BlockInput {
 
   @Override
   protected int readBlock(byte[] bytes, int offset, int length) throws IOException {
-    if (part.available() == 0) {
-      part = new ByteArrayInputStream(exchange.read());
-      onBytes.accept(part.available());
-    }
-    return part.read(bytes, offset, length);
+    int count = exchange.body().read(bytes, offset, length);
+    onBytes.accept(Math.max(0, count));
+    return count;
   }
 
   @Override

@@ -8,9 +8,9 @@ import dev.waggle.manager.core.reading.site.Visit;
 import dev.waggle.manager.core.reading.site.Visit.Page;
 import dev.waggle.model.site.Rule;
 import dev.waggle.model.site.SiteStatus;
-import java.io.BufferedInputStream;
+import dev.waggle.node.http.HttpHead;
+import dev.waggle.node.http.HttpReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -21,16 +21,12 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
@@ -48,8 +44,7 @@ final class SiteRequest {
   /** The recipe's proxy answers 504 after four attempts of 2 s. */
   static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-  private static final int MAX_HEAD = 256 << 10;
-  private static final Pattern STATUS = Pattern.compile("http/1\\.\\d (\\d{3})( .*)?");
+  private static final int BUFFER_BYTES = 4 << 10;
   private static final int DNS_NAME = 2;
 
   /** The recipe's router {@code no-route} matches the first header, and answers with the second. */
@@ -65,10 +60,10 @@ final class SiteRequest {
   private final Page page;
   private final List<String> cookies;
   private final Duration timeout;
-  private final Map<String, List<String>> headers = new HashMap<>();
+
   private final long began = System.nanoTime();
   private Optional<SiteStatus.Certificate> certificate = Optional.empty();
-  private int bytes;
+  private Map<String, List<String>> headers = Map.of();
 
   private SiteRequest(Page page, List<String> cookies, Duration timeout) {
     this.page = page;
@@ -136,51 +131,26 @@ final class SiteRequest {
   }
 
   private Answer exchange(Socket socket) throws IOException {
-    String cookie = cookies.isEmpty() ? "" : "\r\nCookie: " + String.join("; ", cookies);
-    socket
-        .getOutputStream()
-        .write(
-            "GET %s HTTP/1.1\r\nHost: %s\r\nUser-Agent: waggle-check\r\nAccept: */*\r\n%s\r\nConnection: close\r\n\r\n"
-                .formatted(page.path(), page.host(), CHECK + cookie)
-                .getBytes(ISO_8859_1));
-    InputStream in = new BufferedInputStream(socket.getInputStream());
-    while (true) {
-      Matcher first = STATUS.matcher(line(socket, in).toLowerCase(Locale.ROOT));
-      if (!first.matches()) {
-        throw new IOException("not HTTP");
-      }
-      List<String> lines = new ArrayList<>();
-      for (String line = line(socket, in); !line.isEmpty(); line = line(socket, in)) {
-        lines.add(line.toLowerCase(Locale.ROOT));
-        String[] parts = line.split(":", 2);
-        headers
-            .computeIfAbsent(parts[0].toLowerCase(Locale.ROOT), _ -> new ArrayList<>())
-            .add(parts[parts.length - 1].strip());
-      }
-      int status = Integer.parseInt(first.group(1));
-      if (lines.contains(NO_ROUTE)) {
-        return answer(Kind.NO_ROUTE, 404);
-      }
-      if (status >= 200) { // else early hints, which the answer follows
-        return answer(
-            status == 404 && lines.containsAll(TRAEFIK_404) ? Kind.BARE_404 : Kind.HTTP, status);
-      }
+    HttpHead request =
+        HttpHead.request("GET", page.path(), page.host())
+            .with("User-Agent: waggle-check", "Accept: */*", CHECK, "Connection: close");
+    if (!cookies.isEmpty()) {
+      request = request.with("Cookie: " + String.join("; ", cookies));
     }
-  }
-
-  private String line(Socket socket, InputStream in) throws IOException {
-    StringBuilder line = new StringBuilder();
-    while (true) {
-      socket.setSoTimeout(remainingMillis());
-      int next = in.read();
-      if (next < 0 || ++bytes > MAX_HEAD) {
-        throw new IOException("no complete head");
-      }
-      if (next == '\n') {
-        return line.toString().strip();
-      }
-      line.append((char) next);
+    socket.getOutputStream().write(request.bytes());
+    HttpReader.Source inTime =
+        (into, offset, length) -> {
+          socket.setSoTimeout(remainingMillis());
+          return socket.getInputStream().read(into, offset, length);
+        };
+    HttpHead head = HttpReader.ofResponse(inTime, BUFFER_BYTES).awaitHead();
+    headers = head.headers();
+    List<String> lines = head.lines().stream().map(line -> line.toLowerCase(Locale.ROOT)).toList();
+    if (lines.contains(NO_ROUTE)) {
+      return answer(Kind.NO_ROUTE, 404);
     }
+    boolean isBare = head.status() == 404 && lines.containsAll(TRAEFIK_404);
+    return answer(isBare ? Kind.BARE_404 : Kind.HTTP, head.status());
   }
 
   private int remainingMillis() throws SocketTimeoutException {

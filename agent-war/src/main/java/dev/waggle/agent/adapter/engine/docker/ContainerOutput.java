@@ -1,7 +1,10 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import dev.waggle.agent.adapter.engine.TaskOutput;
+import dev.waggle.node.http.HttpHead;
+import dev.waggle.node.http.HttpReader;
 import dev.waggle.protocol.logs.LogSelection;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -18,7 +21,8 @@ import java.util.Locale;
  * each stream.
  */
 final class ContainerOutput implements TaskOutput {
-  private static final int INITIAL_BYTES = 4 << 10;
+  private static final int INITIAL_BYTES = 2 << 10;
+  private static final String CUT = "the engine closed the log stream early";
 
   /** An engine cuts lines at 16 KB, unless its log driver says otherwise. */
   private static final int MAX_BYTES = 1 << 20;
@@ -28,27 +32,31 @@ final class ContainerOutput implements TaskOutput {
   private static final int ENGINE_ERROR = 3;
 
   private final ReadableByteChannel engine;
+  private final HttpReader response;
   private final boolean terminal;
   private ByteBuffer buffer = ByteBuffer.allocate(INITIAL_BYTES);
-  private boolean inBody;
+  private int status;
 
   /** Whether lines have the details field. False for Podman, which ignores {@code details=1}. */
   private boolean hasDetails = true;
 
   ContainerOutput(ReadableByteChannel engine, boolean terminal) {
     this.engine = engine;
+    this.response =
+        HttpReader.ofResponse(
+            (into, offset, length) -> engine.read(ByteBuffer.wrap(into, offset, length)),
+            INITIAL_BYTES);
     this.terminal = terminal;
   }
 
   static ContainerOutput open(
       URI engine, String container, boolean terminal, LogSelection selection) throws IOException {
     Instant since = Instant.EPOCH.plusNanos(selection.sinceNanos());
-    // HTTP/1.0, so that the response is not chunked.
-    String request =
+    String path =
         String.format(
             Locale.ROOT,
-            "GET /containers/%s/logs?timestamps=1&details=1&stdout=%b&stderr=%b&follow=%b&tail=%s"
-                + "&since=%d.%09d HTTP/1.0\r\nHost: localhost\r\n\r\n",
+            "/containers/%s/logs?timestamps=1&details=1&stdout=%b&stderr=%b&follow=%b&tail=%s"
+                + "&since=%d.%09d",
             container,
             selection.stdout(),
             selection.stderr(),
@@ -56,9 +64,10 @@ final class ContainerOutput implements TaskOutput {
             selection.tail() < 0 ? "all" : Long.toString(selection.tail()),
             since.getEpochSecond(),
             since.getNano());
+    byte[] request = HttpHead.request("GET", path, "localhost").with("Connection: close").bytes();
     SocketChannel channel = EngineClients.connect(engine);
     try {
-      channel.write(StandardCharsets.US_ASCII.encode(request));
+      channel.write(ByteBuffer.wrap(request));
       channel.configureBlocking(false);
     } catch (IOException e) {
       channel.close();
@@ -69,7 +78,7 @@ final class ContainerOutput implements TaskOutput {
 
   @Override
   public ReadResult read(Sink sink) throws IOException {
-    int read = engine.read(buffer);
+    int read = receive();
     if (read == 0) {
       if (buffer.position() == 0 && buffer.capacity() > INITIAL_BYTES) {
         buffer = ByteBuffer.allocate(INITIAL_BYTES);
@@ -79,12 +88,19 @@ final class ContainerOutput implements TaskOutput {
     boolean ended = read < 0;
     String text = new String(buffer.array(), 0, buffer.position(), StandardCharsets.ISO_8859_1);
     buffer.flip();
-    boolean more = inBody || parseHead(text, ended);
+    if (ended && (status == 404 || status == 409)) {
+      return ReadResult.ENDED; // the container is being removed
+    }
+    if (ended && status != 200) {
+      String message = text.strip().replaceFirst("^\\{\"message\":\"(.*)\"}$", "$1");
+      throw new IOException(message.isEmpty() ? "the engine answered " + status : message);
+    }
+    boolean more = status == 200;
     while (more && buffer.hasRemaining()) {
       more = terminal ? parseTty(text, ended, sink) : parseFrame(text, sink);
     }
     if (ended && buffer.hasRemaining()) {
-      throw new IOException("the engine closed the log stream early");
+      throw new IOException(CUT);
     }
     if (buffer.remaining() == MAX_BYTES) {
       throw new IOException("the engine sent a log message larger than 1 MB");
@@ -96,22 +112,20 @@ final class ContainerOutput implements TaskOutput {
     return ended ? ReadResult.ENDED : ReadResult.DATA;
   }
 
-  private boolean parseHead(String text, boolean ended) throws IOException {
-    String[] parts = text.split("\r\n\r\n", 2);
-    String status = parts.length == 2 ? parts[0].replaceFirst("(?s)\\S+ (\\d+).*", "$1") : "";
-    inBody = status.equals("200");
-    if (inBody) {
-      hasDetails = !parts[0].toLowerCase(Locale.ROOT).contains("\r\nlibpod-api-version:");
-      buffer.position(text.length() - parts[1].length());
-    } else if (ended && (status.equals("404") || status.equals("409"))) {
-      buffer.position(buffer.limit()); // the container is being removed
-    } else if (ended) {
-      throw new IOException(
-          status.isEmpty()
-              ? "the engine closed the log stream early"
-              : parts[1].strip().replaceFirst("^\\{\"message\":\"(.*)\"}$", "$1"));
+  /** Appends to the buffer. Returns -1 only if the engine has said that the log is complete. */
+  private int receive() throws IOException {
+    try {
+      if (status == 0 && response.head().isPresent()) {
+        status = response.awaitHead().status();
+        hasDetails = response.awaitHead().header("Libpod-Api-Version").isEmpty();
+      }
+      int read =
+          status == 0 ? 0 : response.read(buffer.array(), buffer.position(), buffer.remaining());
+      buffer.position(buffer.position() + Math.max(0, read));
+      return read;
+    } catch (EOFException e) {
+      throw new IOException(CUT, e);
     }
-    return inBody;
   }
 
   private boolean parseFrame(String text, Sink sink) throws IOException {

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.agent.adapter.engine.ReadLines;
+import dev.waggle.agent.adapter.engine.TaskOutput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Covers output cases that the engine contract test cannot trigger reliably. */
 class ContainerOutputTest {
@@ -45,8 +48,26 @@ class ContainerOutputTest {
     assertThat(answered("HTTP/1.0 404 Gone\r\n\r\n{}", false).lines).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_log_that_is_cut_between_two_lines_is_not_complete(boolean terminal) throws IOException {
+    String line = (terminal ? "" : "\1\0\0\0\0\0\0\44") + TIME + "  one\n";
+    String chunks = "%x\r\n%s\r\n".formatted(line.length(), line).repeat(2);
+    String cut = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n" + chunks;
+    ReadLines before = new ReadLines();
+
+    assertThatThrownBy(() -> before.until(output(cut, terminal), TaskOutput.ReadResult.ENDED))
+        .hasMessage("the engine closed the log stream early");
+    assertThat(before.lines).containsExactly("one", "one");
+    assertThat(answered(cut + "0\r\n\r\n", terminal).lines).containsExactly("one", "one");
+  }
+
   private static ReadLines answered(String answer, boolean terminal) throws IOException {
+    return ReadLines.of(output(answer, terminal));
+  }
+
+  private static TaskOutput output(String answer, boolean terminal) {
     InputStream in = new ByteArrayInputStream(answer.getBytes(StandardCharsets.ISO_8859_1));
-    return ReadLines.of(new ContainerOutput(Channels.newChannel(in), terminal));
+    return new ContainerOutput(Channels.newChannel(in), terminal);
   }
 }
