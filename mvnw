@@ -105,6 +105,12 @@ trim() {
   printf "%s" "${1}" | tr -d '[:space:]'
 }
 
+# Added for Waggle: one line for an older Java, before anything is downloaded.
+case "$("${JAVA_HOME:+$JAVA_HOME/bin/}java" -fullversion 2>&1)" in
+*'version "2'[5-9]* | *'version "'[3-9][0-9]*) ;;
+*) die "mvnw: the build needs JDK 25 or newer, which ${JAVA_HOME:-the java on the PATH} is not: install Temurin 25 from adoptium.net, or openjdk-25-jdk-headless on Debian 13 and Ubuntu, and set JAVA_HOME to it" ;;
+esac
+
 scriptDir="$(dirname "$0")"
 scriptName="$(basename "$0")"
 

@@ -164,7 +164,7 @@
                   <groupId>fish.payara.extras</groupId>
                   <artifactId>payara-micro</artifactId>
                   <destFileName>payara-micro.jar</destFileName>
-                  <!-- Another JDK may have left another version. -->
+                  <!-- An earlier build may have left another version. -->
                   <overWrite>true</overWrite>
                 </artifactItem>
                 <artifactItem>
@@ -383,7 +383,7 @@
                     </fileset>
                   </delete>
                   <copy file="${project.basedir}/src/server/context.xml" todir="${node.dir}/server/config"/>
-                  <!-- bin/waggle reads the version. -->
+                  <!-- The package names this version. -->
                   <echo file="${node.dir}/server/domain.ready" message="${payara.version}${line.separator}"/>
                 </sequential>
               </target>

@@ -11,9 +11,8 @@ import java.util.function.LongSupplier;
 import javax.management.NotificationEmitter;
 
 /**
- * Runs a full collection when the old generation has grown without one. Java 17's serial collector
- * does that itself. Java 25's fills the heap with garbage up to its limit first, and until then
- * never resizes the young generation.
+ * Runs a full collection when the old generation has grown without one. The serial collector fills
+ * the heap with garbage up to its limit first, and until then never resizes the young generation.
  */
 final class FullCollections {
   private final LongSupplier oldSize;

@@ -43,7 +43,7 @@ class FullCollectionsTest {
     assertThat(count).isOne();
   }
 
-  /** Java 17 passes this by itself. Java 25 would end with more than 700 MB. */
+  /** Left alone, the heap would end with more than 700 MB. */
   @Test
   @Timeout(120)
   void a_real_heap_grows_with_what_lives_and_not_with_garbage() throws IOException {

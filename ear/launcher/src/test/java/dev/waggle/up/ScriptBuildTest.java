@@ -9,8 +9,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,8 +24,7 @@ class ScriptBuildTest {
       echo "$*" >>builds
       mkdir -p ear/target/node/server ear/target/node/lib
       cd ear/target/node
-      if grep -q '"17' "$JAVA_HOME/release"; then echo 6.1.1; else echo 7.1.1; fi >server/domain.ready
-      touch manager.war agent.war lib/up.jar lib/cli.jar lib/http.jar logging.properties
+      touch server/domain.ready manager.war agent.war lib/up.jar lib/cli.jar lib/http.jar logging.properties
       """;
 
   @TempDir Path project;
@@ -47,32 +44,7 @@ class ScriptBuildTest {
     executable("mvnw", BUILD);
     executable("jdk/bin/java", "");
     executable("jdk/bin/javac", "");
-    useJava(17);
-  }
-
-  private void useJava(int version) throws IOException {
-    Files.writeString(project.resolve("jdk/release"), "JAVA_VERSION=\"" + version + ".0.1\"\n");
-  }
-
-  @Test
-  void a_java_that_has_another_payara_builds_again() throws Exception {
-    List<Integer> builds = new ArrayList<>();
-    for (int java : List.of(17, 21, 27, 17)) {
-      useJava(java);
-      node();
-      builds.add(builds());
-    }
-    assertThat(builds).containsExactly(1, 2, 2, 3);
-  }
-
-  @Test
-  void a_node_built_on_payara_7_says_which_java_it_needs() throws Exception {
-    useJava(25);
-    node();
-    useJava(17);
-    assertThat(waggle("node", Map.of("WAGGLE_HOME", project.resolve("ear/target/node").toString())))
-        .isEqualTo(1);
-    assertThat(project.resolve("said")).content().contains("needs Java 21 or newer", "JAVA_HOME");
+    Files.writeString(project.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
   }
 
   @Test
@@ -147,14 +119,14 @@ class ScriptBuildTest {
         """
         echo '[INFO] Building manager-war 1.0          [7/12]'
         echo '[INFO] Building war: manager-war-1.0.war'
-        echo '[INFO] Downloading from central: https://example.com/1/payara-micro-6.1.jar'
+        echo '[INFO] Downloading from central: https://example.com/1/payara-micro-7.1.jar'
         echo '[ERROR] no space left'; exit 1
         """);
     assertThat(waggle("up", Map.of())).isOne();
     assertThat(Files.readAllLines(project.resolve("said")))
         .endsWith(
             "waggle:   7 of 12: manager-war",
-            "waggle:   downloading payara-micro-6.1 (100 MB)",
+            "waggle:   downloading payara-micro-7.1 (100 MB)",
             "waggle: the build failed: see " + project.toRealPath().resolve("target/build.log"));
     assertThat(project.resolve("target/build.log")).content().contains("no space left");
   }
@@ -163,6 +135,23 @@ class ScriptBuildTest {
   @ValueSource(strings = {"up", "node", "prepare", "doctor", "clean"})
   void another_system_is_refused_before_a_build(String command) throws Exception {
     assertRefused(waggle(command, Map.of("OSTYPE", "darwin24")), command + " needs Linux");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"up", "node", "prepare", "doctor"})
+  void an_old_java_is_refused_before_a_build(String command) throws Exception {
+    Files.writeString(project.resolve("jdk/release"), "JAVA_VERSION=\"24.0.2\"\n");
+    assertRefused(waggle(command, Map.of()), "is Java 24, but 25 or newer is needed: install");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.8.0_402-b06", "9.0.4+11", "17.0.15+6-Debian-1deb12u1", "24+36"})
+  void the_maven_wrapper_refuses_an_old_java(String version) throws Exception {
+    executable("jdk/bin/java", "echo 'openjdk full version \"" + version + "\"' >&2");
+    ProcessBuilder mvnw = new ProcessBuilder("../../mvnw", "--version").redirectErrorStream(true);
+    mvnw.environment().put("JAVA_HOME", project.resolve("jdk").toString());
+    int status = mvnw.redirectOutput(project.resolve("said").toFile()).start().waitFor();
+    assertRefused(status, "needs JDK 25 or newer");
   }
 
   @Test

@@ -27,7 +27,7 @@ class ScriptInstalledTest {
         """
         mkdir -p waggle/lib/server jdk/bin; touch waggle/lib/server/.env
         echo 1 >waggle/lib/manager.war; echo 1 >waggle/lib/agent.war
-        echo 'JAVA_VERSION="17"' >jdk/release
+        echo 'JAVA_VERSION="25"' >jdk/release
         printf '#!/bin/sh\\necho "$@" >&2\\n' >jdk/bin/java; chmod +x jdk/bin/java waggle/bin/waggle
         """
             + SUM);
@@ -65,13 +65,10 @@ class ScriptInstalledTest {
     assertThat(typed("JAVA_HOME=/nowhere " + NODE)).endsWith("its own\n");
   }
 
-  @ParameterizedTest
-  @CsvSource({"17, VFORK", "25, FORK"})
-  void a_node_starts_programs_without_the_helper_that_an_upgrade_of_java_replaces(
-      int java, String mechanism) throws Exception {
-    typed("echo 'JAVA_VERSION=\"" + java + "\"' >jdk/release");
-
-    assertThat(typed(NODE)).contains("-Djdk.lang.Process.launchMechanism=" + mechanism);
+  @Test
+  void a_node_starts_programs_without_the_helper_that_an_upgrade_of_java_replaces()
+      throws Exception {
+    assertThat(typed(NODE)).contains("-Djdk.lang.Process.launchMechanism=FORK");
   }
 
   @Test

@@ -143,16 +143,6 @@ class ScriptTest {
   }
 
   @Test
-  void an_old_java_is_refused_before_it_is_used() throws Exception {
-    Path java = jdk("11.0.2", "exit 9");
-
-    Ended ended = waggle(List.of("node"), "JAVA_HOME=" + java);
-
-    assertThat(ended.lines()).singleElement().asString().contains("is Java 11, but 17 or newer");
-    assertThat(ended.status()).isEqualTo(1);
-  }
-
-  @Test
   void a_data_directory_that_is_a_file_is_refused() throws Exception {
     Path file = Files.createFile(directory.resolve("file"));
     assertRefused(file, "is not a directory");
@@ -234,7 +224,7 @@ class ScriptTest {
     Ended ended =
         waggle(
             List.of("node", "--data-dir", directory + "/d"),
-            "JAVA_HOME=" + jdk("17.0.1", "echo \"arenas $MALLOC_ARENA_MAX\" >&2"),
+            "JAVA_HOME=" + jdk("25.0.1", "echo \"arenas $MALLOC_ARENA_MAX\" >&2"),
             "MALLOC_ARENA_MAX=" + set);
 
     assertThat(ended.lines()).last().isEqualTo("arenas " + seen);
@@ -246,7 +236,7 @@ class ScriptTest {
     String java =
         "JAVA_HOME="
             + jdk(
-                "17.0.1",
+                "25.0.1",
                 """
                 echo "$@" >&2
                 case $* in *ClassArchive*) for a; do case $a in archive=*) : >"${a#*=}" ;; esac; done ;; esac
@@ -277,7 +267,7 @@ class ScriptTest {
     Files.setLastModifiedTime(build, FileTime.from(Instant.now().plusSeconds(9)));
     waggle(node, home);
     Files.setLastModifiedTime(build, FileTime.from(Instant.EPOCH));
-    Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.2\"\n");
+    Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25.0.2\"\n");
     waggle(node, home);
 
     List<String> seen = Files.readAllLines(directory.resolve("seen"));
@@ -296,7 +286,7 @@ class ScriptTest {
     String java =
         "JAVA_HOME="
             + jdk(
-                "17.0.1",
+                "25.0.1",
                 """
                 echo "$@" >&2
                 for a; do case $a in archive=*) : >"${a#*=}" ;; home=*) : >"${a#*=}/commands.jsa" ;; esac; done
@@ -332,23 +322,12 @@ class ScriptTest {
   }
 
   @Test
-  void java_21_gets_no_class_archive() throws Exception {
-    Path java = jdk("21.0.1", "for a; do case $a in archive=*) : >\"${a#*=}\" ;; esac; done");
-
-    Ended ended = waggle(List.of("prepare"), "JAVA_HOME=" + java);
-
-    assertThat(ended.status()).isZero();
-    assertThat(ended.lines()).singleElement().asString().contains("without a class archive");
-    assertThat(directory.resolve("home")).isDirectoryNotContaining("glob:**.jsa");
-  }
-
-  @Test
   void the_archive_of_one_other_java_is_kept_beside_a_new_one() throws Exception {
-    Path java = jdk("17.0.1", "for a; do case $a in archive=*) : >\"${a#*=}\" ;; esac; done");
+    Path java = jdk("25.0.1", "for a; do case $a in archive=*) : >\"${a#*=}\" ;; esac; done");
     List<Path> archives = new ArrayList<>();
 
     for (int update = 1; update <= 3; update++) {
-      Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0." + update + "\"\n");
+      Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25.0." + update + "\"\n");
       assertThat(waggle(List.of("prepare"), "JAVA_HOME=" + java).status()).isZero();
       try (Stream<Path> files = Files.list(directory.resolve("home"))) {
         files

@@ -10,8 +10,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -27,7 +25,6 @@ class ClassArchiveIT {
   @TempDir private Path dir;
 
   @Test
-  @DisabledForJreRange(min = JRE.JAVA_18, max = JRE.JAVA_24, disabledReason = "they get no archive")
   void the_classes_of_the_server_and_of_both_applications_come_out_of_it() throws IOException {
     Path log = dir.resolve("classes.log");
 
@@ -46,7 +43,6 @@ class ClassArchiveIT {
   }
 
   @Test
-  @DisabledForJreRange(min = JRE.JAVA_18, max = JRE.JAVA_24, disabledReason = "they get no archive")
   void much_of_it_stays_in_the_page_cache_unless_the_user_asks_for_a_random_address()
       throws IOException {
     try (NodeProcess node = NodeProcess.withJavaOptions("")) {

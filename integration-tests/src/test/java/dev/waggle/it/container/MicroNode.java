@@ -119,15 +119,13 @@ final class MicroNode {
                 "-Dorg.glassfish.startupThreadPolicy=USE_NO_THREADS",
                 "-Djava.io.tmpdir=" + temp,
                 "-Djdk.net.hosts.file=" + temp.resolve("hosts"),
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
                 "-Dwaggle.exit.on.failure=true",
                 "-Dwaggle.data.dir=" + dataDir,
                 "-Dwaggle.listen=" + clusterAddress(),
                 "-Dwaggle.runtime=process",
                 hostnameOption(name)));
-    if (Runtime.version().feature() >= 24) {
-      options.add("--enable-native-access=ALL-UNNAMED");
-      options.add("--sun-misc-unsafe-memory-access=allow");
-    }
     return options;
   }
 

@@ -30,30 +30,21 @@ final class BoundedBody implements BodySubscriber<byte[]> {
   @Override
   public void onSubscribe(Flow.Subscription subscription) {
     source = subscription;
-    if (done.isDone()) {
-      subscription.cancel();
-    } else {
-      subscription.request(Long.MAX_VALUE);
-    }
+    subscription.request(Long.MAX_VALUE);
   }
 
   @Override
   public void onNext(List<ByteBuffer> parts) {
     for (ByteBuffer part : parts) {
       if (bytes.size() + part.remaining() > limit) {
-        abort(new IOException("the response is larger than " + limit + " bytes"));
+        done.completeExceptionally(
+            new IOException("the response is larger than " + limit + " bytes"));
+        Optional.ofNullable(source).ifPresent(Flow.Subscription::cancel);
         return;
       }
       byte[] copy = new byte[part.remaining()];
       part.get(copy);
       bytes.writeBytes(copy);
-    }
-  }
-
-  /** Closes the connection, unless the body is complete. Any thread may call it. */
-  void abort(IOException reason) {
-    if (done.completeExceptionally(reason)) {
-      Optional.ofNullable(source).ifPresent(Flow.Subscription::cancel);
     }
   }
 

@@ -10,8 +10,11 @@ import java.net.http.HttpTimeoutException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -35,6 +38,9 @@ import javax.net.ssl.SSLParameters;
 public final class HttpCalls {
   /** The size limit of a response body from a trusted peer. */
   public static final int MAX_BYTES = 16 << 20;
+
+  /** The JDK ends a client that nobody holds, so only those in use are of interest. */
+  private static final Set<HttpClient> CLIENTS = Collections.newSetFromMap(new WeakHashMap<>());
 
   private final HttpClient client;
   private final int maxBytes;
@@ -64,6 +70,16 @@ public final class HttpCalls {
             .connectTimeout(connectTimeout);
     this.client = tls.map(builder::sslContext).orElse(builder).build();
     this.maxBytes = maxBytes;
+    synchronized (CLIENTS) {
+      CLIENTS.add(client);
+    }
+  }
+
+  /** Ends this application's clients, whose threads would keep its class loader. */
+  static void shutDownAll() {
+    synchronized (CLIENTS) {
+      CLIENTS.forEach(HttpClient::shutdownNow);
+    }
   }
 
   /**
@@ -87,16 +103,15 @@ public final class HttpCalls {
   }
 
   /**
-   * As {@link #send}, but after an interrupt the request goes on until the limit.
+   * As {@link #send}, with the certificates of the server.
    *
    * <p>Only {@link HttpClient#send} gives the TLS session without the common pool. It gets a thread
-   * of its own, because on Java 17 an interrupt of it keeps the client's thread running for ever.
+   * of its own, because its timeout does not cover the body.
    */
   public Identified sendIdentified(HttpRequest request, Duration limit)
       throws IOException, InterruptedException {
-    HttpRequest timed = HttpRequest.newBuilder(request, (_, _) -> true).timeout(limit).build();
-    BoundedBody body = new BoundedBody(maxBytes);
-    FutureTask<HttpResponse<byte[]>> call = new FutureTask<>(() -> client.send(timed, _ -> body));
+    FutureTask<HttpResponse<byte[]>> call =
+        new FutureTask<>(() -> client.send(request, _ -> new BoundedBody(maxBytes)));
     Threads.daemon("waggle-http", call).start();
     try {
       HttpResponse<byte[]> response = await(call, limit);
@@ -106,7 +121,7 @@ public final class HttpCalls {
               .map(X509Certificate.class::cast)
               .toList());
     } finally {
-      body.abort(new IOException("the request was cancelled"));
+      call.cancel(true);
     }
   }
 

@@ -168,7 +168,5 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
     if (current != null) {
       current.cancel();
     }
-    completion.complete(
-        null); // else Java 17 may see a pending request and never free the HttpClient
   }
 }

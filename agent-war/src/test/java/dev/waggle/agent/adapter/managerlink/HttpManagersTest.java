@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Java 17 cannot close an HTTP client: its thread ends only when no request counts as pending. */
+/** The thread of an abandoned HTTP client ends only when no request counts as pending. */
 @Timeout(300)
 class HttpManagersTest {
   private static final int CALLS = 500;

@@ -48,7 +48,7 @@ record Passphrase(Optional<String> file) {
     }
   }
 
-  @SuppressWarnings("SystemConsoleNull") // it is null without a terminal, except in Java 22 to 24
+  @SuppressWarnings("SystemConsoleNull") // it is null without a terminal
   private static String readTerminal(String prompt) {
     Console terminal = System.console();
     char[] typed = terminal == null ? null : terminal.readPassword("%s: ", prompt);

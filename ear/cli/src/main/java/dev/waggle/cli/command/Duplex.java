@@ -30,7 +30,6 @@ public record Duplex(InputStream in, Sender out, Closeable outEnd, Closeable who
 
   static Duplex of(Path socket) throws IOException {
     SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
-    // On Java 17 a channel's output stream would wait for the reader's lock.
     return new Duplex(
         Channels.newInputStream(channel),
         bytes -> channel.write(ByteBuffer.wrap(bytes)),

@@ -17,9 +17,8 @@ import java.util.stream.Stream;
  * {@code waggle doctor}: checks this machine, its node and its connections to other nodes. It
  * changes nothing, and needs no running node.
  *
- * <p>Settings: {@code data=DIR}, {@code peers=HOST[:PORT] ...}, {@code payara=MAJOR} of the build,
- * {@code typed=} the name of the command, and the options of the node that are given, as {@code
- * name=value}.
+ * <p>Settings: {@code data=DIR}, {@code peers=HOST[:PORT] ...}, and the options of the node that
+ * are given, as {@code name=value}.
  */
 final class Doctor {
   private static final int THREADS = 64;
@@ -32,14 +31,7 @@ final class Doctor {
     KnownSwarm swarm = KnownSwarm.read(data);
     RunningNode node = new RunningNode(options);
     List<Finding> findings = new ArrayList<>();
-    int java = Runtime.version().feature();
-    findings.add(Software.java(java, System.getProperty("os.arch")));
-    findings.add(
-        Software.server(
-            machine,
-            Integer.parseInt(settings.getOrDefault("payara", "6")),
-            java,
-            settings.getOrDefault("typed", "").equals("bin/waggle")));
+    findings.add(Software.java(Runtime.version().feature(), System.getProperty("os.arch")));
     findings.addAll(Software.engine(machine, options));
     if (options.usesMesh()) {
       findings.addAll(new MeshNeeds(machine).check());

@@ -5,7 +5,6 @@ import static dev.waggle.cli.doctor.Finding.ok;
 import static dev.waggle.cli.doctor.Finding.warn;
 import static dev.waggle.model.meta.ShellWord.argument;
 
-import dev.waggle.cli.doctor.Finding.Level;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.HttpAnswer;
@@ -19,13 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks Java, the application server, the engine and the {@code docker} command. */
+/** Checks Java, the engine and the {@code docker} command. */
 final class Software {
   private static final Duration LIMIT = Duration.ofSeconds(15);
   private static final int OLDEST_ENGINE = 20;
-  private static final int MAINTAINED_PAYARA = 7;
-  private static final int JAVA_FOR_MAINTAINED_PAYARA = 21;
-  private static final String SERVER = "server";
   private static final String ENGINE = "engine";
 
   private record Info(String serverVersion, Optional<Swarm> swarm) {}
@@ -34,40 +30,12 @@ final class Software {
 
   private Software() {}
 
-  /** Checks the architecture. {@code bin/waggle} has already rejected a Java older than 17. */
+  /** Checks the architecture. {@code bin/waggle} has already rejected an old Java. */
   static Finding java(int version, String arch) {
     if (!Set.of("amd64", "aarch64").contains(arch)) {
       return fail("java", "a node needs a Java for x86_64 or aarch64, not " + arch, "uname -m");
     }
     return ok("java", "Java " + version);
-  }
-
-  /**
-   * Checks the Payara version. It is fixed at build time, so a newer Java does not change it.
-   *
-   * @param payara the major version of the server that was built in
-   * @param rebuilds whether this is a git clone, which builds the server that suits its Java
-   */
-  static Finding server(Machine machine, int payara, int java, boolean rebuilds) {
-    String server = "Payara Micro " + payara;
-    List<String> remedy = new ArrayList<>();
-    if (java < JAVA_FOR_MAINTAINED_PAYARA && (rebuilds || payara >= MAINTAINED_PAYARA)) {
-      remedy.add(machine.installCommand(List.of("javac")));
-    }
-    if (payara >= MAINTAINED_PAYARA) {
-      return remedy.isEmpty()
-          ? ok(SERVER, server)
-          : new Finding(Level.FAIL, SERVER, server + " needs Java 21 or newer", remedy);
-    }
-    remedy.add(
-        rebuilds
-            ? "bin/waggle prepare   # with Java 21 or newer, after this clone's nodes have stopped"
-            : "make dist   # in a clone, with JDK 25; then install the +jre build, which has its own Java");
-    return new Finding(
-        Level.WARN,
-        SERVER,
-        "this build has " + server + ", which gets no security fixes, whichever Java runs it",
-        remedy);
   }
 
   static List<Finding> engine(Machine machine, NodeOptions node) {

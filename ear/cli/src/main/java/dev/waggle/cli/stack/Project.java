@@ -14,7 +14,6 @@ import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.validation.SpecValidator;
-import java.io.BufferedInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -105,9 +104,7 @@ final class Project implements Sources {
       throw Failure.usage("only one file can come from standard input");
     }
     try (InputStream pipe = isStdin ? InputStream.nullInputStream() : new FileInputStream(word)) {
-      // Without the buffer, Java 17 seeks in the pipe.
-      piped.put(
-          name, Payload.owning(new BufferedInputStream(isStdin ? in : pipe).readNBytes(MAX_PIPED)));
+      piped.put(name, Payload.owning((isStdin ? in : pipe).readNBytes(MAX_PIPED)));
       return name;
     } catch (IOException e) {
       throw new Failure("cannot read " + word + " (" + e.getMessage() + "): name a file");

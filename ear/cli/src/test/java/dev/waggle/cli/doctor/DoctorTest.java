@@ -222,22 +222,6 @@ class DoctorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "6, 25, false, WARN, +jre",
-    "6, 17, true, WARN, openjdk-25",
-    "6, 25, true, WARN, bin/waggle prepare",
-    "7, 17, false, FAIL, openjdk-25",
-    "7, 21, false, OK, Payara Micro 7"
-  })
-  void the_server_of_the_build_is_judged_and_not_the_java(
-      int payara, int java, boolean clone, Level level, String said) {
-    Finding finding = Software.server(machine, payara, java, clone);
-
-    assertThat(finding.level()).isEqualTo(level);
-    assertThat(text(List.of(finding))).contains(said);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
     "false, SILENCE, SILENCE, true",
     "true, UNREACHABLE, UNREACHABLE, true",
     "true, SILENCE, SILENCE, false",

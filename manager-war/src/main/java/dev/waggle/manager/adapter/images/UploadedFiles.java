@@ -125,7 +125,7 @@ public final class UploadedFiles implements AutoCloseable {
       return count;
     }
 
-    /** Java 17 reads a further member of a gzip file only if this promises one. */
+    /** A gzip reader may take a further member only if this promises one. */
     @Override
     public int available() {
       return remaining > 0 ? 1 : 0;

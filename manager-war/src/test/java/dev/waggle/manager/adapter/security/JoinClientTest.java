@@ -98,7 +98,7 @@ class JoinClientTest {
     assertThat(granted.grant().raftMember()).isEmpty();
   }
 
-  /** Forks a JVM to set the pool size: with two processors, Java 17 would not use the pool. */
+  /** Forks a JVM, to set the size of the pool and to block it. */
   @Test
   void a_join_needs_no_thread_of_the_common_pool() throws Exception {
     Process jvm =

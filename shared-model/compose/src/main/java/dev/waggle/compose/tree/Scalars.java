@@ -3,8 +3,6 @@ package dev.waggle.compose.tree;
 import dev.waggle.compose.tree.Node.Kind;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.util.Locale;
@@ -68,12 +66,7 @@ final class Scalars {
     if (!Double.isFinite(value)) {
       return Optional.empty();
     }
-    // Before Java 19, Double.toString does not always give the fewest digits.
-    BigDecimal exact = BigDecimal.valueOf(Math.abs(value));
-    BigDecimal shortest = BigDecimal.ZERO;
-    for (int precision = 1; shortest.doubleValue() != Math.abs(value); precision++) {
-      shortest = exact.round(new MathContext(precision, RoundingMode.HALF_EVEN));
-    }
+    BigDecimal shortest = BigDecimal.valueOf(Math.abs(value)).stripTrailingZeros();
     int exponent = shortest.precision() - shortest.scale() - 1;
     String text =
         exponent < -4 || exponent > 5

@@ -32,7 +32,7 @@ public enum Distribution {
     return has.test("ID(_LIKE)?=.*\\b(rhel|fedora)\\b.*") ? RED_HAT : OTHER;
   }
 
-  /** The command that installs these programs. {@code javac} stands for a JDK 25. */
+  /** The command that installs these programs. */
   public String install(List<String> programs) {
     String packages =
         programs.stream().map(this::packageOf).distinct().collect(Collectors.joining(" "));
@@ -41,8 +41,7 @@ public enum Distribution {
       case DEBIAN, DEBIAN_13 ->
           "apt-get install "
               + (packages.contains("wireguard") ? "--no-install-recommends " : "")
-              + packages
-              + (programs.contains("javac") ? "   # from Debian 13 and Ubuntu 22.04 on" : "");
+              + packages;
       case RED_HAT ->
           "dnf install "
               + packages
@@ -61,7 +60,6 @@ public enum Distribution {
       case "dockerd" -> choose("docker.io", "docker-ce", "docker");
       case "docker" ->
           this == DEBIAN_13 ? "docker-cli" : choose("docker.io", "docker-ce-cli", "docker");
-      case "javac" -> choose("openjdk-25-jdk-headless", "java-25-openjdk-devel", "OpenJDK 25");
       default -> program;
     };
   }
