@@ -53,7 +53,7 @@ public final class Views {
   private final Map<DnsRedirect, NameView> dnsRedirects = new LinkedHashMap<>();
   private final Map<String, Client> standalone = new LinkedHashMap<>();
   private final Set<String> troubles = new TreeSet<>();
-  private final PairRelays pairs = new PairRelays();
+  private final PairRelays pairRelays = new PairRelays();
   private final Map<Client, List<HostsEntry>> overrides = new HashMap<>();
   private boolean needsRefresh;
 
@@ -102,9 +102,9 @@ public final class Views {
       host.engine()
           .map(DnsClients::containers)
           .orElse(List.of())
-          .forEach(client -> pairs.add(client, addresses(client)));
+          .forEach(client -> pairRelays.add(client, addresses(client)));
     }
-    knownSenders.putAll(pairs.bySender());
+    knownSenders.putAll(pairRelays.bySender());
   }
 
   public Map<QuerySource, NameView> knownSenders() {
@@ -160,7 +160,7 @@ public final class Views {
 
   /** The relay of each {@link ServerPair} that has an address to itself. */
   public Map<String, NameView> pairs() {
-    return pairs.byAddress();
+    return pairRelays.byAddress();
   }
 
   /** Returns the {@code /etc/hosts} overrides for the tasks whose DNS redirect is not in effect. */
@@ -234,7 +234,7 @@ public final class Views {
       return false;
     }
     if (host.engine().isPresent() && client.task() && client.pid() == 0) {
-      pairs.expect(
+      pairRelays.expect(
           configured.isEmpty() ? host.engine().get().nameservers() : configured, addresses(client));
     }
     if (lacksGateway(client)) {
@@ -318,7 +318,7 @@ public final class Views {
 
   private NameView forwarding(NameView view, Client client, List<String> configured) {
     boolean hasEgress =
-        client.wayOut() || !overlays(client).stream().allMatch(NetworkRow::internal);
+        client.hasUplink() || !overlays(client).stream().allMatch(NetworkRow::internal);
     return hasEgress ? view.forwarding(servers(configured), List.of()) : view;
   }
 

@@ -25,7 +25,7 @@ public record DnsClients(List<String> nameservers, List<Client> containers) {
    * @param id the task id, or the container id of a standalone container
    * @param pid of its first process; 0 unless it runs
    * @param dns the servers that it was created with
-   * @param wayOut whether it is on a network that is neither an overlay nor internal
+   * @param hasUplink whether it is on a network that is neither an overlay nor internal
    * @param neighbours the names of the containers on its non-overlay networks
    * @param links by alias, the names of its {@code --link}s
    */
@@ -35,7 +35,7 @@ public record DnsClients(List<String> nameservers, List<Client> containers) {
       long pid,
       List<NetworkAddress> places,
       List<String> dns,
-      boolean wayOut,
+      boolean hasUplink,
       List<String> neighbours,
       Map<String, String> links) {
     public Client {

@@ -9,11 +9,14 @@ import java.util.Optional;
  */
 public final class NodeContent {
   private final Node node;
-  private final Optional<Object> tasks;
+  private final Optional<Object> tasksStamp;
 
-  NodeContent(Node node, Optional<Object> tasks) {
+  /**
+   * @param tasksStamp an object that is replaced whenever the node's tasks change
+   */
+  NodeContent(Node node, Optional<Object> tasksStamp) {
     this.node = node;
-    this.tasks = tasks;
+    this.tasksStamp = tasksStamp;
   }
 
   public Node node() {
@@ -22,6 +25,6 @@ public final class NodeContent {
 
   /** Compares node and tasks by identity. May report a change falsely, but never misses one. */
   public boolean isSameAs(NodeContent other) {
-    return node == other.node && tasks.orElse(node) == other.tasks.orElse(other.node);
+    return node == other.node && tasksStamp.orElse(node) == other.tasksStamp.orElse(other.node);
   }
 }

@@ -17,8 +17,7 @@ import java.util.List;
  *
  * <p>Deleting the reserve would hand its space to the process that is filling the disk. So the
  * content is written into the reserve file, which then takes the file's name; the old file becomes
- * the next reserve. Entries are appended into the zeros that remain. Older versions take those for
- * a torn write (R20).
+ * the next reserve. Entries are appended into the zeros that remain.
  *
  * <p>Thread-safe: it is refilled in the background.
  */

@@ -18,14 +18,14 @@ class RemovedNodesTest {
 
   @Test
   void their_faults_are_forgotten() {
-    DegradedNodes halfAlive = new DegradedNodes(sessions, new NodeLiveness());
-    halfAlive.onHeartbeat(MEMBER, NodeFaults.NONE, world.now);
-    REMOVED.forEach(node -> halfAlive.onHeartbeat(node, NodeFaults.NONE, world.now));
+    DegradedNodes degraded = new DegradedNodes(sessions, new NodeLiveness());
+    degraded.onHeartbeat(MEMBER, NodeFaults.NONE, world.now);
+    REMOVED.forEach(node -> degraded.onHeartbeat(node, NodeFaults.NONE, world.now));
 
-    halfAlive.tick(world.state, false, true, world.now);
+    degraded.tick(world.state, false, true, world.now);
 
-    assertThat(REMOVED).allMatch(node -> halfAlive.faults(node).isEmpty());
-    assertThat(halfAlive.faults(MEMBER)).isPresent();
+    assertThat(REMOVED).allMatch(node -> degraded.faults(node).isEmpty());
+    assertThat(degraded.faults(MEMBER)).isPresent();
   }
 
   @Test
