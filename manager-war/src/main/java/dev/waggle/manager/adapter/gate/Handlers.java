@@ -28,6 +28,7 @@ import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.events.HistoryEvents;
 import dev.waggle.manager.adapter.gate.events.MergedEvents;
 import dev.waggle.manager.adapter.gate.events.ViewStreams;
+import dev.waggle.manager.adapter.gate.handler.BlockingHandler;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.HandlerTable;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
@@ -67,6 +68,10 @@ final class Handlers {
 
   private Handlers() {}
 
+  private static Handler blocking(BlockingHandler handler) {
+    return handler;
+  }
+
   /**
    * @param socket this node's socket for containers, once it is open
    */
@@ -82,7 +87,7 @@ final class Handlers {
       MoveHandler moves,
       Supplier<Optional<SharedSocket>> socket) {
     Handler containerSearch = new ContainerSearch(calls, limits.headTimeout());
-    Handler creation = new ContainerCreation(socket);
+    BlockingHandler creation = new ContainerCreation(socket);
     return new HandlerTable(
         List.of(
             // First, so that no other handler sees what a stack's key may not ask for
@@ -123,16 +128,16 @@ final class Handlers {
             engine("GET /networks/*", new NetworkInspection()),
             engine("DELETE /networks/*", new NetworkRemoval()),
             engine("POST /networks/create", new NetworkCreation()),
-            engine("POST /networks/prune", NetworkPrune::handle),
+            engine("POST /networks/prune", blocking(NetworkPrune::handle)),
             engine("POST /networks/*/disconnect", new NetworkDisconnect()),
             engine("GET /containers/json", new ContainerList(networks)),
 
             // Host volumes and cluster volumes, presented as one set
-            engine("GET /volumes", ClusterVolumes::list),
-            engine("GET /volumes/*", ClusterVolumes::inspect),
-            engine("POST /volumes/create", ClusterVolumes::create),
-            engine("PUT /volumes/*", ClusterVolumes::update),
-            engine("DELETE /volumes/*", ClusterVolumes::remove),
+            engine("GET /volumes", blocking(ClusterVolumes::list)),
+            engine("GET /volumes/*", blocking(ClusterVolumes::inspect)),
+            engine("POST /volumes/create", blocking(ClusterVolumes::create)),
+            engine("PUT /volumes/*", blocking(ClusterVolumes::update)),
+            engine("DELETE /volumes/*", blocking(ClusterVolumes::remove)),
 
             // Images that no registry has
             engine(
@@ -181,9 +186,9 @@ final class Handlers {
             // Translations for an engine of another version than the client's
             engine(CREATE_CONTAINER, creation),
             engine("POST /networks/create", new OlderNetworkCreation()),
-            engine("POST /volumes/prune", VolumePrune::handle),
+            engine("POST /volumes/prune", blocking(VolumePrune::handle)),
             engine("POST /build/prune", new BuildPrune()),
-            engine("GET /system/df", DiskUsage::handle),
+            engine("GET /system/df", blocking(DiskUsage::handle)),
 
             // Containers of tasks on other nodes
             engine("* /containers/*", containerSearch),

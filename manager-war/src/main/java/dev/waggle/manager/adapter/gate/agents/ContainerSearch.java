@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The search for a container among the tasks on other nodes, for {@code docker exec}, {@code cp}
@@ -28,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class ContainerSearch implements Handler {
   private static final int SHORT_ID = 12;
-  private static final Duration ENGINE_WAIT = Duration.ofSeconds(3);
+  private static final long ENGINE_WAIT_SECONDS = 3;
 
   private final RemoteContainer.Context context;
 
@@ -89,12 +90,13 @@ public final class ContainerSearch implements Handler {
   /** Asks the local engine. If it is down, a reference of 12+ characters counts as unknown. */
   private static CompletableFuture<Boolean> isUnknownHere(String reference, Upstreams upstreams) {
     boolean isLong = reference.length() >= SHORT_ID;
+    String path = ContainerOperation.INSPECT.path(reference.replace("/", ""));
     CompletableFuture<Boolean> unknown =
         upstreams
-            .engine(HttpMethod.GET, ContainerOperation.INSPECT.path(reference.replace("/", "")))
-            .thenApply(local -> local.status() == 404 || isLong && local.status() == 502);
+            .fork(() -> upstreams.engine(HttpMethod.GET, path).status())
+            .thenApply(status -> status == 404 || isLong && status == 502);
     return isLong
-        ? unknown.applyToEither(upstreams.pause(ENGINE_WAIT).thenApply(_ -> true), first -> first)
+        ? unknown.completeOnTimeout(true, ENGINE_WAIT_SECONDS, TimeUnit.SECONDS)
         : unknown;
   }
 

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.engine;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
@@ -17,7 +17,6 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.QueryStringEncoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -33,129 +32,105 @@ public final class ClusterVolumes {
   private static final String SINCE = "1.42";
 
   /** How long to wait for the leader. Enough for a follower to replicate a new volume. */
-  private static final Duration TIMEOUT = Duration.ofMillis(250);
+  private static final long WAIT_MILLIS = 250;
 
   private ClusterVolumes() {}
 
-  public static CompletableFuture<NextHop> create(ApiRequest request) {
+  public static NextHop create(ApiRequest request) {
     return request.isApiBelow(SINCE)
             || JsonTree.parse(request.body()).get("ClusterVolumeSpec") == null
-        ? NextHop.unchanged()
-        : completedFuture(new NextHop.ToLeader(Paths.VOLUMES));
+        ? new NextHop.Unchanged()
+        : new NextHop.ToLeader(Paths.VOLUMES);
   }
 
-  public static CompletableFuture<NextHop> update(ApiRequest request) {
+  public static NextHop update(ApiRequest request) {
     if (request.isApiBelow(SINCE)) {
-      return NextHop.unchanged();
+      return new NextHop.Unchanged();
     }
     if (!request.upstreams().isManager()) {
       throw new Refusal(
           503, "volume update only valid for cluster volumes, but swarm is unavailable");
     }
-    return completedFuture(new NextHop.ToLeader(path(request) + query(request)));
+    return new NextHop.ToLeader(path(request) + query(request));
   }
 
-  public static CompletableFuture<NextHop> list(ApiRequest request) {
+  public static NextHop list(ApiRequest request) {
     if (!supportsClusterVolumes(request)) {
-      return NextHop.unchanged();
+      return new NextHop.Unchanged();
     }
-    return read(request.upstreams(), Paths.VOLUMES + query(request))
-        .thenCompose(swarm -> {
-          List<?> volumes = swarm.status() == 200 ? JsonTree.parseList(swarm) : List.of();
-          return volumes.isEmpty()
-              ? NextHop.unchanged()
-              : request
-                  .upstreams()
-                  .engine(HttpMethod.GET, request.target())
-                  .thenApply(host -> merged(host, volumes));
-        });
-  }
-
-  private static NextHop merged(DockerAnswer host, List<?> volumes) {
-    Map<String, @Nullable Object> listing = JsonTree.parse(host.requireOk());
+    DockerAnswer swarm = read(request.upstreams(), Paths.VOLUMES + query(request));
+    List<?> volumes = swarm.status() == 200 ? JsonTree.parseList(swarm) : List.of();
+    if (volumes.isEmpty()) {
+      return new NextHop.Unchanged();
+    }
+    Map<String, @Nullable Object> listing =
+        JsonTree.parse(request.upstreams().engine(HttpMethod.GET, request.target()).requireOk());
     listing.put(
         "Volumes",
         Stream.concat(JsonTree.list(listing.get("Volumes")).stream(), volumes.stream()).toList());
     return NextHop.json(listing);
   }
 
-  public static CompletableFuture<NextHop> inspect(ApiRequest request) {
-    return findOnHostOrSwarm(request, found -> completedFuture(new NextHop.Answered(found)));
+  public static NextHop inspect(ApiRequest request) {
+    return findOnHostOrSwarm(request, NextHop.Answered::new);
   }
 
-  public static CompletableFuture<NextHop> remove(ApiRequest request) {
+  public static NextHop remove(ApiRequest request) {
     return findOnHostOrSwarm(
         request,
         found -> {
           if (found.status() == 200) {
-            return completedFuture(new NextHop.ToLeader(path(request) + query(request)));
+            return new NextHop.ToLeader(path(request) + query(request));
           }
           return GoBoolean.lenient(request.value("force"))
-              ? NextHop.unchanged()
-              : nameItsNode(request, found).thenApply(NextHop.Answered::new);
+              ? new NextHop.Unchanged()
+              : new NextHop.Answered(nameItsNode(request, found));
         });
   }
 
   /** The volume is neither this host's nor a cluster volume, but another node may have it. */
-  private static CompletableFuture<DockerAnswer> nameItsNode(
-      ApiRequest request, DockerAnswer otherwise) {
-    return request
-        .upstreams()
-        .leader(HttpMethod.GET, Paths.LOCAL_VOLUMES)
-        .thenApply(listing -> {
-          List<String> nodes =
-              listing.status() != 200
-                  ? List.of()
-                  : EngineJson.api().fromJson(listing.body(), VolumeListing.class).rows().stream()
-                      .filter(row -> row.name().equals(request.name()))
-                      .flatMap(row -> row.nodes().names().stream())
-                      .toList();
-          String message =
-              "volume %1$s not found on this node, but on %2$s: use \"waggle volume rm %1$s\""
-                  .formatted(request.name(), Words.names(nodes));
-          return nodes.isEmpty() ? otherwise : DockerAnswer.error(404, message);
-        });
+  private static DockerAnswer nameItsNode(ApiRequest request, DockerAnswer otherwise) {
+    DockerAnswer listing = request.upstreams().leader(HttpMethod.GET, Paths.LOCAL_VOLUMES);
+    if (listing.status() != 200) {
+      return otherwise;
+    }
+    List<String> nodes =
+        EngineJson.api().fromJson(listing.body(), VolumeListing.class).rows().stream()
+            .filter(row -> row.name().equals(request.name()))
+            .flatMap(row -> row.nodes().names().stream())
+            .toList();
+    String message =
+        "volume %1$s not found on this node, but on %2$s: use \"waggle volume rm %1$s\""
+            .formatted(request.name(), Words.names(nodes));
+    return nodes.isEmpty() ? otherwise : DockerAnswer.error(404, message);
   }
 
   /** Asks the engine first, so that local volumes work without a leader or with an older one. */
-  private static CompletableFuture<NextHop> findOnHostOrSwarm(
-      ApiRequest request, Function<DockerAnswer, CompletableFuture<NextHop>> onAnswer) {
-    if (!supportsClusterVolumes(request) || request.name().isEmpty()) {
-      return NextHop.unchanged();
+  private static NextHop findOnHostOrSwarm(
+      ApiRequest request, Function<DockerAnswer, NextHop> onAnswer) {
+    if (!supportsClusterVolumes(request)
+        || request.name().isEmpty()
+        || request.upstreams().engine(HttpMethod.GET, "/volumes/" + name(request)).status()
+            != 404) {
+      return new NextHop.Unchanged();
     }
-    return request
-        .upstreams()
-        .engine(HttpMethod.GET, "/volumes/" + name(request))
-        .thenCompose(host ->
-            host.status() != 404
-                ? NextHop.unchanged()
-                : read(request.upstreams(), path(request))
-                    .thenCompose(swarm ->
-                        swarm.status() == 200
-                                || JsonTree.text(JsonTree.parse(swarm), "message")
-                                    .startsWith("volume ")
-                            ? onAnswer.apply(swarm)
-                            : NextHop.unchanged()));
+    DockerAnswer swarm = read(request.upstreams(), path(request));
+    return swarm.status() == 200
+            || JsonTree.text(JsonTree.parse(swarm), "message").startsWith("volume ")
+        ? onAnswer.apply(swarm)
+        : new NextHop.Unchanged();
   }
 
   /** Reads from the leader, but stops waiting if the local replica has no cluster volume. */
-  private static CompletableFuture<DockerAnswer> read(Upstreams upstreams, String target) {
-    CompletableFuture<DockerAnswer> answer = upstreams.read(target);
-    return answer.applyToEither(
-        upstreams
-            .pause(TIMEOUT)
-            .thenCompose(_ -> answer.isDone() ? answer : failFastIfEmpty(upstreams, answer)),
-        Function.identity());
-  }
-
-  private static CompletableFuture<DockerAnswer> failFastIfEmpty(
-      Upstreams upstreams, CompletableFuture<DockerAnswer> answer) {
-    return upstreams
-        .replica(Paths.VOLUMES)
-        .thenCompose(local ->
-            local.status() == 200 && JsonTree.parseList(local).isEmpty()
-                ? completedFuture(DockerAnswer.error(404, "no cluster volumes"))
-                : answer);
+  private static DockerAnswer read(Upstreams upstreams, String target) {
+    CompletableFuture<DockerAnswer> answer = upstreams.fork(() -> upstreams.read(target));
+    if (answer.thenApply(_ -> false).completeOnTimeout(true, WAIT_MILLIS, MILLISECONDS).join()) {
+      DockerAnswer local = upstreams.replica(Paths.VOLUMES);
+      if (local.status() == 200 && JsonTree.parseList(local).isEmpty()) {
+        answer.complete(DockerAnswer.error(404, "no cluster volumes"));
+      }
+    }
+    return answer.join();
   }
 
   private static boolean supportsClusterVolumes(ApiRequest request) {

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.gate.engine;
 
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
-import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.BlockingHandler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
@@ -9,7 +9,6 @@ import dev.waggle.node.SharedSocket;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param socket this node's socket for containers, once it is open
  */
-public record ContainerCreation(Supplier<Optional<SharedSocket>> socket) implements Handler {
+public record ContainerCreation(Supplier<Optional<SharedSocket>> socket)
+    implements BlockingHandler {
   private static final String MULTI_NETWORK_API = "1.44";
 
   @Override
@@ -28,39 +28,31 @@ public record ContainerCreation(Supplier<Optional<SharedSocket>> socket) impleme
   }
 
   @Override
-  public CompletableFuture<NextHop> handle(ApiRequest request) {
+  public NextHop decide(ApiRequest request) {
     Map<String, @Nullable Object> fields = JsonTree.parse(request.body());
-    return socket
-        .get()
-        .map(shared -> new SocketLinks(request.upstreams(), shared).inspectVolumeSources(fields))
-        .orElseGet(() -> CompletableFuture.completedFuture(Map.of()))
-        .thenCompose(sources -> create(request, fields, sources));
-  }
-
-  private CompletableFuture<NextHop> create(
-      ApiRequest request, Map<String, @Nullable Object> fields, Map<String, Object> sources) {
     if (request.engineLacks(MULTI_NETWORK_API) && ContainerEndpoints.needTranslation(fields)) {
       ContainerEndpoints endpoints = new ContainerEndpoints(fields, request.upstreams());
       byte[] firstBody = endpoints.withFirstOnly();
-      return createRewritten(request, firstBody, sources)
-          .orElseGet(() -> request.upstreams().engine(HttpMethod.POST, request.target(), firstBody))
-          .thenCompose(endpoints::connectOthers)
-          .thenApply(NextHop.Answered::new);
+      DockerAnswer created =
+          createRewritten(request, fields, firstBody)
+              .orElseGet(
+                  () -> request.upstreams().engine(HttpMethod.POST, request.target(), firstBody));
+      return new NextHop.Answered(endpoints.connectOthers(created));
     }
-    return createRewritten(request, request.body(), sources)
-        .map(created -> created.<NextHop>thenApply(NextHop.Answered::new))
-        .orElseGet(NextHop::unchanged);
+    return createRewritten(request, fields, request.body())
+        .<NextHop>map(NextHop.Answered::new)
+        .orElseGet(NextHop.Unchanged::new);
   }
 
   /** Creates the container from the rewritten request; empty if no rewrite is needed. */
-  private Optional<CompletableFuture<DockerAnswer>> createRewritten(
-      ApiRequest request, byte[] body, Map<String, Object> sources) {
+  private Optional<DockerAnswer> createRewritten(
+      ApiRequest request, Map<String, @Nullable Object> fields, byte[] body) {
     return socket
         .get()
-        .flatMap(shared ->
-            ContainerRequest.of(body, shared, sources)
-                .map(container ->
-                    new SocketLinks(request.upstreams(), shared)
-                        .create(request.target(), container)));
+        .flatMap(shared -> {
+          SocketLinks links = new SocketLinks(request.upstreams(), shared);
+          return ContainerRequest.of(body, shared, links.inspectVolumeSources(fields))
+              .map(container -> links.create(request.target(), container));
+        });
   }
 }

@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.gate.engine;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
@@ -12,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,34 +64,26 @@ final class ContainerEndpoints {
   }
 
   /** Connects the other networks and returns the response. On failure, removes the container. */
-  CompletableFuture<DockerAnswer> connectOthers(DockerAnswer created) {
-    CompletableFuture<DockerAnswer> chain = completedFuture(created);
+  DockerAnswer connectOthers(DockerAnswer created) {
+    DockerAnswer answer = created;
     for (String network : others.keySet()) {
-      chain =
-          chain.thenCompose(
-              prior -> prior.status() == 201 ? connect(network, prior) : completedFuture(prior));
+      answer = answer.status() == 201 ? connect(network, answer) : answer;
     }
-    return chain;
+    return answer;
   }
 
-  private CompletableFuture<DockerAnswer> connect(String network, DockerAnswer created) {
+  private DockerAnswer connect(String network, DockerAnswer created) {
     String id = JsonTree.text(JsonTree.parse(created), "Id");
     Map<String, @Nullable Object> settings = JsonTree.object(others.get(network));
     String name = URLEncoder.encode(network, StandardCharsets.UTF_8).replace("+", "%20");
     byte[] body = EngineJson.api().toJsonBytes(Map.of("Container", id, "EndpointConfig", settings));
-    return upstreams
-        .engine(HttpMethod.POST, "/networks/" + name + "/connect", body)
-        .thenCompose(answer ->
-            answer.status() == 200
-                ? completedFuture(hasMac(settings) ? withMacWarning(created, network) : created)
-                : undo(id, answer));
-  }
-
-  private CompletableFuture<DockerAnswer> undo(String id, DockerAnswer error) {
+    DockerAnswer answer = upstreams.engine(HttpMethod.POST, "/networks/" + name + "/connect", body);
+    if (answer.status() == 200) {
+      return hasMac(settings) ? withMacWarning(created, network) : created;
+    }
+    upstreams.engine(HttpMethod.DELETE, "/containers/" + id + "?force=1&v=1");
     // Turn 404 into 400, because clients interpret 404 as a missing image.
-    return upstreams
-        .engine(HttpMethod.DELETE, "/containers/" + id + "?force=1&v=1")
-        .thenApply(_ -> error.status() == 404 ? new DockerAnswer(400, error.body()) : error);
+    return answer.status() == 404 ? new DockerAnswer(400, answer.body()) : answer;
   }
 
   /** Only warns: tools that recreate a container send all MAC addresses of the old one. */

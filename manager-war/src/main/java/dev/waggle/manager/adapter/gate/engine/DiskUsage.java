@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate.engine;
 
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.model.api.ApiVersion;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /** Translates an older engine's {@code GET /system/df}, which has no totals, for the client. */
 public record DiskUsage(ApiRequest request) {
@@ -74,21 +74,19 @@ public record DiskUsage(ApiRequest request) {
     }
   }
 
-  public static CompletableFuture<NextHop> handle(ApiRequest request) {
+  public static NextHop handle(ApiRequest request) {
     return request.engineLacks(TYPES_API)
             || request.engineLacks(TOTALS_API)
             || !request.upstreams().hasEngine()
         ? new DiskUsage(request).fetch()
-        : NextHop.unchanged();
+        : new NextHop.Unchanged();
   }
 
-  private CompletableFuture<NextHop> fetch() {
+  private NextHop fetch() {
     List<Kind> requested = request.values("type").stream().map(Kind::of).toList();
     List<Kind> kinds = requested.isEmpty() ? List.of(Kind.values()) : requested;
-    return request
-        .upstreams()
-        .engine(HttpMethod.GET, request.target(), new byte[0])
-        .thenApply(usage -> NextHop.json(convert(JsonTree.parse(usage.requireOk()), kinds)));
+    DockerAnswer usage = request.upstreams().engine(HttpMethod.GET, request.target(), new byte[0]);
+    return NextHop.json(convert(JsonTree.parse(usage.requireOk()), kinds));
   }
 
   private Map<String, Object> convert(Object usage, List<Kind> kinds) {

@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.gate.engine;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
@@ -22,7 +20,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +36,6 @@ public final class VolumePrune {
 
   private final ApiRequest request;
   private final Upstreams upstreams;
-  private final List<String> deleted = new ArrayList<>();
-  private final Map<String, Long> sizes = new LinkedHashMap<>();
-  private long reclaimedBytes;
 
   private VolumePrune(ApiRequest request) {
     this.request = request;
@@ -49,14 +43,14 @@ public final class VolumePrune {
   }
 
   /** If the filters are malformed, nothing is removed. */
-  public static CompletableFuture<NextHop> handle(ApiRequest request) {
+  public static NextHop handle(ApiRequest request) {
     return new VolumePrune(request).prune();
   }
 
-  private CompletableFuture<NextHop> prune() {
+  private NextHop prune() {
     boolean olderClient = request.dialect().forcesAtLeast(request.target(), KEEPS_NAMED_API);
     if (!olderClient && !request.engineLacks(KEEPS_NAMED_API)) {
-      return NextHop.unchanged();
+      return new NextHop.Unchanged();
     }
     Map<String, List<String>> filters = new LinkedHashMap<>(request.filters());
     if (olderClient) {
@@ -64,9 +58,8 @@ public final class VolumePrune {
     } else if (!isTrue(filters.remove(ALL))) {
       return pruneAnonymous(filters);
     }
-    return completedFuture(
-        new NextHop.Rewritten(
-            request.targetWith("filters", EngineJson.api().toJson(filters)), NO_BODY));
+    return new NextHop.Rewritten(
+        request.targetWith("filters", EngineJson.api().toJson(filters)), NO_BODY);
   }
 
   private static boolean isTrue(@Nullable List<String> all) {
@@ -75,7 +68,7 @@ public final class VolumePrune {
         .orElseThrow(() -> new Refusal(400, "invalid filter 'all=" + value + "'"));
   }
 
-  private CompletableFuture<NextHop> pruneAnonymous(Map<String, List<String>> filters) {
+  private NextHop pruneAnonymous(Map<String, List<String>> filters) {
     if (filters.containsKey("until")) {
       throw new Refusal(400, "invalid filter 'until'");
     }
@@ -83,16 +76,11 @@ public final class VolumePrune {
         matching(filters)
             .and(labels -> !labels.containsKey("com.docker.compose.volume"))
             .and(exclusionFilter(filters));
-    return upstreams
-        .engine(HttpMethod.GET, UNUSED, NO_BODY)
-        .thenApply(unused ->
-            volumes(unused.requireOk()).stream()
-                .filter(volume -> isPrunable(volume, filter))
-                .map(volume -> JsonTree.text(volume, "Name"))
-                .toList())
-        .thenCompose(this::removeEach)
-        .thenApply(
-            _ -> NextHop.json(Map.of("VolumesDeleted", deleted, "SpaceReclaimed", reclaimedBytes)));
+    return removeEach(
+        volumes(upstreams.engine(HttpMethod.GET, UNUSED, NO_BODY).requireOk()).stream()
+            .filter(volume -> isPrunable(volume, filter))
+            .map(volume -> JsonTree.text(volume, "Name"))
+            .toList());
   }
 
   /** Keeps a volume that has any of the {@code label!} labels. An empty list keeps all. */
@@ -124,37 +112,27 @@ public final class VolumePrune {
         && filter.test(labels);
   }
 
-  private CompletableFuture<?> removeEach(List<String> names) {
-    CompletableFuture<?> chain = names.isEmpty() ? completedFuture(deleted) : fetchSizes();
+  /** The engine refuses to remove a volume that a container has started to use meanwhile. */
+  private NextHop removeEach(List<String> names) {
+    Map<String, Long> sizes = names.isEmpty() ? Map.of() : fetchSizes();
+    List<String> deleted = new ArrayList<>();
+    long reclaimedBytes = 0;
     for (String name : names) {
-      chain = chain.thenCompose(_ -> remove(name));
+      if (upstreams.engine(HttpMethod.DELETE, "/volumes/" + name).status() == 204) {
+        deleted.add(name);
+        reclaimedBytes += Math.max(0, sizes.getOrDefault(name, 0L));
+      }
     }
-    return chain;
+    return NextHop.json(Map.of("VolumesDeleted", deleted, "SpaceReclaimed", reclaimedBytes));
   }
 
   /** Fetches the volumes' sizes. If the engine takes too long, they stay unknown. */
-  private CompletableFuture<?> fetchSizes() {
-    return upstreams
-        .engine(HttpMethod.GET, "/system/df")
-        .thenAccept(usage -> {
-          if (usage.status() == 200) {
-            for (Object volume : volumes(usage)) {
-              sizes.put(
-                  JsonTree.text(volume, "Name"), JsonTree.number(volume, "UsageData", "Size"));
-            }
-          }
-        });
-  }
-
-  /** Removes the volume. The engine refuses if a container has started to use it meanwhile. */
-  private CompletableFuture<?> remove(String name) {
-    return upstreams
-        .engine(HttpMethod.DELETE, "/volumes/" + name)
-        .thenAccept(answer -> {
-          if (answer.status() == 204) {
-            deleted.add(name);
-            reclaimedBytes += Math.max(0, sizes.getOrDefault(name, 0L));
-          }
-        });
+  private Map<String, Long> fetchSizes() {
+    DockerAnswer usage = upstreams.engine(HttpMethod.GET, "/system/df");
+    Map<String, Long> sizes = new LinkedHashMap<>();
+    for (Object volume : usage.status() == 200 ? volumes(usage) : List.of()) {
+      sizes.put(JsonTree.text(volume, "Name"), JsonTree.number(volume, "UsageData", "Size"));
+    }
+    return sizes;
   }
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Answers, rewrites or redirects a request that the gate would otherwise just forward. One instance
  * serves all requests of its row in the {@link HandlerTable}. It runs on the request's event loop
- * and must not block.
+ * and must not block; a {@link BlockingHandler} may.
  */
 @FunctionalInterface
 public interface Handler {

@@ -41,7 +41,8 @@ public final class MetricsListener {
     EventLoop loop = io.next();
     SideCalls server =
         new SideCalls(context.backends(), Duration.ZERO, loop, new Caller.Local(0, 0));
-    MonitoringPages pages = new MonitoringPages(server::replica, System::nanoTime);
+    MonitoringPages pages =
+        new MonitoringPages(path -> server.fork(() -> server.replica(path)), System::nanoTime);
     TcpPort port =
         new TcpPort(
             new UnauthenticatedLimit(CONNECTIONS, PER_ADDRESS),

@@ -1,13 +1,13 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.model.api.NetworkInspect;
+import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.OverlayPools;
@@ -22,13 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Attaches a standalone container to swarm networks, for one request. The container joins each
  * network's backing network: the engine network that implements it. The agent issues a ticket,
- * which reserves the address until the container exists. Confined to the request's event loop.
+ * which reserves the address until the container exists. Confined to the request's thread.
  */
 final class Attachment {
   private static final Set<String> MODES = Set.of("", "default", "bridge", "host", "none");
@@ -37,12 +37,16 @@ final class Attachment {
   /**
    * How long the agent may take to make a backing network; Docker waits as long for an attachment.
    */
-  private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(20);
+  private static final long SETUP_POLLS = Duration.ofSeconds(20).dividedBy(POLL);
 
   /** How long to wait for an unknown network: a worker cannot tell a new one from a typo. */
-  private static final Duration UNKNOWN_NETWORK_WAIT = Duration.ofSeconds(3);
+  private static final long UNKNOWN_POLLS = Duration.ofSeconds(3).dividedBy(POLL);
+
+  /** How long it may take until the leader has told the agent about a new network. */
+  private static final long PROPAGATION_POLLS = Duration.ofSeconds(5).dividedBy(POLL);
 
   private final Upstreams upstreams;
+  private final NetworkSearch search;
   private final Map<String, Binding> bindings = new HashMap<>();
   private final List<Attached> tickets = new ArrayList<>();
 
@@ -81,6 +85,7 @@ final class Attachment {
 
   Attachment(Upstreams upstreams) {
     this.upstreams = upstreams;
+    this.search = new NetworkSearch(upstreams, "");
   }
 
   /** Whether the reference is a network mode, such as host, and not a user's network. */
@@ -94,152 +99,141 @@ final class Attachment {
         .filter(ip -> !ip.isEmpty());
   }
 
-  /** Joins a swarm network; empty for other networks. Fails with {@link Refusal} if denied. */
-  CompletableFuture<Optional<Binding>> admit(
-      String reference, @Nullable Object endpoint, Step step) {
+  /** Joins a swarm network; empty for other networks. Throws a {@link Refusal} if denied. */
+  Optional<Binding> admit(String reference, @Nullable Object endpoint, Step step) {
     return find(reference)
-        .thenCompose(found ->
-            found
-                .map(network ->
-                    join(network, PairedAddress.requestedIpv4(network.network(), endpoint), step)
-                        .thenApply(Optional::of))
-                .orElseGet(() -> completedFuture(Optional.empty())));
+        .map(found -> join(found, PairedAddress.requestedIpv4(found.network(), endpoint), step));
   }
 
   /** Like {@link #admit}, but only looks the network up. */
-  CompletableFuture<Optional<NetworkSearch.OfSwarm>> find(String reference) {
-    return isMode(reference) || upstreams.swarm().isEmpty() || !upstreams.hasEngine()
-        ? completedFuture(Optional.empty())
-        : find(reference, Duration.ZERO);
+  Optional<NetworkSearch.OfSwarm> find(String reference) {
+    if (isMode(reference) || upstreams.swarm().isEmpty() || !upstreams.hasEngine()) {
+      return Optional.empty();
+    }
+    NetworkSearch.NetworkMatch match = search.find(reference);
+    long polls = upstreams.isManager() ? 0 : UNKNOWN_POLLS;
+    while (match instanceof NetworkSearch.Unknown && polls-- > 0) {
+      upstreams.pause(POLL);
+      match = search.find(reference);
+    }
+    return switch (match) {
+      case NetworkSearch.OfSwarm found -> {
+        requireAttachable(reference, found.network());
+        yield Optional.of(found);
+      }
+      // Not 404, because clients interpret that as a missing image.
+      case NetworkSearch.Unknown(var leftover) when leftover.isPresent() ->
+          throw refusal(400, reference, "network " + reference + " not found");
+      case NetworkSearch.Unknown _, NetworkSearch.OfHost _ -> Optional.empty();
+    };
   }
 
   /** Gets an address on the network. A network that the request names twice gets only one. */
-  CompletableFuture<Binding> join(NetworkSearch.OfSwarm found, Optional<String> ip, Step step) {
+  Binding join(NetworkSearch.OfSwarm found, Optional<String> ip, Step step) {
     NetworkInspect network = found.network();
-    Binding cached = bindings.get(network.id());
-    if (cached != null) {
-      return completedFuture(cached);
-    }
-    CompletableFuture<Binding> binding =
-        network.driver().equals(OverlayLabels.DRIVER)
-            ? getTicket(found, ip, step, Duration.ZERO)
-            : new LocalDriverNetworks(upstreams)
-                .provide(network)
-                .thenApply(backingNetwork -> new Binding(backingNetwork, ip));
-    return binding.thenApply(joined -> {
-      bindings.put(network.id(), joined);
-      return joined;
-    });
+    return bindings.computeIfAbsent(
+        network.id(),
+        _ ->
+            network.driver().equals(OverlayLabels.DRIVER)
+                ? getTicket(network, ip, step)
+                : new Binding(provide(network), ip));
   }
 
   boolean hasTickets() {
     return !tickets.isEmpty();
   }
 
-  /** Completes when containers can resolve swarm names, or after a timeout. */
-  CompletableFuture<?> awaitDns() {
-    return upstreams.agent(AgentSocket.NAMES, Map.of());
+  /** Returns when containers can resolve swarm names, or after a timeout. */
+  void awaitDns() {
+    upstreams.agent(AgentSocket.NAMES, Map.of());
   }
 
   /**
    * Releases the tickets when the request completes. If the engine did not answer, they are left to
    * expire, because it may still create the container.
    */
-  CompletableFuture<NextHop> releaseTicketsAfter(CompletableFuture<NextHop> request) {
-    return request
-        .exceptionally(NextHop::failed)
-        .thenCompose(hop -> {
-          boolean uncertain = hop instanceof NextHop.Answered own && own.answer().status() == 502;
-          CompletableFuture<?> released = completedFuture(hop);
-          for (Attached ticket : uncertain ? List.<Attached>of() : tickets) {
-            released = released.thenCompose(_ -> upstreams.agent(AgentSocket.DONE, ticket));
-          }
-          return released.thenApply(_ -> hop);
-        });
+  NextHop releaseTicketsAfter(Supplier<NextHop> request) {
+    NextHop hop;
+    try {
+      hop = request.get();
+    } catch (RuntimeException e) {
+      hop = NextHop.failed(e);
+    }
+    if (!(hop instanceof NextHop.Answered own && own.answer().status() == 502)) {
+      tickets.forEach(ticket -> upstreams.agent(AgentSocket.DONE, ticket));
+    }
+    return hop;
   }
 
   /**
    * Gets a ticket, retrying while the agent starts or does not know the network yet. After a while
    * an existing backing network is enough: the engine picks an address from this node's IP range.
    */
-  private CompletableFuture<Binding> getTicket(
-      NetworkSearch.OfSwarm found, Optional<String> ip, Step step, Duration waited) {
-    NetworkInspect network = found.network();
-    return upstreams
-        .agent(AgentSocket.ATTACH, new Attach(network.id(), ip, step))
-        .thenCompose(answer -> {
-          if (answer.status() == 200) {
-            Attached ticket = EngineJson.log().fromJson(answer.body(), Attached.class);
-            tickets.add(ticket);
-            return backingNetworkOf(network)
-                .thenCompose(
-                    backingNetwork -> awaitBackingNetwork(network, backingNetwork, Duration.ZERO))
-                .thenApply(
-                    backingNetwork -> new Binding(backingNetwork.orElseThrow(), ticket.ip()));
-          }
-          if (answer.status() != 404 && answer.status() != 502) {
-            throw new Refusal(answer);
-          }
-          if (waited.compareTo(SETUP_TIMEOUT) >= 0) {
-            throw notSetUp(network);
-          }
-          return upstreams
-              .pause(POLL)
-              .thenCompose(_ -> backingNetworkOf(network))
-              .thenCompose(backingNetwork ->
-                  backingNetwork.isPresent() && waited.compareTo(UNKNOWN_NETWORK_WAIT) >= 0
-                      ? completedFuture(new Binding(backingNetwork.get(), ip))
-                      : getTicket(found, ip, step, waited.plus(POLL)));
-        });
-  }
-
-  private CompletableFuture<Optional<NetworkSearch.OfSwarm>> find(
-      String reference, Duration waited) {
-    return new NetworkSearch(upstreams, "")
-        .find(reference)
-        .thenCompose(match -> {
-          if (match instanceof NetworkSearch.OfSwarm found) {
-            requireAttachable(reference, found.network());
-            return completedFuture(Optional.of(found));
-          }
-          if (match instanceof NetworkSearch.Unknown unknown) {
-            if (!upstreams.isManager() && waited.compareTo(UNKNOWN_NETWORK_WAIT) < 0) {
-              return upstreams.pause(POLL).thenCompose(_ -> find(reference, waited.plus(POLL)));
-            }
-            if (unknown.leftover().isPresent()) {
-              // Not 404, because clients interpret that as a missing image.
-              throw refusal(400, reference, "network " + reference + " not found");
-            }
-          }
-          return completedFuture(Optional.empty());
-        });
-  }
-
-  private CompletableFuture<Optional<ListedNetwork>> awaitBackingNetwork(
-      NetworkInspect network, Optional<ListedNetwork> backingNetwork, Duration waited) {
-    if (backingNetwork.isPresent()) {
-      return completedFuture(backingNetwork);
+  private Binding getTicket(NetworkInspect network, Optional<String> ip, Step step) {
+    for (int polls = 0; ; polls++) {
+      DockerAnswer answer = upstreams.agent(AgentSocket.ATTACH, new Attach(network.id(), ip, step));
+      if (answer.status() == 200) {
+        Attached ticket = EngineJson.log().fromJson(answer.body(), Attached.class);
+        tickets.add(ticket);
+        return new Binding(awaitBackingNetwork(network), ticket.ip());
+      }
+      if (answer.status() != 404 && answer.status() != 502) {
+        throw new Refusal(answer);
+      }
+      pauseForSetup(network, polls);
+      Optional<ListedNetwork> backingNetwork = backingNetworkOf(network);
+      if (backingNetwork.isPresent() && polls >= UNKNOWN_POLLS) {
+        return new Binding(backingNetwork.get(), ip);
+      }
     }
-    if (waited.compareTo(SETUP_TIMEOUT) >= 0) {
-      throw notSetUp(network);
+  }
+
+  /**
+   * Has the agent create a network with a local driver. Asks even if the engine has the network, so
+   * that the agent does not remove it.
+   */
+  private ListedNetwork provide(NetworkInspect network) {
+    for (int polls = 0; polls <= PROPAGATION_POLLS; polls++) {
+      DockerAnswer answer =
+          upstreams.agent(
+              AgentSocket.PROVIDE, new AgentSocket.Provide(new NetworkId(network.id())));
+      if (answer.status() == 500) {
+        throw new Refusal(answer);
+      }
+      Optional<ListedNetwork> backingNetwork = backingNetworkOf(network);
+      if (backingNetwork.isPresent()) {
+        return backingNetwork.get();
+      }
+      upstreams.pause(POLL);
     }
-    return upstreams
-        .pause(POLL)
-        .thenCompose(_ -> backingNetworkOf(network))
-        .thenCompose(found -> awaitBackingNetwork(network, found, waited.plus(POLL)));
-  }
-
-  private CompletableFuture<Optional<ListedNetwork>> backingNetworkOf(NetworkInspect network) {
-    return new NetworkSearch(upstreams, "")
-        .listEngine()
-        .thenApply(all -> all.stream().filter(n -> n.swarmId().equals(network.id())).findFirst());
-  }
-
-  private static Refusal notSetUp(NetworkInspect network) {
-    return refusal(
+    throw refusal(
         503,
         network.name(),
-        "this node has not set it up: docker node inspect self --pretty shows why");
+        "the leader has not told this node of it. Check that the leader is reachable and upgraded");
+  }
+
+  private ListedNetwork awaitBackingNetwork(NetworkInspect network) {
+    for (int polls = 0; ; polls++) {
+      Optional<ListedNetwork> backingNetwork = backingNetworkOf(network);
+      if (backingNetwork.isPresent()) {
+        return backingNetwork.get();
+      }
+      pauseForSetup(network, polls);
+    }
+  }
+
+  private Optional<ListedNetwork> backingNetworkOf(NetworkInspect network) {
+    return search.listEngine().stream().filter(n -> n.swarmId().equals(network.id())).findFirst();
+  }
+
+  private void pauseForSetup(NetworkInspect network, int polls) {
+    if (polls >= SETUP_POLLS) {
+      throw refusal(
+          503,
+          network.name(),
+          "this node has not set it up: docker node inspect self --pretty shows why");
+    }
+    upstreams.pause(POLL);
   }
 
   private static void requireAttachable(String reference, NetworkInspect network) {

@@ -3,16 +3,15 @@ package dev.waggle.manager.adapter.gate.network;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.FilterJson;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
-import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.BlockingHandler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** {@code docker ps --filter network=}: adds the engine's names of swarm networks. */
-public record ContainerList(KnownNetworks lookup) implements Handler {
+public record ContainerList(KnownNetworks lookup) implements BlockingHandler {
   private static final String NETWORK = "network";
 
   @Override
@@ -21,23 +20,16 @@ public record ContainerList(KnownNetworks lookup) implements Handler {
   }
 
   @Override
-  public CompletableFuture<NextHop> handle(ApiRequest request) {
+  public NextHop decide(ApiRequest request) {
     NetworkSearch search = new NetworkSearch(request.upstreams(), "");
-    return search
-        .listEngine()
-        .thenCombine(
-            lookup.all(request.upstreams()),
-            (onEngine, swarmNetworks) -> {
-              // Include networks that the engine lacks: a stopped container may name one.
-              Stream<SwarmNetwork> all =
-                  Stream.concat(
-                      search.backingNetworks(onEngine).stream().map(SwarmNetwork::of),
-                      swarmNetworks.stream());
-              List<String> local =
-                  search.hostNetworks(onEngine).stream().map(ListedNetwork::name).toList();
-              return new NextHop.Rewritten(
-                  withBackingNetworks(request, all, local), request.body());
-            });
+    List<ListedNetwork> onEngine = search.listEngine();
+    // Include networks that the engine lacks: a stopped container may name one.
+    Stream<SwarmNetwork> all =
+        Stream.concat(
+            search.backingNetworks(onEngine).stream().map(SwarmNetwork::of),
+            lookup.all(request.upstreams()).stream());
+    List<String> local = search.hostNetworks(onEngine).stream().map(ListedNetwork::name).toList();
+    return new NextHop.Rewritten(withBackingNetworks(request, all, local), request.body());
   }
 
   /** Extends the filter, whose values are ORed. A malformed filter is left to the engine. */

@@ -1,12 +1,11 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
-import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.BlockingHandler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
+import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.network.Attachment.Binding;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.model.net.EngineNetworkNames;
@@ -19,80 +18,62 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Starts a stopped standalone container on attachable overlays. Assigns an address if it has none,
  * and waits until routes and DNS are ready. Needs no manager. A restart waits only for DNS.
  */
-public final class ContainerStart implements Handler {
+public final class ContainerStart implements BlockingHandler {
   @Override
   public boolean applies(ApiRequest request) {
     return request.upstreams().hasEngine() && request.upstreams().swarm().isPresent();
   }
 
   @Override
-  public CompletableFuture<NextHop> handle(ApiRequest request) {
+  public NextHop decide(ApiRequest request) {
     return InspectedContainer.of(request.upstreams(), request.name())
-        .thenCompose(found ->
-            found
-                .filter(container -> !container.isTask())
-                .filter(one -> !one.endpoints().keySet().stream().allMatch(Attachment::isMode))
-                .map(container ->
-                    container.isRunning() ? restart(request, container) : start(request, container))
-                .orElseGet(NextHop::unchanged));
+        .filter(container -> !container.isTask())
+        .filter(one -> !one.endpoints().keySet().stream().allMatch(Attachment::isMode))
+        .map(one -> one.isRunning() ? restart(request, one) : start(request, one))
+        .orElseGet(NextHop.Unchanged::new);
   }
 
-  private static CompletableFuture<NextHop> start(
-      ApiRequest request, InspectedContainer container) {
+  private static NextHop start(ApiRequest request, InspectedContainer container) {
     Attachment attachment = new Attachment(request.upstreams());
-    NetworkSearch search = NetworkSearch.of(request);
-    return attachment.releaseTicketsAfter(
-        search
-            .listEngine()
-            .thenCombine(
-                KnownOverlays.of(request.upstreams()),
-                (onEngine, known) -> overlays(container, onEngine, known))
-            .thenCompose(overlays -> joinAll(attachment, container, overlays))
-            .thenCompose(_ ->
-                attachment.hasTickets()
-                    ? startWithDns(request, attachment, container)
-                    : NextHop.unchanged()));
+    List<ListedNetwork> onEngine = NetworkSearch.of(request).listEngine();
+    return attachment.releaseTicketsAfter(() -> {
+      overlays(container, onEngine, KnownOverlays.of(request.upstreams()))
+          .forEach((name, overlay) ->
+              updateEndpoint(
+                  container, name, join(attachment, container.settingsOn(name), overlay)));
+      return attachment.hasTickets()
+          ? startWithDns(request, attachment, container)
+          : new NextHop.Unchanged();
+    });
   }
 
-  private static CompletableFuture<NextHop> startWithDns(
+  private static NextHop startWithDns(
       ApiRequest request, Attachment attachment, InspectedContainer container) {
     Upstreams upstreams = request.upstreams();
     Optional<Starting> dnsSetup = container.pendingDnsSetup();
-    CompletableFuture<?> ready =
-        dnsSetup.isPresent()
-            ? upstreams.agent(AgentSocket.STARTING, dnsSetup.get())
-            : attachment.awaitDns();
-    return ready
-        .thenCompose(_ -> upstreams.engine(HttpMethod.POST, request.target(), request.body()))
-        .whenComplete(
-            (_, _) -> dnsSetup.ifPresent(start -> upstreams.agent(AgentSocket.STARTED, start)))
-        .thenApply(NextHop.Answered::new);
+    dnsSetup.ifPresentOrElse(
+        start -> upstreams.agent(AgentSocket.STARTING, start), attachment::awaitDns);
+    DockerAnswer answer = upstreams.engine(HttpMethod.POST, request.target(), request.body());
+    dnsSetup.ifPresent(start -> upstreams.fork(() -> upstreams.agent(AgentSocket.STARTED, start)));
+    return new NextHop.Answered(answer);
   }
 
   /** Forwards a restart unchanged: stopping may outlast the timeout of the gate's own calls. */
-  private static CompletableFuture<NextHop> restart(
-      ApiRequest request, InspectedContainer container) {
+  private static NextHop restart(ApiRequest request, InspectedContainer container) {
     Optional<Starting> dnsSetup = container.pendingDnsSetup();
-    if (dnsSetup.isEmpty() || !request.target().matches("[^?]*/restart(\\?.*)?")) {
-      return NextHop.unchanged();
+    if (dnsSetup.isPresent()
+        && request.target().matches("[^?]*/restart(\\?.*)?")
+        && NetworkSearch.of(request).listEngine().stream()
+            .anyMatch(one -> one.isMesh() && container.endpoints().containsKey(one.name()))) {
+      request.upstreams().agent(AgentSocket.STARTING, dnsSetup.get());
     }
-    return NetworkSearch.of(request)
-        .listEngine()
-        .thenCompose(all ->
-            all.stream()
-                    .anyMatch(one -> one.isMesh() && container.endpoints().containsKey(one.name()))
-                ? request
-                    .upstreams()
-                    .agent(AgentSocket.STARTING, dnsSetup.get())
-                    .thenCompose(_ -> NextHop.unchanged())
-                : NextHop.unchanged());
+    return new NextHop.Unchanged();
   }
 
   /** Returns the container's overlays by endpoint name, even if pruned from the engine. */
@@ -116,39 +97,23 @@ public final class ContainerStart implements Handler {
     return overlays;
   }
 
-  private static CompletableFuture<?> joinAll(
-      Attachment attachment,
-      InspectedContainer container,
-      Map<String, NetworkSearch.OfSwarm> overlays) {
-    CompletableFuture<?> chain = completedFuture(container);
-    for (Map.Entry<String, NetworkSearch.OfSwarm> overlay : overlays.entrySet()) {
-      chain =
-          chain
-              .thenCompose(_ -> join(attachment, container, overlay.getKey(), overlay.getValue()))
-              .thenCompose(binding -> updateEndpoint(container, overlay.getKey(), binding));
-    }
-    return chain;
-  }
-
   /** Joins the overlay. Takes a new address if an auto-assigned one is taken or out of range. */
-  private static CompletableFuture<Binding> join(
+  private static Binding join(
       Attachment attachment,
-      InspectedContainer container,
-      String name,
+      Map<String, @Nullable Object> settings,
       NetworkSearch.OfSwarm overlay) {
-    Map<String, @Nullable Object> settings = container.settingsOn(name);
-    return attachment
-        .join(overlay, Attachment.addressOf(settings), Step.START)
-        .exceptionallyCompose(failure ->
-            ChosenAddress.isMarked(settings)
-                    && Set.of(400, 409).contains(NextHop.failed(failure).answer().status())
-                ? attachment.join(overlay, Optional.empty(), Step.START)
-                : CompletableFuture.<Binding>failedFuture(failure));
+    try {
+      return attachment.join(overlay, Attachment.addressOf(settings), Step.START);
+    } catch (Refusal e) {
+      if (ChosenAddress.isMarked(settings) && Set.of(400, 409).contains(e.answer().status())) {
+        return attachment.join(overlay, Optional.empty(), Step.START);
+      }
+      throw e;
+    }
   }
 
   /** Reconnects the container if its address changed, or its network has a new engine id. */
-  private static CompletableFuture<?> updateEndpoint(
-      InspectedContainer container, String name, Binding binding) {
+  private static void updateEndpoint(InspectedContainer container, String name, Binding binding) {
     String networkId = JsonTree.text(container.endpoints().get(name), "NetworkID");
     Map<String, @Nullable Object> settings = container.settingsOn(name);
     boolean keepsAddress = binding.ip().equals(Attachment.addressOf(settings));
@@ -160,13 +125,11 @@ public final class ContainerStart implements Handler {
         keepsAddress
             && keepsIpv6
             && (networkId.isEmpty() || networkId.equals(binding.backingNetwork().id()));
-    return upToDate
-        ? completedFuture(binding)
-        : container
-            .reconnect(
-                name,
-                binding.backingNetwork().name(),
-                binding.settings(keepsAddress ? settings : ChosenAddress.withoutAddress(settings)))
-            .thenApply(DockerAnswer::requireOk);
+    if (!upToDate) {
+      Object wanted = keepsAddress ? settings : ChosenAddress.withoutAddress(settings);
+      container
+          .reconnect(name, binding.backingNetwork().name(), binding.settings(wanted))
+          .requireOk();
+    }
   }
 }

@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
@@ -13,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The network settings of an inspected container of the host's engine. */
@@ -23,16 +20,15 @@ record InspectedContainer(Upstreams upstreams, Object json) {
       Set.of("IPAMConfig", "Links", "Aliases", "DriverOpts", "GwPriority", "MacAddress");
 
   /** Inspects the container. Returns empty on failure; the engine reports the error later. */
-  static CompletableFuture<Optional<InspectedContainer>> of(Upstreams upstreams, String reference) {
+  static Optional<InspectedContainer> of(Upstreams upstreams, String reference) {
     if (!reference.matches("/?[\\w.-]+")) {
-      return completedFuture(Optional.empty());
+      return Optional.empty();
     }
-    return upstreams
-        .engine(HttpMethod.GET, "/containers/" + reference.replace("/", "") + "/json")
-        .thenApply(answer ->
-            answer.status() == 200
-                ? Optional.of(new InspectedContainer(upstreams, JsonTree.parse(answer)))
-                : Optional.empty());
+    DockerAnswer answer =
+        upstreams.engine(HttpMethod.GET, "/containers/" + reference.replace("/", "") + "/json");
+    return answer.status() == 200
+        ? Optional.of(new InspectedContainer(upstreams, JsonTree.parse(answer)))
+        : Optional.empty();
   }
 
   String name() {
@@ -71,20 +67,17 @@ record InspectedContainer(Upstreams upstreams, Object json) {
    * Replaces an endpoint of a stopped container. An engine ignores a second connect, so it takes a
    * disconnect first. If the engine refuses the settings, the old ones come back.
    */
-  CompletableFuture<DockerAnswer> reconnect(
+  DockerAnswer reconnect(
       String network, String backingNetwork, Map<String, @Nullable Object> settings) {
-    return post(network, "/disconnect", "Force", true)
-        .thenApply(DockerAnswer::requireOk)
-        .thenCompose(_ -> post(backingNetwork, "/connect", "EndpointConfig", settings))
-        .thenCompose(answer ->
-            answer.status() == 200
-                ? completedFuture(answer)
-                : post(backingNetwork, "/connect", "EndpointConfig", settingsOn(network))
-                    .thenApply(_ -> answer));
+    post(network, "/disconnect", "Force", true).requireOk();
+    DockerAnswer answer = post(backingNetwork, "/connect", "EndpointConfig", settings);
+    if (answer.status() != 200) {
+      post(backingNetwork, "/connect", "EndpointConfig", settingsOn(network));
+    }
+    return answer;
   }
 
-  private CompletableFuture<DockerAnswer> post(
-      String network, String action, String field, Object value) {
+  private DockerAnswer post(String network, String action, String field, Object value) {
     byte[] body =
         EngineJson.api().toJsonBytes(Map.of("Container", JsonTree.text(json, "Id"), field, value));
     return upstreams.engine(HttpMethod.POST, "/networks/" + network + action, body);

@@ -52,14 +52,14 @@ public final class KnownNetworks {
   }
 
   /** Returns all swarm networks that this node knows, whether or not the engine has them. */
-  CompletableFuture<List<SwarmNetwork>> all(Upstreams upstreams) {
+  List<SwarmNetwork> all(Upstreams upstreams) {
     return state
         .get()
-        .map(known -> completedFuture(convert(known.networks().stream())))
+        .map(known -> convert(known.networks().stream()))
         .orElseGet(() ->
-            TableNetworks.of(upstreams, AgentSocket.NETWORKS)
-                .thenApply(
-                    rows -> rows.table().networks().stream().map(SwarmNetwork::of).toList()));
+            TableNetworks.of(upstreams, AgentSocket.NETWORKS).table().networks().stream()
+                .map(SwarmNetwork::of)
+                .toList());
   }
 
   private static List<SwarmNetwork> convert(Stream<Network> networks) {
@@ -94,11 +94,11 @@ public final class KnownNetworks {
     }
   }
 
-  /** Maps the engine's networks to the swarm's. Confined to the request's event loop. */
+  /** Maps the engine's networks to the swarm's. One call at a time; none blocks. */
   public final class Lookup {
     private final Upstreams upstreams;
     private final Optional<String> swarm;
-    private @Nullable CompletableFuture<List<ListedNetwork>> listing;
+    private @Nullable List<ListedNetwork> listing;
 
     private Lookup(Upstreams upstreams) {
       this.upstreams = upstreams;
@@ -108,7 +108,7 @@ public final class KnownNetworks {
     /** Caches the engine's network ids, so that they still resolve after a network's removal. */
     public void warmCache() {
       if (swarm.isPresent()) {
-        CompletableFuture<?> unused = list();
+        CompletableFuture<?> unused = upstreams.fork(this::list);
       }
     }
 
@@ -123,41 +123,36 @@ public final class KnownNetworks {
       }
       return cached(swarm.get(), id)
           .map(CompletableFuture::completedFuture)
-          .orElseGet(() -> list().thenCompose(all -> find(id, name, all)));
+          .orElseGet(() -> upstreams.fork(() -> find(id, name, list())));
     }
 
     /** Matches by id, then by name: a container resolves its network by name at each start. */
-    private CompletableFuture<Optional<SwarmNetwork>> find(
-        String id, String name, List<ListedNetwork> onEngine) {
-      return onEngine.stream()
-          .filter(network -> network.id().equals(id))
-          .findFirst()
-          .or(() -> onEngine.stream().filter(network -> network.name().equals(name)).findFirst())
-          .map(network -> completedFuture(swarmNetwork(network)))
-          .orElseGet(() ->
-              all(upstreams)
-                  .thenApply(known ->
-                      SwarmNetwork.byEngineName(name, known)
-                          .or(() -> SwarmNetwork.fromEncodedName(name))))
-          .thenApply(swarmNetwork -> {
-            // An empty list means that the engine did not answer, so cache nothing.
-            if (!onEngine.isEmpty()) {
-              putInCache(swarm.orElse(""), id, swarmNetwork);
-            }
-            return swarmNetwork;
-          });
+    private Optional<SwarmNetwork> find(String id, String name, List<ListedNetwork> onEngine) {
+      Optional<SwarmNetwork> found =
+          onEngine.stream()
+              .filter(network -> network.id().equals(id))
+              .findFirst()
+              .or(() ->
+                  onEngine.stream().filter(network -> network.name().equals(name)).findFirst())
+              .map(this::swarmNetwork)
+              .orElseGet(() ->
+                  SwarmNetwork.byEngineName(name, all(upstreams))
+                      .or(() -> SwarmNetwork.fromEncodedName(name)));
+      // An empty list means that the engine did not answer, so cache nothing.
+      if (!onEngine.isEmpty()) {
+        putInCache(swarm.orElse(""), id, found);
+      }
+      return found;
     }
 
-    private CompletableFuture<List<ListedNetwork>> list() {
+    private List<ListedNetwork> list() {
       if (listing == null) {
-        listing =
-            new NetworkSearch(upstreams, "")
-                .listEngine()
-                .exceptionally(_ -> List.of())
-                .thenApply(all -> {
-                  all.forEach(it -> putInCache(swarm.orElse(""), it.id(), swarmNetwork(it)));
-                  return all;
-                });
+        try {
+          listing = new NetworkSearch(upstreams, "").listEngine();
+        } catch (RuntimeException _) {
+          listing = List.of(); // the answer is unreadable
+        }
+        listing.forEach(it -> putInCache(swarm.orElse(""), it.id(), swarmNetwork(it)));
       }
       return listing;
     }

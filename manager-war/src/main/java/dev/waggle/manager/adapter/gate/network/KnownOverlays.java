@@ -13,14 +13,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** The attachable swarm networks that the agent knows, including those that the engine lacks. */
 record KnownOverlays(List<NetworkInspect> all) {
   /** Fetches the networks from the agent; none if it does not answer. */
-  static CompletableFuture<KnownOverlays> of(Upstreams upstreams) {
-    return TableNetworks.of(upstreams, AgentSocket.NETWORKS).thenApply(KnownOverlays::from);
+  static KnownOverlays of(Upstreams upstreams) {
+    return from(TableNetworks.of(upstreams, AgentSocket.NETWORKS));
   }
 
   static KnownOverlays from(TableNetworks rows) {

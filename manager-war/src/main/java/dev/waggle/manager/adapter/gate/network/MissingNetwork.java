@@ -9,6 +9,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Corrects the error for a service on a network that the swarm lacks. Docker has a different error
@@ -33,10 +34,9 @@ public final class MissingNetwork implements Handler {
       return Optional.empty();
     }
     NetworkSearch search = NetworkSearch.of(request);
-    return Optional.of(
-        search
-            .listEngine()
-            .thenApply(all -> new NextHop.Answered(refusal(reference, search.hostNetworks(all)))));
+    Supplier<NextHop> corrected =
+        () -> new NextHop.Answered(refusal(reference, search.hostNetworks(search.listEngine())));
+    return Optional.of(request.upstreams().fork(corrected));
   }
 
   private static DockerAnswer refusal(String reference, List<ListedNetwork> hostNetworks) {

@@ -1,10 +1,8 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
-import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.BlockingHandler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.http.Refusal;
@@ -13,33 +11,26 @@ import dev.waggle.protocol.network.Attach.Step;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** {@code docker network connect}: maps a swarm network to its backing network in the engine. */
-public final class NetworkConnect implements Handler {
+public final class NetworkConnect implements BlockingHandler {
   private static final String ENDPOINT = "EndpointConfig";
 
   @Override
-  public CompletableFuture<NextHop> handle(ApiRequest request) {
+  public NextHop decide(ApiRequest request) {
     Attachment attachment = new Attachment(request.upstreams());
-    String container = JsonTree.text(JsonTree.parse(request.body()), "Container");
-    return attachment.releaseTicketsAfter(
-        attachment
-            .find(request.name())
-            .thenCompose(found ->
-                found.isEmpty()
-                    ? NextHop.unchanged()
-                    : InspectedContainer.of(request.upstreams(), container)
-                        .thenCompose(it -> connect(request, attachment, found.get(), it))));
+    return attachment
+        .find(request.name())
+        .map(found -> attachment.releaseTicketsAfter(() -> connect(request, attachment, found)))
+        .orElseGet(NextHop.Unchanged::new);
   }
 
-  private static CompletableFuture<NextHop> connect(
-      ApiRequest request,
-      Attachment attachment,
-      NetworkSearch.OfSwarm found,
-      Optional<InspectedContainer> container) {
+  private static NextHop connect(
+      ApiRequest request, Attachment attachment, NetworkSearch.OfSwarm found) {
     Map<String, @Nullable Object> body = JsonTree.parse(request.body());
+    Optional<InspectedContainer> container =
+        InspectedContainer.of(request.upstreams(), JsonTree.text(body, "Container"));
     String network = found.backingNetwork().map(ListedNetwork::name).orElse(found.network().name());
     Optional<InspectedContainer> attached =
         container.filter(it -> it.endpoints().containsKey(network));
@@ -51,26 +42,20 @@ public final class NetworkConnect implements Handler {
     Optional<String> ip =
         PairedAddress.requestedIpv4(found.network(), body.get(ENDPOINT))
             .or(() -> attached.flatMap(it -> Attachment.addressOf(it.settingsOn(network))));
-    return attachment
-        .join(found, ip, running ? Step.CONNECT : Step.CREATE)
-        .thenCompose(binding ->
-            attached.isPresent()
-                ? attached
-                    .get()
-                    .reconnect(
-                        network,
-                        binding.backingNetwork().name(),
-                        binding.settings(body.get(ENDPOINT)))
-                    .<NextHop>thenApply(NextHop.Answered::new)
-                : connectNew(request, binding, attachment.hasTickets()))
-        .thenCompose(hop ->
-            running && attachment.hasTickets()
-                ? attachment.awaitDns().thenApply(_ -> hop)
-                : completedFuture(hop));
+    Binding binding = attachment.join(found, ip, running ? Step.CONNECT : Step.CREATE);
+    if (attached.isPresent()) {
+      Map<String, @Nullable Object> settings = binding.settings(body.get(ENDPOINT));
+      return new NextHop.Answered(
+          attached.get().reconnect(network, binding.backingNetwork().name(), settings));
+    }
+    NextHop hop = connectNew(request, binding, attachment.hasTickets());
+    if (running && attachment.hasTickets()) {
+      attachment.awaitDns();
+    }
+    return hop;
   }
 
-  private static CompletableFuture<NextHop> connectNew(
-      ApiRequest request, Binding binding, boolean await) {
+  private static NextHop connectNew(ApiRequest request, Binding binding, boolean await) {
     Map<String, @Nullable Object> body = JsonTree.parse(request.body());
     if (binding.ip().isPresent()) {
       body.put(ENDPOINT, binding.settings(body.get(ENDPOINT)));
@@ -78,7 +63,7 @@ public final class NetworkConnect implements Handler {
     String target = NetworkSearch.of(request).path(binding.backingNetwork().name()) + "/connect";
     byte[] json = binding.ip().isPresent() ? EngineJson.api().toJsonBytes(body) : request.body();
     return await
-        ? request.upstreams().engine(HttpMethod.POST, target, json).thenApply(NextHop.Answered::new)
-        : completedFuture(new NextHop.Rewritten(target, json));
+        ? new NextHop.Answered(request.upstreams().engine(HttpMethod.POST, target, json))
+        : new NextHop.Rewritten(target, json);
   }
 }

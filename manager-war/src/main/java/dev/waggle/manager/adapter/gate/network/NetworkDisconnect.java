@@ -1,52 +1,38 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
-import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.BlockingHandler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
+import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** {@code docker network disconnect}, also from a removed swarm network that the engine keeps. */
-public final class NetworkDisconnect implements Handler {
+public final class NetworkDisconnect implements BlockingHandler {
   @Override
-  public CompletableFuture<NextHop> handle(ApiRequest request) {
+  public NextHop decide(ApiRequest request) {
     NetworkSearch search = NetworkSearch.of(request);
-    return search
-        .find(request.name())
-        .thenApply(match ->
-            search.redirectToBackingNetwork(backingNetwork(match), "/disconnect", request.body()))
-        .thenCompose(hop ->
-            hop instanceof NextHop.Rewritten next
-                ? disconnect(request, next)
-                : completedFuture(hop));
-  }
-
-  private static CompletableFuture<NextHop> disconnect(ApiRequest request, NextHop.Rewritten next) {
-    String container = JsonTree.text(JsonTree.parse(request.body()), "Container");
-    return InspectedContainer.of(request.upstreams(), container)
-        .thenCompose(found ->
-            found.filter(InspectedContainer::isRunning).isPresent()
-                ? sendAndAwaitDns(request, next.target())
-                : completedFuture(next));
-  }
-
-  /** Disconnects, then waits for DNS: the container may have lost its first nameserver. */
-  private static CompletableFuture<NextHop> sendAndAwaitDns(ApiRequest request, String target) {
-    Attachment attachment = new Attachment(request.upstreams());
-    return request
-        .upstreams()
-        .engine(HttpMethod.POST, target, request.body())
-        .thenCompose(answer -> attachment.awaitDns().thenApply(_ -> new NextHop.Answered(answer)));
-  }
-
-  private static Optional<ListedNetwork> backingNetwork(NetworkSearch.NetworkMatch match) {
-    if (match instanceof NetworkSearch.Unknown unknown) {
-      return unknown.leftover();
+    Optional<ListedNetwork> backingNetwork =
+        switch (search.find(request.name())) {
+          case NetworkSearch.OfSwarm found -> found.backingNetwork();
+          case NetworkSearch.Unknown unknown -> unknown.leftover();
+          case NetworkSearch.OfHost _ -> Optional.empty();
+        };
+    if (backingNetwork.isEmpty()) {
+      return new NextHop.Unchanged();
     }
-    return match instanceof NetworkSearch.OfSwarm found ? found.backingNetwork() : Optional.empty();
+    Upstreams upstreams = request.upstreams();
+    String target = search.path(backingNetwork.get().name()) + "/disconnect";
+    String container = JsonTree.text(JsonTree.parse(request.body()), "Container");
+    if (InspectedContainer.of(upstreams, container)
+        .filter(InspectedContainer::isRunning)
+        .isEmpty()) {
+      return new NextHop.Rewritten(target, request.body());
+    }
+    NextHop answer =
+        new NextHop.Answered(upstreams.engine(HttpMethod.POST, target, request.body()));
+    new Attachment(upstreams).awaitDns(); // the container may have lost its first nameserver
+    return answer;
   }
 }

@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
@@ -13,11 +11,10 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One {@code docker network prune}. Prunes the host's networks, except those that implement a swarm
@@ -36,73 +33,46 @@ public final class NetworkPrune {
   }
 
   /** If the filters are malformed, nothing is removed. */
-  public static CompletableFuture<NextHop> handle(ApiRequest request) {
+  public static NextHop handle(ApiRequest request) {
     return new NetworkPrune(request).prune(request.filters());
   }
 
-  private CompletableFuture<NextHop> prune(Map<String, List<String>> filters) {
+  private NextHop prune(Map<String, List<String>> filters) {
     PruneFilter filter =
         PruneFilter.of(filters, OffsetDateTime.now(ZoneId.systemDefault())).orThrow();
-    return pruneHost(filters, filter)
-        .thenCompose(_ -> upstreams.leader(HttpMethod.POST, target(filters)))
-        .thenApply(swarmReport -> {
-          addDeleted(swarmReport);
-          Map<String, @Nullable Object> report = new LinkedHashMap<>();
-          report.put(DELETED, deleted.isEmpty() ? null : deleted);
-          return NextHop.json(report);
-        });
-  }
-
-  private CompletableFuture<?> pruneHost(Map<String, List<String>> filters, PruneFilter filter) {
-    if (!upstreams.hasEngine()) {
-      return completedFuture(deleted);
+    if (upstreams.hasEngine()) {
+      pruneHost(filters, filter);
     }
-    return new NetworkSearch(upstreams, "")
-        .listEngine()
-        .thenCompose(all -> pruneHost(filters, filter, all));
+    addDeleted(upstreams.leader(HttpMethod.POST, target(filters)));
+    return NextHop.json(Collections.singletonMap(DELETED, deleted.isEmpty() ? null : deleted));
   }
 
-  private CompletableFuture<?> pruneHost(
-      Map<String, List<String>> filters, PruneFilter filter, List<ListedNetwork> all) {
+  private void pruneHost(Map<String, List<String>> filters, PruneFilter filter) {
+    List<ListedNetwork> all = new NetworkSearch(upstreams, "").listEngine();
     // Remove one by one if a "label!" filter cannot protect the backing networks: the engine
     // would AND it with the client's own, and one with ConfigFrom has no labels.
     if (filters.containsKey(PruneFilter.EXCLUDE_KEY)
         || all.stream().anyMatch(it -> !it.swarmId().isEmpty() && it.labels().isEmpty())) {
-      return upstreams
-          .engine(
-              HttpMethod.GET,
-              basePath
-                  + NetworkSearch.query(
-                      Map.of("dangling", List.of("true"), "scope", List.of("local"))))
-          .thenCompose(unused -> removeEach(ListedNetwork.parseAll(unused.requireOk()), filter));
+      removeEach(filter);
+      return;
     }
     Map<String, List<String>> withExclusion = new LinkedHashMap<>(filters);
     withExclusion.put(PruneFilter.EXCLUDE_KEY, List.of(OverlayLabels.NETWORK));
-    return upstreams
-        .engine(HttpMethod.POST, target(withExclusion))
-        .thenAccept(report -> addDeleted(report.requireOk()));
+    addDeleted(upstreams.engine(HttpMethod.POST, target(withExclusion)).requireOk());
   }
 
-  private CompletableFuture<?> removeEach(List<ListedNetwork> unused, PruneFilter filter) {
-    CompletableFuture<?> chain = completedFuture(deleted);
-    for (ListedNetwork network : unused) {
+  private void removeEach(PruneFilter filter) {
+    String query =
+        NetworkSearch.query(Map.of("dangling", List.of("true"), "scope", List.of("local")));
+    DockerAnswer unused = upstreams.engine(HttpMethod.GET, basePath + query).requireOk();
+    for (ListedNetwork network : ListedNetwork.parseAll(unused)) {
       if (network.swarmId().isEmpty()
           && !network.isSet("ConfigOnly")
-          && filter.prunes(network.created(), network.labels())) {
-        chain = chain.thenCompose(_ -> remove(network));
+          && filter.prunes(network.created(), network.labels())
+          && upstreams.engine(HttpMethod.DELETE, basePath + "/" + network.id()).status() == 204) {
+        deleted.add(network.name());
       }
     }
-    return chain;
-  }
-
-  private CompletableFuture<?> remove(ListedNetwork network) {
-    return upstreams
-        .engine(HttpMethod.DELETE, basePath + "/" + network.id())
-        .thenAccept(answer -> {
-          if (answer.status() == 204) {
-            deleted.add(network.name());
-          }
-        });
   }
 
   private String target(Map<String, List<String>> filters) {

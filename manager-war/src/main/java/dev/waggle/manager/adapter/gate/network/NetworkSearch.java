@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
@@ -16,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Resolves a network reference by full id, then name, then id prefix. The host's networks take
@@ -70,47 +67,33 @@ record NetworkSearch(Upstreams upstreams, String version) {
     throw notFound(reference);
   }
 
-  /**
-   * Sends a request for an action such as {@code /connect} to the backing network, if there is one.
-   */
-  NextHop redirectToBackingNetwork(
-      Optional<ListedNetwork> backingNetwork, String action, byte[] body) {
-    return backingNetwork.isEmpty()
-        ? new NextHop.Unchanged()
-        : new NextHop.Rewritten(path(backingNetwork.get().name()) + action, body);
-  }
-
   static Refusal notFound(String network) {
     return new Refusal(404, "network " + network + " not found");
   }
 
   /** The engine's networks, backing networks included; none if it does not answer. */
-  CompletableFuture<List<ListedNetwork>> listEngine() {
-    return upstreams.engine(HttpMethod.GET, "/networks").thenApply(ListedNetwork::parseAll);
+  List<ListedNetwork> listEngine() {
+    return ListedNetwork.parseAll(upstreams.engine(HttpMethod.GET, "/networks"));
   }
 
-  CompletableFuture<NetworkMatch> find(String reference) {
+  NetworkMatch find(String reference) {
     return find(reference, false, "");
   }
 
   /**
-   * Fails with {@link Refusal} if the reference is ambiguous or a manager refuses the request.
+   * Throws a {@link Refusal} if the reference is ambiguous or a manager refuses the request.
    *
    * @param verbose the client's parameter of that name
    */
-  CompletableFuture<NetworkMatch> find(String reference, boolean swarmOnly, String verbose) {
-    return listEngine()
-        .thenCompose(all -> {
-          List<ListedNetwork> local = swarmOnly ? List.of() : hostNetworks(all);
-          if (local.stream()
-              .anyMatch(n -> n.id().equals(reference) || n.name().equals(reference))) {
-            return completedFuture(new OfHost());
-          }
-          long prefixMatches = local.stream().filter(n -> n.id().startsWith(reference)).count();
-          return findInSwarm(reference, backingNetworks(all), verbose)
-              .thenApply(match ->
-                  refuseUnknownIfStarting(choose(match, reference, prefixMatches), reference));
-        });
+  NetworkMatch find(String reference, boolean swarmOnly, String verbose) {
+    List<ListedNetwork> all = listEngine();
+    List<ListedNetwork> local = swarmOnly ? List.of() : hostNetworks(all);
+    if (local.stream().anyMatch(n -> n.id().equals(reference) || n.name().equals(reference))) {
+      return new OfHost();
+    }
+    long prefixMatches = local.stream().filter(n -> n.id().startsWith(reference)).count();
+    NetworkMatch match = findInSwarm(reference, backingNetworks(all), verbose);
+    return refuseUnknownIfStarting(choose(match, reference, prefixMatches), reference);
   }
 
   /** Answers 503 instead of "not found" while this manager's state has not caught up. */
@@ -148,47 +131,43 @@ record NetworkSearch(Upstreams upstreams, String version) {
     return all.stream().filter(network -> network.isBackingNetworkFor(upstreams.swarm())).toList();
   }
 
-  private CompletableFuture<NetworkMatch> findInSwarm(
+  private NetworkMatch findInSwarm(
       String reference, List<ListedNetwork> backingNetworks, String verbose) {
-    return readFromSwarm(reference, verbose)
-        .thenCompose(answer -> {
-          if (answer.status() == 200 || answer.status() == 400) {
-            return completedFuture(match(answer, reference, backingNetworks));
-          }
-          if (answer.status() != 404) {
-            return withoutManager(answer, reference, backingNetworks);
-          }
-          // The reference may be a backing network's id or name, so retry with its swarm id.
-          return backingNetwork(reference, backingNetworks)
-              .map(known -> readFromSwarm(known.swarmId(), verbose))
-              .orElseGet(() -> completedFuture(answer))
-              .thenApply(second -> match(second, reference, backingNetworks));
-        });
+    DockerAnswer answer = readFromSwarm(reference, verbose);
+    return switch (answer.status()) {
+      case 200, 400 -> match(answer, reference, backingNetworks);
+      // The reference may be a backing network's id or name, so retry with its swarm id.
+      case 404 ->
+          match(
+              backingNetwork(reference, backingNetworks)
+                  .map(known -> readFromSwarm(known.swarmId(), verbose))
+                  .orElse(answer),
+              reference,
+              backingNetworks);
+      default -> withoutManager(answer, reference, backingNetworks);
+    };
   }
 
-  private CompletableFuture<NetworkMatch> withoutManager(
+  private NetworkMatch withoutManager(
       DockerAnswer failure, String reference, List<ListedNetwork> backingNetworks) {
-    return KnownOverlays.of(upstreams)
-        .thenApply(known ->
-            backingNetwork(reference, backingNetworks)
-                .map(backingNetwork ->
-                    known
-                        .named(reference)
-                        .filter(n ->
-                            !backingNetwork.isOverlay()
-                                || !n.id().equals(backingNetwork.swarmId())))
-                .orElseGet(() -> known.find(reference))
-                .<NetworkMatch>map(
-                    network -> new OfSwarm(network, backingNetwork(network.id(), backingNetworks)))
-                .orElseGet(() -> match(failure, reference, backingNetworks)));
+    KnownOverlays known = KnownOverlays.of(upstreams);
+    return backingNetwork(reference, backingNetworks)
+        .map(backing ->
+            known
+                .named(reference)
+                .filter(n -> !backing.isOverlay() || !n.id().equals(backing.swarmId())))
+        .orElseGet(() -> known.find(reference))
+        .<NetworkMatch>map(
+            network -> new OfSwarm(network, backingNetwork(network.id(), backingNetworks)))
+        .orElseGet(() -> match(failure, reference, backingNetworks));
   }
 
-  CompletableFuture<DockerAnswer> readFromSwarm(String reference, String verbose) {
+  DockerAnswer readFromSwarm(String reference, String verbose) {
     // No swarm name or id has other characters, and a server might read them as a path.
     return reference.matches("[\\w-]{1,100}")
         ? upstreams.read(
             version + "/networks/" + reference + "?scope=swarm&verbose=" + encoded(verbose))
-        : completedFuture(new DockerAnswer(404, ""));
+        : new DockerAnswer(404, "");
   }
 
   private static NetworkMatch match(

@@ -1,10 +1,8 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
-import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.BlockingHandler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.network.Attachment.Binding;
@@ -19,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,75 +25,59 @@ import org.jspecify.annotations.Nullable;
  *
  * @param creation the request's last handler, which is called from here to see its result
  */
-public record StandaloneContainers(Handler creation) implements Handler {
+public record StandaloneContainers(BlockingHandler creation) implements BlockingHandler {
   @Override
   public boolean applies(ApiRequest request) {
     return request.upstreams().hasEngine() && request.upstreams().swarm().isPresent();
   }
 
   @Override
-  public CompletableFuture<NextHop> handle(ApiRequest request) {
+  public NextHop decide(ApiRequest request) {
     Attachment attachment = new Attachment(request.upstreams());
+    return attachment.releaseTicketsAfter(() -> create(request, attachment));
+  }
+
+  private NextHop create(ApiRequest request, Attachment attachment) {
     Map<String, @Nullable Object> container = JsonTree.parse(request.body());
     Map<String, @Nullable Object> endpoints = endpoints(container);
-    Set<String> references = new LinkedHashSet<>();
-    references.addAll(endpoints.keySet());
+    Set<String> references = new LinkedHashSet<>(endpoints.keySet());
     references.add(JsonTree.text(container, "HostConfig", "NetworkMode"));
     Map<String, Binding> bindings = new LinkedHashMap<>();
-    CompletableFuture<?> chain = completedFuture(bindings);
     for (String reference : references) {
-
-      chain =
-          chain
-              .thenCompose(_ -> attachment.admit(reference, endpoints.get(reference), Step.CREATE))
-              .thenAccept(binding -> binding.ifPresent(found -> bindings.put(reference, found)));
+      attachment
+          .admit(reference, endpoints.get(reference), Step.CREATE)
+          .ifPresent(found -> bindings.put(reference, found));
     }
-    return attachment.releaseTicketsAfter(
-        chain
-            .thenCompose(_ -> areBridges(references, bindings, request))
-            .thenCompose(onlyBridges -> {
-              if (bindings.isEmpty()) {
-                return NextHop.unchanged();
-              }
-              byte[] body = rewritten(container, bindings, onlyBridges, request.upstreams().data());
-              return attachment.hasTickets()
-                  ? create(request.with(request.target(), body))
-                  : completedFuture(new NextHop.Rewritten(request.target(), body));
-            }));
+    if (bindings.isEmpty()) {
+      return new NextHop.Unchanged();
+    }
+    boolean onlyBridges = areBridges(references, bindings, request);
+    byte[] body = rewritten(container, bindings, onlyBridges, request.upstreams().data());
+    return attachment.hasTickets()
+        ? send(request.with(request.target(), body))
+        : new NextHop.Rewritten(request.target(), body);
   }
 
   /** Whether none of the networks bypasses the host, as a macvlan does. */
-  private static CompletableFuture<Boolean> areBridges(
+  private static boolean areBridges(
       Set<String> references, Map<String, Binding> bindings, ApiRequest request) {
-    if (bindings.isEmpty()
-        || !bindings.values().stream().allMatch(binding -> binding.backingNetwork().isBridge())) {
-      return completedFuture(false);
-    }
     List<String> hostRefs =
         references.stream()
             .filter(name -> !bindings.containsKey(name) && !Attachment.isMode(name))
             .toList();
-    if (hostRefs.isEmpty()) {
-      return completedFuture(true);
-    }
-    return NetworkSearch.of(request)
-        .listEngine()
-        .thenApply(all ->
-            all.stream()
-                .filter(
-                    network -> hostRefs.contains(network.name()) || hostRefs.contains(network.id()))
+    return bindings.values().stream().allMatch(binding -> binding.backingNetwork().isBridge())
+        && (hostRefs.isEmpty()
+            || NetworkSearch.of(request).listEngine().stream()
+                .filter(it -> hostRefs.contains(it.name()) || hostRefs.contains(it.id()))
                 .allMatch(ListedNetwork::isBridge));
   }
 
-  private CompletableFuture<NextHop> create(ApiRequest request) {
-    return (creation.applies(request) ? creation.handle(request) : NextHop.unchanged())
-        .thenCompose(hop ->
-            hop instanceof NextHop.Unchanged
-                ? request
-                    .upstreams()
-                    .engine(HttpMethod.POST, request.target(), request.body())
-                    .thenApply(NextHop.Answered::new)
-                : completedFuture(hop));
+  private NextHop send(ApiRequest request) {
+    NextHop hop = creation.applies(request) ? creation.decide(request) : new NextHop.Unchanged();
+    return hop instanceof NextHop.Unchanged
+        ? new NextHop.Answered(
+            request.upstreams().engine(HttpMethod.POST, request.target(), request.body()))
+        : hop;
   }
 
   private static Map<String, @Nullable Object> endpoints(Map<String, @Nullable Object> container) {

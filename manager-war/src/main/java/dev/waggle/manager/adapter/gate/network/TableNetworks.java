@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.gate.network;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.api.NetworkIpam;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** The swarm's overlay networks as a worker shows them: from the table that its agent keeps. */
@@ -34,14 +34,12 @@ record TableNetworks(NetworkTable table) {
    *
    * @param path a path of {@link AgentSocket}, which selects how much of the table is sent
    */
-  static CompletableFuture<TableNetworks> of(Upstreams upstreams, String path) {
-    return upstreams
-        .agent(path, Map.of())
-        .thenApply(answer ->
-            new TableNetworks(
-                answer.status() == 200
-                    ? EngineJson.log().fromJson(answer.body(), NetworkTable.class)
-                    : NetworkTable.EMPTY));
+  static TableNetworks of(Upstreams upstreams, String path) {
+    DockerAnswer answer = upstreams.agent(path, Map.of());
+    return new TableNetworks(
+        answer.status() == 200
+            ? EngineJson.log().fromJson(answer.body(), NetworkTable.class)
+            : NetworkTable.EMPTY);
   }
 
   /**

@@ -3,8 +3,9 @@ package dev.waggle.manager.adapter.gate.network;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.FilterJson;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
-import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.BlockingHandler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.model.task.TaskName;
 import io.netty.handler.codec.http.HttpMethod;
@@ -12,14 +13,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code docker ps --filter is-task=}. To the engine no container is a task, and it has no filter
  * for a missing label. So the gate filters the engine's list.
  */
-public record TaskFilter() implements Handler {
+public record TaskFilter() implements BlockingHandler {
   private static final String IS_TASK = "is-task";
   private static final Set<String> YES = Set.of("true", "1");
   private static final Set<String> NO = Set.of("false", "0");
@@ -30,13 +30,13 @@ public record TaskFilter() implements Handler {
   }
 
   @Override
-  public CompletableFuture<NextHop> handle(ApiRequest request) {
+  public NextHop decide(ApiRequest request) {
     Map<String, List<String>> filters =
         new LinkedHashMap<>(FilterJson.parse(request.value("filters")).orElse(Map.of()));
     List<String> values = filters.getOrDefault(IS_TASK, List.of());
     boolean wantsTasks = values.stream().anyMatch(YES::contains);
     if (wantsTasks == values.stream().anyMatch(NO::contains)) {
-      return NextHop.unchanged(); // let the engine report the invalid filter
+      return new NextHop.Unchanged(); // let the engine report the invalid filter
     }
     filters.remove(IS_TASK);
     ApiRequest base = with(request, "filters", EngineJson.api().toJson(filters));
@@ -44,15 +44,12 @@ public record TaskFilter() implements Handler {
     boolean limited = limit.matches("[1-9]\\d{0,8}");
     // Apply the limit after filtering. In Docker a limit implies all=1.
     String target = (limited ? with(with(base, "limit", "0"), "all", "1") : base).target();
-    return request
-        .upstreams()
-        .engine(HttpMethod.GET, target)
-        .thenApply(answer ->
-            NextHop.json(
-                JsonTree.parseList(answer.requireOk()).stream()
-                    .filter(container -> isTask(container) == wantsTasks)
-                    .limit(limited ? Long.parseLong(limit) : Long.MAX_VALUE)
-                    .toList()));
+    DockerAnswer all = request.upstreams().engine(HttpMethod.GET, target).requireOk();
+    return NextHop.json(
+        JsonTree.parseList(all).stream()
+            .filter(container -> isTask(container) == wantsTasks)
+            .limit(limited ? Long.parseLong(limit) : Long.MAX_VALUE)
+            .toList());
   }
 
   private static ApiRequest with(ApiRequest request, String parameter, String value) {

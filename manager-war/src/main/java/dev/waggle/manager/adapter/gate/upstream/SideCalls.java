@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.gate.upstream;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
@@ -32,7 +30,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the extra requests that a handler needs to serve a client, each on a new connection. */
@@ -75,27 +75,25 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
   }
 
   @Override
-  public CompletableFuture<DockerAnswer> engine(HttpMethod method, String target) {
+  public DockerAnswer engine(HttpMethod method, String target) {
     return engine(request(method, target), method.equals(HttpMethod.GET) ? TIMEOUT : WRITE_LIMIT);
   }
 
   @Override
-  public CompletableFuture<DockerAnswer> engine(
-      HttpMethod method, String target, String type, byte[] body) {
+  public DockerAnswer engine(HttpMethod method, String target, String type, byte[] body) {
     FullHttpRequest request = request(method, target).replace(Unpooled.wrappedBuffer(body));
     request.headers().set(HttpHeaderNames.CONTENT_TYPE, type);
     HttpUtil.setContentLength(request, body.length);
     return engine(request, WRITE_LIMIT);
   }
 
-  private CompletableFuture<DockerAnswer> engine(HttpRequest request, Duration limit) {
+  private DockerAnswer engine(HttpRequest request, Duration limit) {
     request.setUri(backends.engineVersions().dialect().target(request.uri()));
     return backends
         .engine()
         .socket()
         .map(socket -> call(new Target.Engine(socket), request, limit))
-        .orElseGet(
-            () -> completedFuture(WithoutEngine.answer(request.method().name(), request.uri())));
+        .orElseGet(() -> WithoutEngine.answer(request.method().name(), request.uri()));
   }
 
   @Override
@@ -108,7 +106,7 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
   }
 
   @Override
-  public CompletableFuture<DockerAnswer> agent(String path, Object body) {
+  public DockerAnswer agent(String path, Object body) {
     byte[] json = EngineJson.log().toJsonBytes(body);
     FullHttpRequest request = request(HttpMethod.POST, path).replace(Unpooled.wrappedBuffer(json));
     HttpUtil.setContentLength(request, json.length);
@@ -116,11 +114,11 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
         .data()
         .map(AgentSocket::in)
         .map(socket -> call("the agent", new Target.Engine(socket), request, AGENT_LIMIT))
-        .orElseGet(() -> completedFuture(DockerAnswer.error(502, "this node has no agent")));
+        .orElseGet(() -> DockerAnswer.error(502, "this node has no agent"));
   }
 
   @Override
-  public CompletableFuture<DockerAnswer> leader(HttpMethod method, String target) {
+  public DockerAnswer leader(HttpMethod method, String target) {
     LeaderView leaders = backends.leaders();
     Duration limit = method.equals(HttpMethod.GET) ? LEADER_READ_LIMIT : TIMEOUT;
     if (leaders.thisNodeLeads()) {
@@ -129,22 +127,29 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
     return leaders
         .leader()
         .map(at -> call(new Target.Leader(at.addr(), at.nodeId()), request(method, target), limit))
-        .orElseGet(
-            () -> completedFuture(DockerAnswer.error(503, LeaderErrors.NO_LEADER.message())));
+        .orElseGet(() -> DockerAnswer.error(503, LeaderErrors.NO_LEADER.message()));
   }
 
   @Override
-  public CompletableFuture<DockerAnswer> replica(String target) {
+  public DockerAnswer replica(String target) {
     HttpRequest request = request(HttpMethod.GET, target);
     request.headers().set(Headers.READ, "stale");
     return call(backends.server(), request, TIMEOUT);
   }
 
   @Override
-  public CompletableFuture<?> pause(Duration time) {
-    CompletableFuture<Duration> done = new CompletableFuture<>();
-    loop.schedule(() -> done.complete(time), time.toMillis(), TimeUnit.MILLISECONDS);
-    return done;
+  public void pause(Duration time) {
+    try {
+      Thread.sleep(time);
+    } catch (InterruptedException e) {
+      throw new CompletionException(e);
+    }
+  }
+
+  @Override
+  public <T> CompletableFuture<T> fork(Supplier<T> work) {
+    return CompletableFuture.supplyAsync(work, Thread.ofVirtual().name("gate-handler")::start)
+        .whenCompleteAsync((_, _) -> {}, loop);
   }
 
   private static FullHttpRequest request(HttpMethod method, String target) {
@@ -157,20 +162,23 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
     return request;
   }
 
-  private CompletableFuture<DockerAnswer> call(Target target, HttpRequest request, Duration limit) {
+  private DockerAnswer call(Target target, HttpRequest request, Duration limit) {
     return call(
         target instanceof Target.Engine ? "the engine" : "the manager", target, request, limit);
   }
 
-  private CompletableFuture<DockerAnswer> call(
-      String peer, Target target, HttpRequest request, Duration limit) {
+  private DockerAnswer call(String peer, Target target, HttpRequest request, Duration limit) {
+    if (loop.inEventLoop()) {
+      throw new IllegalStateException("a side call would block the event loop: use fork");
+    }
     BufferedAnswer answer = new BufferedAnswer(peer);
-    Future<?> timeout =
-        loop.schedule(
-            () -> answer.fail("no answer in " + limit.toSeconds() + " s"),
-            limit.toMillis(),
-            TimeUnit.MILLISECONDS);
-    answer.result.thenRun(() -> timeout.cancel(false));
+    loop.execute(() -> dial(target, request, answer));
+    // Not the loop's timer, which ends with the gate and would leave this thread waiting.
+    DockerAnswer late = answer.error("no answer in " + limit.toSeconds() + " s");
+    return answer.result.completeOnTimeout(late, limit.toMillis(), TimeUnit.MILLISECONDS).join();
+  }
+
+  private void dial(Target target, HttpRequest request, BufferedAnswer answer) {
     backends
         .dialer()
         .dial(target, loop)
@@ -181,11 +189,10 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
             answer.failed(dialed.cause());
           }
         });
-    return answer.result;
   }
 
   private void send(BackendHandler backend, HttpRequest request, BufferedAnswer answer) {
-    answer.result.thenRun(backend::close);
+    answer.result.thenRunAsync(backend::close, loop);
     if (answer.result.isDone()) {
       return;
     }
@@ -224,7 +231,7 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
         content.release();
       }
       if (body.size() > MAX_BYTES) {
-        fail("its answer is over " + MAX_BYTES + " bytes");
+        result.complete(error("its answer is over " + MAX_BYTES + " bytes"));
       } else if (part instanceof LastHttpContent) {
         result.complete(new DockerAnswer(status, body.toString(StandardCharsets.UTF_8)));
       }
@@ -233,11 +240,11 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
 
     @Override
     public void failed(Throwable cause) {
-      fail(String.valueOf(cause.getMessage()));
+      result.complete(error(String.valueOf(cause.getMessage())));
     }
 
-    void fail(String reason) {
-      result.complete(DockerAnswer.error(502, "cannot reach " + peer + ": " + reason));
+    DockerAnswer error(String reason) {
+      return DockerAnswer.error(502, "cannot reach " + peer + ": " + reason);
     }
   }
 }

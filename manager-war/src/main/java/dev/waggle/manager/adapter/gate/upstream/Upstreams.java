@@ -7,10 +7,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
- * The backends that a handler can query during one request. Every future completes on the request's
- * event loop within a time limit, with a status of 500 or above if nobody answered.
+ * The backends that a handler can query during one request. A query blocks within a time limit, so
+ * it belongs in {@link #fork}. Its status is 500 or above if nobody answered.
  */
 public interface Upstreams {
   /** The id of this node's swarm; empty outside of one. */
@@ -29,14 +30,13 @@ public interface Upstreams {
   /** The node's data directory. */
   Optional<Path> data();
 
-  CompletableFuture<DockerAnswer> engine(HttpMethod method, String target);
+  DockerAnswer engine(HttpMethod method, String target);
 
   /** Sends a request with a body to the engine. The timeout allows for several minutes. */
-  CompletableFuture<DockerAnswer> engine(
-      HttpMethod method, String target, String type, byte[] body);
+  DockerAnswer engine(HttpMethod method, String target, String type, byte[] body);
 
   /** Sends a request with a JSON or empty body to the engine, with the long timeout. */
-  default CompletableFuture<DockerAnswer> engine(HttpMethod method, String target, byte[] json) {
+  default DockerAnswer engine(HttpMethod method, String target, byte[] json) {
     return engine(method, target, "application/json", json);
   }
 
@@ -44,25 +44,27 @@ public interface Upstreams {
   Future<BackendHandler> dialEngine();
 
   /** Queries this node's agent at a path of {@code AgentSocket}; 502 if it does not answer. */
-  CompletableFuture<DockerAnswer> agent(String path, Object body);
+  DockerAnswer agent(String path, Object body);
 
   /** Asks the leader once, and does not wait for an election. */
-  CompletableFuture<DockerAnswer> leader(HttpMethod method, String target);
+  DockerAnswer leader(HttpMethod method, String target);
 
   /** Reads from this manager's own state, which may be stale. */
-  CompletableFuture<DockerAnswer> replica(String target);
+  DockerAnswer replica(String target);
 
-  CompletableFuture<?> pause(Duration time);
+  void pause(Duration time);
+
+  /** Runs the work on a virtual thread. The result completes on the request's event loop. */
+  <T> CompletableFuture<T> fork(Supplier<T> work);
 
   /**
    * Reads from the leader, or from this manager if none answers. It also falls back on 403, the
    * answer of a leader that is too old for overlay networks.
    */
-  default CompletableFuture<DockerAnswer> read(String target) {
-    return leader(HttpMethod.GET, target)
-        .thenCompose(answer ->
-            isManager() && (answer.status() >= 500 || answer.status() == 403)
-                ? replica(target)
-                : CompletableFuture.completedFuture(answer));
+  default DockerAnswer read(String target) {
+    DockerAnswer answer = leader(HttpMethod.GET, target);
+    return isManager() && (answer.status() >= 500 || answer.status() == 403)
+        ? replica(target)
+        : answer;
   }
 }

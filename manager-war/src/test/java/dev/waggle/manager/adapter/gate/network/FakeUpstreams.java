@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
@@ -24,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** An engine and managers that answer at once from lists, without filtering. */
 public final class FakeUpstreams implements Upstreams {
@@ -40,6 +39,7 @@ public final class FakeUpstreams implements Upstreams {
   boolean engineAnswers = true;
   boolean engine = true;
   Runnable meanwhile = () -> {};
+  Runnable whenReplicaAsked = () -> {};
   BiFunction<String, Object, DockerAnswer> agent = (_, _) -> DockerAnswer.error(502, "away");
 
   static Map<String, Object> own(String name, String id) {
@@ -115,19 +115,17 @@ public final class FakeUpstreams implements Upstreams {
   }
 
   @Override
-  public CompletableFuture<DockerAnswer> engine(HttpMethod method, String target) {
-    return completedFuture(
-        engine
-            ? answer("engine", engineAnswers, onEngine, method, target)
-            : WithoutEngine.answer(method.name(), target));
+  public DockerAnswer engine(HttpMethod method, String target) {
+    return engine
+        ? answer("engine", engineAnswers, onEngine, method, target)
+        : WithoutEngine.answer(method.name(), target);
   }
 
   @Override
-  public CompletableFuture<DockerAnswer> engine(
-      HttpMethod method, String target, String type, byte[] body) {
+  public DockerAnswer engine(HttpMethod method, String target, String type, byte[] body) {
     sent.add(target + " " + new String(body, StandardCharsets.UTF_8).replace('"', '\''));
     Optional<DockerAnswer> own = writes.apply(sent.getLast());
-    return own.isPresent() ? completedFuture(own.get()) : engine(method, target);
+    return own.orElseGet(() -> engine(method, target));
   }
 
   @Override
@@ -136,25 +134,33 @@ public final class FakeUpstreams implements Upstreams {
   }
 
   @Override
-  public CompletableFuture<DockerAnswer> agent(String path, Object body) {
-    return completedFuture(agent.apply(path, body));
+  public DockerAnswer agent(String path, Object body) {
+    return agent.apply(path, body);
   }
 
   @Override
-  public CompletableFuture<DockerAnswer> leader(HttpMethod method, String target) {
-    return slowLeader.orElseGet(
-        () -> completedFuture(answer("leader", manager && leaderAnswers, inSwarm, method, target)));
+  public DockerAnswer leader(HttpMethod method, String target) {
+    return slowLeader.isPresent() && !inspected.containsKey(target)
+        ? slowLeader.get().join()
+        : answer("leader", manager && leaderAnswers, inSwarm, method, target);
   }
 
   @Override
-  public CompletableFuture<DockerAnswer> replica(String target) {
-    return completedFuture(answer("replica", manager, inSwarm, HttpMethod.GET, target));
+  public DockerAnswer replica(String target) {
+    whenReplicaAsked.run();
+    return answer("replica", manager, inSwarm, HttpMethod.GET, target);
   }
 
   @Override
-  public CompletableFuture<?> pause(Duration time) {
+  public void pause(Duration time) {
     meanwhile.run();
-    return completedFuture(time);
+  }
+
+  /** Runs the work at once, unless it may wait for the leader. */
+  @Override
+  public <T> CompletableFuture<T> fork(Supplier<T> work) {
+    return CompletableFuture.supplyAsync(
+        work, slowLeader.isPresent() ? Thread::startVirtualThread : Runnable::run);
   }
 
   private DockerAnswer answer(

@@ -11,6 +11,7 @@ import dev.waggle.protocol.Paths;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Tests requests for local volumes on a manager whose leader does not respond. */
@@ -26,16 +27,15 @@ class HostVolumesTest {
                 ClusterVolumes.list(request()),
                 ClusterVolumes.inspect(request()),
                 ClusterVolumes.remove(request())))
-        .allSatisfy(hop -> assertThat(hop).isCompletedWithValue(new NextHop.Unchanged()));
+        .containsOnly(new NextHop.Unchanged());
   }
 
   @Test
   void with_cluster_volumes_a_slow_leader_is_heard() {
     sources.inspected.put(Paths.VOLUMES, "[{'Name':'other'}]");
-    CompletableFuture<NextHop> hop = ClusterVolumes.inspect(request());
     DockerAnswer found = new DockerAnswer(200, "{}");
-    leader.complete(found);
-    assertThat(hop).isCompletedWithValue(new NextHop.Answered(found));
+    sources.whenReplicaAsked = () -> leader.completeOnTimeout(found, 50, TimeUnit.MILLISECONDS);
+    assertThat(ClusterVolumes.inspect(request())).isEqualTo(new NextHop.Answered(found));
   }
 
   @Test
@@ -43,22 +43,18 @@ class HostVolumesTest {
     sources.inspected.put(
         Paths.LOCAL_VOLUMES,
         "{'Rows':[{'Name':'v','State':'present','Nodes':{'Names':['host3']}}]}");
-    // Only the first request to the leader gets this answer.
-    sources.meanwhile = () -> sources.slowLeader = Optional.empty();
     leader.complete(DockerAnswer.error(404, "volume v not found"));
     String said = "volume v not found on this node, but on host3: use \"waggle volume rm v\"";
     assertThat(ClusterVolumes.remove(request()))
-        .isCompletedWithValue(new NextHop.Answered(DockerAnswer.error(404, said)));
+        .isEqualTo(new NextHop.Answered(DockerAnswer.error(404, said)));
   }
 
   @Test
   void the_removal_of_a_volume_that_no_node_has_is_not_found() {
     sources.inspected.put(Paths.LOCAL_VOLUMES, "{'Rows':[]}");
-    sources.meanwhile = () -> sources.slowLeader = Optional.empty();
     DockerAnswer missing = DockerAnswer.error(404, "volume v not found");
     leader.complete(missing);
-    assertThat(ClusterVolumes.remove(request()))
-        .isCompletedWithValue(new NextHop.Answered(missing));
+    assertThat(ClusterVolumes.remove(request())).isEqualTo(new NextHop.Answered(missing));
   }
 
   private ApiRequest request() {
