@@ -10,7 +10,7 @@ import org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenExce
 /**
  * Sends creates and starts through the {@link Breaker}, and adds what Fault Tolerance lacks: a
  * reason for the operator, and one trial call at a time. Payara's half-open breaker lets any number
- * of calls through. Thread-safe.
+ * of calls through. Only the breaker counts failures. Thread-safe.
  */
 final class EngineCalls {
   /** After this, another trial may begin: a create can take hours. */
@@ -26,13 +26,10 @@ final class EngineCalls {
   private String lastError = "";
   private long failedMillis;
 
-  private long trialUntilMillis = Long.MIN_VALUE;
+  /** Whether the breaker has rejected a call since the last successful trial. */
+  private boolean open;
 
-  /** Payara starts a timer for each late failure, and each timer half-opens the breaker. */
   private long nextTrialMillis = Long.MIN_VALUE;
-
-  /** Mirrors the breaker's count, because Fault Tolerance does not expose its state. */
-  private int failuresInARow;
 
   EngineCalls(Breaker breaker, LongSupplier millis) {
     this.breaker = breaker;
@@ -44,12 +41,12 @@ final class EngineCalls {
     long startMillis = millis.getAsLong();
     boolean trial;
     synchronized (this) {
-      trial = isOpen();
+      trial = open;
       if (trial) {
-        if (startMillis < trialUntilMillis || startMillis < nextTrialMillis) {
+        if (startMillis < nextTrialMillis) {
           return StepOutcome.temporary(lastError);
         }
-        trialUntilMillis = startMillis + TRIAL_MILLIS;
+        nextTrialMillis = startMillis + TRIAL_MILLIS;
       }
       if (++pending <= Breaker.FAILURES) {
         backlogSinceMillis = startMillis;
@@ -76,42 +73,34 @@ final class EngineCalls {
       return Optional.of(
           "it has not created or started any of " + pending + " pending containers for a minute");
     }
-    boolean recent = now < trialUntilMillis || now < failedMillis + 2 * Breaker.DELAY_MILLIS;
-    return isOpen() && recent ? Optional.of(lastError) : Optional.empty();
-  }
-
-  private boolean isOpen() {
-    return failuresInARow >= Breaker.FAILURES;
+    boolean recent = now < nextTrialMillis || now < failedMillis + 2 * Breaker.DELAY_MILLIS;
+    return open && recent ? Optional.of(lastError) : Optional.empty();
   }
 
   private synchronized void onSuccess(boolean trial) {
     backlogSinceMillis = millis.getAsLong();
-    if (trial || !isOpen()) {
-      failuresInARow = 0; // a call from before the breaker opened does not close it
-    }
+    open &= !trial; // a call from before the breaker opened does not close it
   }
 
   private synchronized void onFailure(boolean trial, String error) {
-    if (trial || !isOpen()) {
-      failuresInARow++;
+    if (trial || !open) {
       failedMillis = millis.getAsLong();
       lastError = error;
     }
-    if (trial) {
+    if (trial) { // Payara half-opens too early after concurrent failures: each starts a timer
       nextTrialMillis = failedMillis + Breaker.DELAY_MILLIS;
     }
   }
 
   private synchronized StepOutcome onRejected() {
-    failuresInARow = Breaker.FAILURES; // concurrent calls may reach the two counts in any order
+    open = true;
     return StepOutcome.temporary(lastError);
   }
 
   private synchronized void onCallEnded(boolean trial, long startMillis) {
     pending--;
-    if (trial
-        && trialUntilMillis == startMillis + TRIAL_MILLIS) { // else a later trial has taken over
-      trialUntilMillis = Long.MIN_VALUE;
+    if (trial && nextTrialMillis == startMillis + TRIAL_MILLIS) { // neither failed nor overtaken
+      nextTrialMillis = Long.MIN_VALUE;
     }
   }
 }

@@ -28,7 +28,9 @@ import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
  * The engine behind timeouts and retries. The {@link Breaker} and the limit on concurrent starts
  * are in {@link EngineRunner}. It is a class of its own because interceptors act only on calls
  * through a bean's proxy, not on what a producer method returns. Pull, create and watch have no
- * timeout: an image or a volume may be large. A refusal by the engine is not retried.
+ * timeout: an image or a volume may be large. A refusal by the engine is not retried. A change is
+ * retried only if the engine was unreachable or busy: a wait for a network or for disk space is the
+ * task's.
  */
 @ApplicationScoped
 public class GuardedEngine implements Engine {
@@ -36,6 +38,9 @@ public class GuardedEngine implements Engine {
 
   /** The start timeout. The engine continues the start, but the task can then be stopped. */
   private static final long START_MILLIS = 65_000;
+
+  /** A change that fails later than this is not retried here, but reported in the task's status. */
+  private static final long RETRY_MILLIS = 5_000;
 
   /** What an engine needs to end or delete a container after the grace period. */
   private static final Duration AFTER_GRACE = Duration.ofMinutes(1);
@@ -95,12 +100,24 @@ public class GuardedEngine implements Engine {
   }
 
   @Override
+  @Retry(
+      maxRetries = 2,
+      delay = 100,
+      jitter = 50,
+      maxDuration = RETRY_MILLIS,
+      retryOn = EngineFailure.Temporary.class)
   public ContainerView create(AssignedTask task) {
     return engine().create(task);
   }
 
   @Override
   @Timeout(START_MILLIS)
+  @Retry(
+      maxRetries = 2,
+      delay = 100,
+      jitter = 50,
+      maxDuration = RETRY_MILLIS,
+      retryOn = EngineFailure.Temporary.class)
   public ContainerView start(AssignedTask task, List<ContainerFile> files) {
     return engine().start(task, files);
   }
@@ -137,6 +154,12 @@ public class GuardedEngine implements Engine {
   }
 
   @Override
+  @Retry(
+      maxRetries = 2,
+      delay = 100,
+      jitter = 50,
+      maxDuration = RETRY_MILLIS,
+      retryOn = EngineFailure.Temporary.class)
   public void remove(TaskRef task, StopRule rule) {
     withStopTimeout(
         rule,

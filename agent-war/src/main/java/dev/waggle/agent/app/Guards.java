@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The annotations {@link Retry}, {@link CircuitBreaker}, {@link Timeout} and {@link Bulkhead},
  * applied without the server. A shared server's Fault Tolerance is not used: WildFly has none by
- * default, and Payara's keeps the classes of an EAR for ever. Retries have no jitter. Thread-safe.
+ * default, and Payara's keeps the classes of an EAR's WARs after an undeploy. Retries have no
+ * jitter. Thread-safe.
  */
 final class Guards implements InvocationHandler {
   private final Object target;

@@ -11,6 +11,7 @@ import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.core.task.StepOutcome;
 import java.util.concurrent.CancellationException;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** The breaker as a shared server applies it. A nested call stands for a concurrent one. */
@@ -55,11 +56,23 @@ class BreakerTest {
   }
 
   @Test
-  void the_trial_also_runs_alone_if_no_call_came_during_the_delay() {
-    fail(FAILURES, "no room");
-    now += DELAY_MILLIS;
-    during(1, () -> assertRejected("no room"));
-    assertClosed();
+  void only_the_annotation_counts_failures() {
+    EngineCalls unbroken = new EngineCalls(Supplier::get, () -> now);
+    for (int i = 0; i < 3 * FAILURES; i++) {
+      unbroken.call(() -> {
+        throw EngineFailure.temporary("reset");
+      });
+    }
+
+    assertThat(unbroken.trouble()).isEmpty();
+    assertThat(unbroken.call(StepOutcome::done)).isEqualTo(StepOutcome.done());
+  }
+
+  @Test
+  void the_node_reports_trouble_once_the_breaker_has_rejected_a_call() {
+    open();
+
+    assertThat(calls.trouble()).contains("no room");
   }
 
   @Test
@@ -67,20 +80,6 @@ class BreakerTest {
     fail(1, "reset");
     now += DELAY_MILLIS;
     assertClosed();
-  }
-
-  @Test
-  void the_node_reports_an_open_breaker_before_it_rejects_a_call() {
-    fail(FAILURES, "no room");
-    assertThat(calls.trouble()).contains("no room");
-  }
-
-  @Test
-  void a_cancelled_call_between_failures_does_not_hide_them() {
-    fail(FAILURES - 1, "no room");
-    cancel();
-    fail(1, "no room");
-    assertThat(calls.trouble()).contains("no room");
   }
 
   @Test

@@ -4,19 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.adapter.engine.docker.DockerEngine;
 import dev.waggle.agent.core.TestTasks;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.AssignedTask;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class GuardedEngineTest {
   private static final TaskRef TASK = new TaskRef(TestTasks.NODE, TestTasks.id(1));
@@ -28,6 +37,47 @@ class GuardedEngineTest {
 
   GuardedEngineTest() {
     guarded.use(engine);
+  }
+
+  static Stream<Consumer<Engine>> changes() {
+    AssignedTask task = TestTasks.assigned(1, TaskState.RUNNING);
+    return Stream.of(
+        it -> it.create(task), it -> it.start(task, List.of()), it -> it.remove(TASK, AT_ONCE));
+  }
+
+  @ParameterizedTest
+  @MethodSource("changes")
+  void a_change_is_repeated_twice_if_the_engine_does_not_answer(Consumer<Engine> change) {
+    AtomicInteger tries = new AtomicInteger();
+    engine.beforeChange =
+        () -> {
+          if (tries.incrementAndGet() < 3) {
+            throw EngineFailure.temporary("reset");
+          }
+        };
+    change.accept(Guards.around(Engine.class, guarded));
+
+    assertThat(tries).hasValue(3);
+    assertThat(tries(change, EngineFailure.temporary("down"))).as("in an outage").isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @MethodSource("changes")
+  void a_refusal_and_a_wait_are_left_to_the_task(Consumer<Engine> change) {
+    assertThat(tries(change, EngineFailure.fatal("no such image"))).isOne();
+    assertThat(tries(change, EngineFailure.missing("pruned"))).isOne();
+    assertThat(tries(change, EngineFailure.noRoom())).isOne();
+  }
+
+  private int tries(Consumer<Engine> change, EngineFailure failure) {
+    AtomicInteger tries = new AtomicInteger();
+    engine.beforeChange =
+        () -> {
+          tries.incrementAndGet();
+          throw failure;
+        };
+    assertThatThrownBy(() -> change.accept(Guards.around(Engine.class, guarded))).isSameAs(failure);
+    return tries.get();
   }
 
   @Test

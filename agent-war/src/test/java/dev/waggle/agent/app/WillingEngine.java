@@ -47,6 +47,7 @@ final class WillingEngine implements Engine {
   volatile Runnable duringPing = () -> {};
   volatile ChangeListener changes = _ -> {};
   volatile Runnable beforeStart = () -> {};
+  volatile Runnable beforeChange = () -> {};
   volatile CountDownLatch creates = new CountDownLatch(0);
   volatile CountDownLatch pulls = new CountDownLatch(0);
   volatile CountDownLatch stops = new CountDownLatch(0);
@@ -90,6 +91,7 @@ final class WillingEngine implements Engine {
 
   @Override
   public ContainerView create(AssignedTask task) {
+    beforeChange.run();
     creating.add(task.id());
     await(creates);
     return ContainerView.created(task.id().value());
@@ -97,6 +99,7 @@ final class WillingEngine implements Engine {
 
   @Override
   public ContainerView start(AssignedTask task, List<ContainerFile> files) {
+    beforeChange.run();
     beforeStart.run();
     given.put(task.id(), files);
     started.add(task.id());
@@ -126,6 +129,7 @@ final class WillingEngine implements Engine {
 
   @Override
   public void remove(TaskRef task, StopRule rule) {
+    beforeChange.run();
     removing.add(rule);
     await(stops);
     started.remove(task.task());

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
@@ -31,6 +32,10 @@ class EngineBreakerIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final long REST_NANOS = Duration.ofSeconds(5).toNanos();
   private static final int REPLICAS = 8;
+
+  /** The requests of one call that fails, with its retries. */
+  private static final int ATTEMPTS = 3;
+
   private static final String SPEC =
       """
       {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"web"}},"Mode":{"Replicated":{"Replicas":%d}}}\
@@ -130,12 +135,17 @@ class EngineBreakerIT {
     create("late");
     awaitTrouble("the engine fails again and again: the engine does not answer");
     int opened = engine.creations().size();
-    assertThat(opened - before).as("calls until it opened").isLessThan(3 * REPLICAS);
-    eventually("three tries").until(() -> engine.creations().size() >= opened + 3);
-    List<Long> tries = engine.creations().subList(opened, opened + 3);
-    for (int i = 1; i < tries.size(); i++) {
-      assertThat(tries.get(i) - tries.get(i - 1)).as("between two").isGreaterThan(REST_NANOS / 2);
+    assertThat(opened - before).as("requests until it opened").isLessThan(3 * REPLICAS * ATTEMPTS);
+    eventually("three trials").until(() -> engine.creations().size() >= opened + 3 * ATTEMPTS);
+    List<Long> tries = engine.creations().subList(opened, opened + 3 * ATTEMPTS);
+    for (int i = ATTEMPTS; i < tries.size(); i++) {
+      assertThat(tries.get(i) - tries.get(i - ATTEMPTS))
+          .as("between two trials")
+          .isGreaterThan(REST_NANOS / 2);
     }
+    assertThat(IntStream.range(1, tries.size()))
+        .as("a retry does not wait for the breaker")
+        .anyMatch(i -> tries.get(i) - tries.get(i - 1) < REST_NANOS / 2);
     assertThat(wanted("late"))
         .hasSize(REPLICAS)
         .allSatisfy(task ->

@@ -271,8 +271,10 @@ public final class DockerEngine
 
   @Override
   public ContainerView create(AssignedTask task) {
-    if (mayHaveRun.contains(TaskRef.of(task))) {
-      return inspect(TaskRef.of(task)).orElseThrow(() -> missing(task));
+    TaskRef ref = TaskRef.of(task);
+    Optional<ContainerView> made = owners.knownId(ref).flatMap(_ -> inspect(ref));
+    if (made.isPresent() || mayHaveRun.contains(ref)) {
+      return made.orElseThrow(() -> missing(task));
     }
     new ContainerSpecTranslator(task).requireEngineSupport(queries::highestApi);
     AssignedTask withVolumes =
@@ -303,6 +305,7 @@ public final class DockerEngine
     dataOf(task).ifPresent(data -> data.beforeStart(found.id()));
     files.write(ref, found.id(), contents, security(contents.size()).forTask(task));
     starting.add(ref.task());
+    boolean isFirstRequest = !mayHaveRun.contains(ref);
     try {
       networksOf(task).ifPresent(own -> own.connect(task, found.id()));
       sockets.ifPresent(own -> own.link(task, docker, found.id()));
@@ -312,7 +315,7 @@ public final class DockerEngine
       return inspect(ref).orElseThrow(() -> missing(task)); // started by the call before this one
     } catch (RuntimeException e) {
       EngineFailure refusal = EngineAnswers.failure("starting container failed: ", e);
-      return runningOrThrow(task, TaskNetworks.classify(task, refusal.orNoRoom()));
+      return runningOrThrow(task, TaskNetworks.classify(task, refusal.orNoRoom()), isFirstRequest);
     }
     if (task.data().isPresent()) {
       disks.noteData(); // its data may be new, and the node may end before the next poll
@@ -321,11 +324,14 @@ public final class DockerEngine
   }
 
   /** Ignores a refused start if the container runs anyway, so that the task does not run twice. */
-  private ContainerView runningOrThrow(AssignedTask task, EngineFailure refusal) {
+  private ContainerView runningOrThrow(
+      AssignedTask task, EngineFailure refusal, boolean isFirstRequest) {
     if (refusal.isTemporary()) {
       throw refusal;
     }
-    mayHaveRun.remove(TaskRef.of(task));
+    if (isFirstRequest) { // else an earlier, unanswered one may have run the container
+      mayHaveRun.remove(TaskRef.of(task));
+    }
     ContainerView view =
         inspect(TaskRef.of(task)).orElseThrow(() -> EngineFailure.missing(noContainer(task)));
     if (view.phase() == Phase.RUNNING) {
@@ -624,6 +630,8 @@ public final class DockerEngine
       docker.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec();
     } catch (NotFoundException _) {
       return; // already removed
+    } catch (ConflictException e) {
+      throw EngineFailure.unclear(EngineAnswers.failure("", e).text(), e); // a removal is under way
     }
   }
 

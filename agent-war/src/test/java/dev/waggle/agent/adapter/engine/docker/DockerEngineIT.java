@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.model.Container;
 import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.StopRule;
@@ -44,6 +45,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DockerEngineIT extends MountScenes {
   private static Optional<LocalDockerd> dockerd = Optional.empty();
@@ -164,6 +167,64 @@ class DockerEngineIT extends MountScenes {
         new DockerEngine(dockerd.orElseThrow().address(), dockerd.orElseThrow().directory())) {
       assertThat(restarted.inspect(TaskRef.of(task))).contains(view(task));
       assertThat(restarted.create(task)).isEqualTo(view(task));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void steps_that_are_repeated_after_a_lost_answer_happen_once(boolean createsLate)
+      throws IOException {
+    EngineClients clients = EngineClients.of(dockerd().address(), dockerd().directory());
+    LossyTransport link = new LossyTransport(clients.connection(Optional.empty()));
+    AssignedTask task = task(shell("exit 7"));
+    TaskRef ref = TaskRef.of(task);
+    try (DockerEngine lossy = new DockerEngine(clients.withTransport(link), FILES)) {
+      link.breakAt("POST .*/containers/create");
+      assertThatThrownBy(() -> lossy.create(task)).isInstanceOf(EngineFailure.Temporary.class);
+      if (createsLate) {
+        lossy.create(task);
+      }
+      assertThat(link.finish()).isEqualTo(createsLate ? 409 : 201);
+      assertThat(List.of(lossy.create(task).id())).isEqualTo(containersOf(task));
+
+      link.breakAt("POST .*/start");
+      assertThatThrownBy(() -> lossy.start(task)).isInstanceOf(EngineFailure.Temporary.class);
+      assertThat(link.finish()).isEqualTo(204);
+      ContainerView ended = ended(task);
+      String startedAt = inspected(task).getState().getStartedAt();
+      assertThat(lossy.start(task)).isEqualTo(ended);
+      assertThat(inspected(task).getState().getStartedAt()).isEqualTo(startedAt);
+
+      link.breakAt("DELETE .*");
+      assertThatThrownBy(() -> lossy.remove(ref, StopRule.DEFAULT))
+          .isInstanceOf(EngineFailure.Temporary.class);
+      assertThat(link.finish()).isEqualTo(204);
+      lossy.remove(ref, StopRule.DEFAULT);
+      assertThat(containersOf(task)).isEmpty();
+    }
+  }
+
+  @Test
+  void a_repeated_create_finds_its_container_under_another_name() throws IOException {
+    AssignedTask task = task(shell("true"));
+    String id = engine.create(task).id();
+    try (DockerClient client = dockerd().client()) {
+      client.renameContainerCmd(id).withName("other-" + task.id()).exec();
+    }
+    assertThat(engine.create(task).id()).isEqualTo(id);
+    assertThat(containersOf(task)).containsExactly(id);
+  }
+
+  private List<String> containersOf(AssignedTask task) throws IOException {
+    try (DockerClient client = dockerd().client()) {
+      return client
+          .listContainersCmd()
+          .withShowAll(true)
+          .withLabelFilter(List.of(ContainerName.TASK_LABEL + "=" + task.id()))
+          .exec()
+          .stream()
+          .map(Container::getId)
+          .toList();
     }
   }
 

@@ -308,6 +308,43 @@ class DockerEngineTest {
   }
 
   @Test
+  void the_refusal_of_a_repeated_start_does_not_prove_that_the_first_never_ran() {
+    make();
+    answering.answers("POST /containers/c1/start", 503, FAULT);
+    assertThatThrownBy(() -> engine.start(task)).isInstanceOf(EngineFailure.Temporary.class);
+    shows("c1", "created");
+    answering.answers("POST /containers/c1/start", 409, FAULT);
+    assertThatThrownBy(() -> engine.start(task)).isInstanceOf(EngineFailure.Fatal.class);
+
+    answering.answers("GET /containers/c1/json", 404, FAULT);
+    lists();
+    assertThatThrownBy(() -> engine.create(task)).isInstanceOf(EngineFailure.Fatal.class);
+    assertThat(answering.asked).containsOnlyOnce("POST /containers/create");
+  }
+
+  @Test
+  void a_repeated_create_asks_for_no_second_container() {
+    make();
+    shows("c1", "created");
+    assertThat(engine.create(task).id()).isEqualTo("c1");
+    assertThat(answering.asked).containsOnlyOnce("POST /containers/create");
+  }
+
+  @Test
+  void a_repeated_removal_waits_for_the_first() {
+    make();
+    shows("c1", "removing");
+    answering.answers("DELETE /containers/c1", 409, "{\"message\":\"already in progress\"}");
+    assertThatThrownBy(() -> engine.remove(ref, StopRule.DEFAULT))
+        .isInstanceOf(EngineFailure.Unclear.class);
+
+    answering.answers("GET /containers/c1/json", 404, FAULT);
+    lists();
+    engine.remove(ref, StopRule.DEFAULT);
+    assertThat(answering.asked).containsOnlyOnce("DELETE /containers/c1");
+  }
+
+  @Test
   void the_successor_of_a_pruned_container_is_found_though_its_create_got_no_answer() {
     engine.restoreContainerId(ref, "pruned");
     String second =
