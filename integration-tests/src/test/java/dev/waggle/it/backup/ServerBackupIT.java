@@ -23,10 +23,7 @@ class ServerBackupIT {
   private static final String ORDERS = "select count(*) from orders";
   private static final String NO_DISK = "--read-only --tmpfs /tmp --tmpfs /root";
   private static final Path RELEASED =
-      Path.of(
-              "../manager-war/src/test/resources/dev/waggle/manager/core/commands/stack",
-              "released/e96d416-recipes/backup")
-          .toAbsolutePath();
+      Path.of("src/test/resources/released/e96d416/restic/jobs").toAbsolutePath();
 
   /** Its dump has 200 MB, but PostgreSQL and restic compress it to little. */
   private static final String PAGES =

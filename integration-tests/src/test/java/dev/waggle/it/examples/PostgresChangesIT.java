@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.it.chaos.HostRegistries;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -15,15 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** Settings, passwords and the image change, in sequence, on a cluster of the recipe of 0.5. */
+/** Settings, passwords and the image change, in sequence, on a running cluster. */
 @Timeout(1800)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PostgresChangesIT {
-  private static final Path RELEASED =
-      Path.of(
-              "../manager-war/src/test/resources/dev/waggle/manager/core/commands/stack",
-              "released/e96d416-recipes/postgres")
-          .toAbsolutePath();
   private static final List<Integer> ALL = List.of(1, 2, 3);
   private static final String DEPLOY = "waggle stack deploy --resolve-image never";
   private static final String EDIT = "waggle stack exec -T pg patronictl edit-config --force -q ";
@@ -44,7 +38,9 @@ class PostgresChangesIT {
     example = ExampleSwarm.of("pgch", "10.55.172", 1, 2);
     example.load(ALL, "haproxy:3.2.27-alpine");
     example.load(List.of(1), "postgres:18-trixie");
-    example.engine(1).run("mkdir /srv/shop; cp -r " + RELEASED + " /srv/shop");
+    example
+        .engine(1)
+        .run("mkdir /srv/shop; cp -r " + ExampleSwarm.EXAMPLES + "/postgres /srv/shop");
     run(0, "echo 'include: [postgres/compose.yaml]' >compose.yaml; echo DB_PASSWORD=first >.env");
     run(0, DEPLOY);
     sql("create table orders (id int)");
@@ -60,7 +56,6 @@ class PostgresChangesIT {
   @Order(1)
   void the_file_reaches_all_members_and_what_the_operator_has_set_stays() {
     run(0, EDIT + "-p wal_keep_size=2GB");
-    run(0, "cp -r " + ExampleSwarm.EXAMPLES + "/postgres .");
     change("s/^  parameters:$/&\\n    max_connections: 200/; s/ttl: 20/ttl: 30/");
     run(0, DEPLOY);
 

@@ -30,8 +30,6 @@ class SitesIT {
   private static final String WIKI = DEPLOY + "labels.yaml wiki";
   private static final String APP = DEPLOY + "releases.yaml app";
   private static final String UNDO = " --rollback-on-failure";
-  private static final String RELEASED_RECIPE =
-      "../manager-war/src/test/resources/dev/waggle/manager/core/commands/stack/released/2d70465-recipes/https";
 
   @AutoClose private static ExampleSwarm example;
   @AutoClose private static Pebble ca;
@@ -52,22 +50,13 @@ class SitesIT {
 
   @Test
   @Order(1)
-  void the_stack_of_0_4_works_as_before(@TempDir Path copy) {
+  void sites_answer_once_the_stack_is_set_up() {
     assertThat(first.run(1, BLOG)).contains("https/setup");
-    // 0.4 had no setup. Today's deploys its stack, but must not call commands that it lacks.
-    first.run(
-        "cp -r %s %s; cp %s/https/setup %2$s/https"
-            .formatted(RELEASED_RECIPE, copy, ExampleSwarm.EXAMPLES));
-    first.run("sed -i 's/^in_certs() .*/in_certs() { :; }/' %s/https/setup".formatted(copy));
-    first.run(ca.setup("me@shop.test").replace(ExampleSwarm.EXAMPLES.toString(), copy.toString()));
+    first.run(ca.setup("me@shop.test"));
 
     assertThat(first.run(DEPLOY + "site.yaml shop")).contains("\nhttps://shop.test  200");
     assertThat(first.run(BLOG)).contains("\nhttps://blog.test  200  no certificate yet");
     assertThat(first.run(WIKI)).contains("\nhttps://wiki.test  200");
-    assertThat(first.run("ROUTERS=router" + WIKI)).contains("warning: https://wiki.test  404");
-
-    first.run(ca.setup(""));
-    first.run(WIKI);
     eventually("the certificate")
         .until(() -> IntStream.of(1, 2, 3).allMatch(host -> ca.visit("shop.test", host).ok()));
   }

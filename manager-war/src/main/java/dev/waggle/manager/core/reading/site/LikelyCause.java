@@ -46,9 +46,7 @@ final class LikelyCause {
           case BARE_404 ->
               missingRoute(proxy, watched)
                   .orElse(
-                      proxy.hasCatchAll()
-                          ? "this may be a missing route, because https_certs does not run or has just started: see docker service ps https_certs"
-                          : "this HTTPS stack cannot tell a missing route from the application's 404: run https/setup again");
+                      "this may be a missing route, because https_certs does not run or has just started: see docker service ps https_certs");
           case OTHER_PROGRAM ->
               "another program answers on port %s of this manager: stop it, so that the proxy gets the port"
                   .formatted(proxy.port(watched.site().secure()).orElse(0));
@@ -85,9 +83,6 @@ final class LikelyCause {
           "the proxy has no entry point %s: write websecure"
               .formatted(
                   Printable.cut(String.join(",", labels.entryPoints(site.router())), MAX_QUOTE)));
-    }
-    if (transport(watched).equals(Optional.of(TraefikLabels.ANY_CERTIFICATE))) {
-      return Optional.of("an HTTPS stack of 0.5 lacks \"protocol: https\": run https/setup again");
     }
     if (labels.port(site.router()).isEmpty()
         && labels.ofRouter(site.router(), "service").isEmpty()) {

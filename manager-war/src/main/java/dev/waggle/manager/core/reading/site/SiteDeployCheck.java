@@ -76,7 +76,7 @@ record SiteDeployCheck(
         || (site.answer().kind() == Kind.OTHER_ROUTER && site.watched().cover().isEmpty())
         // The proxies may lack the recipe's own routers for a moment.
         || site.answer().kind() == Kind.OTHER_PROGRAM
-        || (site.answer().kind() == Kind.BARE_404 && site.proxy().hasCatchAll());
+        || site.answer().kind() == Kind.BARE_404;
   }
 
   private boolean awaitsListener(SiteJudgement site) {

@@ -28,9 +28,7 @@ public record RecipeProxy(ClusterState state, Service service) {
   public static final String SET_UP =
       "Set it up with \"examples/https/setup YOUR_EMAIL\"; the examples are in share/waggle of the client or the package";
 
-  /**
-   * The catch-all router, whose answer tells a site's check that no route matched. 0.4 has none.
-   */
+  /** The catch-all router, whose answer tells a site's check that no route matched. */
   private static final String NO_ROUTE = "no-route";
 
   public static Optional<RecipeProxy> of(ClusterState state) {
@@ -61,17 +59,12 @@ public record RecipeProxy(ClusterState state, Service service) {
         .findFirst();
   }
 
-  public boolean hasCatchAll() {
-    return state.serviceNamed(STACK + "_certs").filter(RecipeProxy::definesCatchAll).isPresent();
-  }
-
-  private static boolean definesCatchAll(Service certs) {
-    return TraefikLabels.of(certs.spec()).rules().containsKey(NO_ROUTE);
-  }
-
   /** Traefik has the catch-all router only while a task of its service runs. */
   public Set<TaskId> catchAllTasks() {
-    return state.serviceNamed(STACK + "_certs").filter(RecipeProxy::definesCatchAll).stream()
+    return state
+        .serviceNamed(STACK + "_certs")
+        .filter(certs -> TraefikLabels.of(certs.spec()).rules().containsKey(NO_ROUTE))
+        .stream()
         .flatMap(certs -> state.streamTasksOf(certs.id()))
         .filter(task -> task.state() == TaskState.RUNNING && DesiredState.isWanted(task))
         .map(Task::id)

@@ -181,7 +181,7 @@ class SiteCheckTest extends SiteDeploys {
     setUpHttps(HTTPS.replace("no-route", "acme-ping"));
     assertThat(deploy(DECLARED.replace("web:1", "web:2"), answer(Kind.BARE_404, 404)))
         .isEqualTo(Outcome.WARNING);
-    assertThat(cause()).contains("run https/setup again");
+    assertThat(cause()).contains("may be a missing route");
   }
 
   @Test
@@ -190,10 +190,6 @@ class SiteCheckTest extends SiteDeploys {
     String https = DECLARED.replace("labels:", option + "server.scheme: https");
     deploy(https, http(500));
     assertThat(cause()).contains("write \"protocol: https\"");
-
-    String trusting = https.replace("labels:", option + "serverstransport: any-certificate@http");
-    deploy(trusting, answer(Kind.NO_ROUTE, 404));
-    assertThat(cause()).contains("run https/setup again");
   }
 
   @Test
