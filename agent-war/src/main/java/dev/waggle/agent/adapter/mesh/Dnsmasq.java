@@ -6,8 +6,6 @@ import dev.waggle.agent.os.Programs;
 import dev.waggle.node.host.Confinement;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,8 +26,6 @@ import java.util.stream.Stream;
  * @param user the user it runs as; {@code nobody} only as a fallback, since process tasks use that
  */
 record Dnsmasq(boolean canRefuse, String user, int uid) {
-  private static final Logger LOG = System.getLogger(Dnsmasq.class.getName());
-  private static final Path NULL_DEVICE = Path.of("/dev/null");
   private static final Pattern VERSION = Pattern.compile("version 2\\.([0-9]{1,4})");
   private static final Pattern DELETED_CODE =
       Pattern.compile("(?m) r-xp [^/\\n]*/(?!memfd:|dev/).* \\(deleted\\)$");
@@ -155,26 +151,6 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
       List<String> command = new ArrayList<>(List.of("sh", "-c", "kill -HUP \"$@\"", "sh"));
       processes.forEach(process -> command.add(String.valueOf(process.pid())));
       Programs.run(command, "");
-    }
-  }
-
-  static void kill(ProcessHandle process) {
-    boolean tookNullDevice =
-        HostFiles.commandLine(process.pid()).contains("--log-facility=" + NULL_DEVICE);
-    process.destroyForcibly();
-    if (tookNullDevice) {
-      giveBackNullDevice();
-    }
-  }
-
-  /** Gives /dev/null back to root. An older version's dnsmasq took it, and could lock it. */
-  private static void giveBackNullDevice() {
-    try {
-      if (List.of("dnsmasq", "nobody").contains(Files.getOwner(NULL_DEVICE).getName())) {
-        Files.setAttribute(NULL_DEVICE, "unix:uid", 0);
-      }
-    } catch (IOException e) {
-      LOG.log(Level.WARNING, "/dev/null does not belong to root: chown root /dev/null ({0})", e);
     }
   }
 }

@@ -98,7 +98,7 @@ final class Resolver {
   void stop() {
     // Conntrack would keep sending open sockets to this port, which is closed or reused.
     Programs.run("conntrack -D -p udp --orig-port-dst 53 --reply-port-src " + port);
-    Dnsmasq.kill(process);
+    process.destroyForcibly();
     files.delete();
     HostFiles.delete(pidFile);
   }

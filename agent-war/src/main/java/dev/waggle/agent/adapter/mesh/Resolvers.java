@@ -189,7 +189,7 @@ final class Resolvers {
       ProcessHandle process = Dnsmasq.start(options, port, pidFile);
       if (role.shared() && Dnsmasq.lacksWatch(Path.of("/proc/" + process.pid()), WATCH_TIMEOUT)) {
         lacksWatches = true;
-        Dnsmasq.kill(process);
+        process.destroyForcibly();
         HostFiles.delete(pidFile);
         throw new NetworkFailure(NO_WATCH);
       }

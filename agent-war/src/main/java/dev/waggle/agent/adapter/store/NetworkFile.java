@@ -154,14 +154,6 @@ public final class NetworkFile {
     }
   }
 
-  /** Joins the files, since an older version reads only the first one or two. */
-  public void compact(DesiredNetworks desired) {
-    if (Files.exists(changeFile(0))) {
-      base = Optional.empty();
-      write(desired);
-    }
-  }
-
   public void deleteTable() {
     base = Optional.empty();
     delete(directory.resolve(NAME));

@@ -118,7 +118,6 @@ public final class NetworkReconciler implements AutoCloseable {
         desired = coordinator.awaitChange(Optional.of(desired), nextDelay());
       }
       saveNetworks();
-      savedNetworks.ifPresent(file::compact);
     } catch (InterruptedException _) {
       LOG.log(Level.DEBUG, "the network thread stops");
     } finally {

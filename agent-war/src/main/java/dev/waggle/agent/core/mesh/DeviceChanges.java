@@ -2,7 +2,6 @@ package dev.waggle.agent.core.mesh;
 
 import dev.waggle.agent.core.mesh.MeshDevices.DeviceAddress;
 import dev.waggle.agent.core.mesh.MeshDevices.Vxlan;
-import dev.waggle.agent.core.mesh.MeshDevices.VxlanSettings;
 import dev.waggle.agent.core.network.Devices;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -61,9 +60,7 @@ public final class DeviceChanges {
         .vxlans()
         .forEach((name, device) -> {
           Vxlan next = wanted.vxlans().get(name);
-          if (next != null
-              && (device.shape().isEmpty() || next.shape().equals(device.shape()))
-              && device.bridge().isPresent()) {
+          if (next != null && next.shape().equals(device.shape()) && device.bridge().isPresent()) {
             keptVxlans.add(name);
           } else {
             ip.add("link del " + name);
@@ -81,8 +78,10 @@ public final class DeviceChanges {
         .vxlans()
         .forEach((name, device) -> {
           Vxlan current = keptVxlans.contains(name) ? found.vxlans().get(name) : null;
-          if (current == null || current.shape().isEmpty()) {
-            createOrAdopt(name, device.shape().orElseThrow(), current != null);
+          if (current == null) {
+            String options = device.shape().orElseThrow().options();
+            ip.add("link add " + name + " type vxlan " + options + " nolearning proxy");
+            ip.add("link set " + name + " alias \"" + options + "\"");
           }
           // The MTU of a device in use only grows: its containers keep theirs.
           if (current == null
@@ -98,18 +97,6 @@ public final class DeviceChanges {
                     + " up");
           }
         });
-  }
-
-  /**
-   * Creates the VXLAN device, or adopts an older version's without interrupting traffic. Its name
-   * fixes VNI and port, and it is deleted with its tunnel, so only the local address can differ.
-   */
-  private void createOrAdopt(String name, VxlanSettings shape, boolean exists) {
-    ip.add(
-        exists
-            ? "link set " + name + " type vxlan local " + shape.local().orElse("0.0.0.0")
-            : "link add " + name + " type vxlan " + shape.options() + " nolearning proxy");
-    ip.add("link set " + name + " alias \"" + shape.options() + "\"");
   }
 
   private void diffEntries(

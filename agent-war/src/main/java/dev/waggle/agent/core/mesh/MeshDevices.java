@@ -84,7 +84,7 @@ public record MeshDevices(
   }
 
   /**
-   * @param shape empty for a device that an older version has made
+   * @param shape empty for a device without an alias, which is replaced
    * @param bridge the device's master; empty if it has none or is down
    */
   public record Vxlan(Optional<VxlanSettings> shape, int mtu, Optional<String> bridge) {}

@@ -195,9 +195,7 @@ class KernelHostsIT {
   }
 
   @Test
-  void the_devices_and_the_rule_of_the_released_version_are_adopted_in_place() {
-    String devices = "ip -o link show type vxlan | cut -d : -f 1,2";
-    String before = world.sh("host1", devices);
+  void the_devices_and_the_rule_of_0_1_are_replaced_under_running_containers() {
     world.sh(
         "host1",
         """
@@ -209,7 +207,6 @@ class KernelHostsIT {
     repair(1);
     repair(1);
 
-    assertThat(world.sh("host1", devices)).isEqualTo(before);
     // systemd-networkd deletes rules that lack "proto kernel".
     assertThat(world.sh("host1", "ip -d rule show pref 5187").lines())
         .singleElement()
@@ -331,24 +328,8 @@ class KernelHostsIT {
   }
 
   @Test
-  void dev_null_stays_roots_and_is_given_back_when_an_older_resolver_is_replaced() {
-    String owner = "stat -c %U /dev/null";
-    assertThat(machines.host(1).sh(owner)).isEqualTo("root");
-    machines
-        .host(1)
-        .sh(
-            """
-            id dnsmasq >/dev/null 2>&1 && user=dnsmasq || user=nobody
-            files=/run/waggle-networks/$(stat -Lc %i /proc/self/ns/net)
-            dnsmasq --conf-file=/dev/null --no-resolv --port=62000 --log-facility=/dev/null --user=$user \\
-              --pid-file=$files/names-00000000-0000-0000-0000-000000000000-62000.pid
-            """);
-    assertThat(machines.host(1).sh(owner)).isNotEqualTo("root");
-
-    repair(1);
-
-    assertThat(machines.host(1).sh(owner)).isEqualTo("root");
-    await().atMost(BUDGET).until(() -> !world.sh("host1", "ss -lnu").contains(":62000"));
+  void dev_null_stays_roots() {
+    assertThat(machines.host(1).sh("stat -c %U /dev/null")).isEqualTo("root");
   }
 
   @Test

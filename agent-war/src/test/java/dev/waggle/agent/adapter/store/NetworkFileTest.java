@@ -43,17 +43,13 @@ class NetworkFileTest {
   }
 
   @Test
-  void a_change_writes_only_the_rows_that_differ_and_a_stop_joins_the_files() throws IOException {
+  void a_change_writes_only_the_rows_that_differ() throws IOException {
     String stamp = FileStamp.of(table);
     file.write(SECOND);
     file.write(THIRD);
 
     assertThat(FileStamp.of(table)).isEqualTo(stamp);
     assertThat(Files.size(changes)).isLessThan(1_000);
-    assertThat(afterRestart()).contains(THIRD);
-
-    file.compact(THIRD);
-    assertThat(changes).doesNotExist();
     assertThat(afterRestart()).contains(THIRD);
   }
 
@@ -68,7 +64,7 @@ class NetworkFileTest {
   void changes_that_a_crash_has_left_do_not_count_for_a_newer_table() throws IOException {
     file.write(THIRD);
     byte[] left = Files.readAllBytes(changes);
-    file.compact(SECOND);
+    new NetworkFile(data).write(SECOND); // the first write of a process is whole
     Files.write(changes, left);
 
     assertThat(afterRestart()).contains(SECOND);

@@ -12,6 +12,7 @@ import dev.waggle.protocol.network.MemberRow.TrafficState;
 import dev.waggle.protocol.network.MeshPort;
 import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.protocol.network.ServiceRow;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +65,27 @@ class MeshChangesTest {
         .containsOnly(
             "neigh del 10.200.0.12 dev wx-ingress00000",
             "neigh del 10.200.1.12 dev wx-front0000000");
+  }
+
+  @Test
+  void a_device_of_0_1_has_no_alias_and_is_replaced_with_all_its_entries() {
+    String name = "wx-front0000000";
+    MeshDevices wanted = MeshDevices.of(plan(Shop.TABLE), true, Optional.empty());
+    Map<String, MeshDevices.Vxlan> vxlans = new HashMap<>(wanted.vxlans());
+    vxlans.compute(
+        name, (_, one) -> new MeshDevices.Vxlan(Optional.empty(), one.mtu(), one.bridge()));
+    MeshDevices found =
+        new MeshDevices(
+            wanted.bridges(), vxlans, wanted.arp(), wanted.fdb(), wanted.returnBridge());
+    DeviceChanges first = new DeviceChanges(MeshDevices.NOTHING, wanted);
+
+    DeviceChanges changes = new DeviceChanges(found, wanted);
+
+    assertThat(changes.ip())
+        .startsWith("link del " + name)
+        .containsAll(first.ip().stream().filter(step -> step.contains(name)).toList());
+    assertThat(changes.bridge())
+        .containsAll(first.bridge().stream().filter(step -> step.contains(name)).toList());
   }
 
   @Test
