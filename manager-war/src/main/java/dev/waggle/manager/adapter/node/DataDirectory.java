@@ -3,6 +3,8 @@ package dev.waggle.manager.adapter.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.node.disk.Disk;
+import dev.waggle.manager.adapter.node.upgrade.NodeFilesUpgrade;
 import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.DiskSpace;
@@ -119,7 +121,7 @@ public final class DataDirectory implements AutoCloseable {
     for (String name : MEMBERSHIP) {
       Disk.ensureDirectory(path.resolve(name));
     }
-    WipeMarker.dropIfOutdated(path, disk);
+    NodeFilesUpgrade.run(path, isFormat1, disk);
     dataDirectory.resumeWipe();
     dataDirectory.files.open(isFormat1);
     dataDirectory.keys.forgetKeys();

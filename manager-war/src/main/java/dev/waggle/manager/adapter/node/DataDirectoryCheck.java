@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.node;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.manager.adapter.node.disk.Disk;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeDirectory;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.waggle.manager.adapter.node.disk.Disk;
 import dev.waggle.node.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;

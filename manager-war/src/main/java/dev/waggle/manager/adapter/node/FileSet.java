@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.node;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.manager.adapter.node.disk.Disk;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.protocol.NodeIdentity;
@@ -51,15 +52,11 @@ final class FileSet {
   }
 
   /**
-   * Loads the set, completes an interrupted change, and repairs damaged files.
+   * Loads the set, and repairs damaged files.
    *
    * @param isFormat1 whether the directory still has format 1, which has no membership file
    */
   void open(boolean isFormat1) throws IOException {
-    if (isFormat1) {
-      discardUnfinishedUpgrade();
-      new OlderFileSet(directory, disk).recover();
-    }
     deleteLeftovers();
     Optional<String> damage = Optional.empty();
     try {
@@ -73,15 +70,6 @@ final class FileSet {
       damage = Optional.of(DataDirectoryCheck.reason(e));
     }
     rebuildFromMirrors(isFormat1, damage);
-  }
-
-  /** Deletes the membership file of an unfinished upgrade: an older version may have run since. */
-  private void discardUnfinishedUpgrade() throws IOException {
-    Path file = directory.resolve(MembershipFile.NAME);
-    if (Files.exists(file)) {
-      disk.delete(file);
-      disk.sync(directory);
-    }
   }
 
   private void rebuildFromMirrors(boolean isFormat1, Optional<String> damage) throws IOException {

@@ -28,7 +28,7 @@ final class CrashingDisk extends QuickDisk {
   }
 
   @Override
-  void create(Path file, byte[] bytes) throws IOException {
+  public void create(Path file, byte[] bytes) throws IOException {
     if (isLast()) {
       Files.write(file, Arrays.copyOf(bytes, bytes.length / 2));
       throw new Crash();
@@ -37,19 +37,19 @@ final class CrashingDisk extends QuickDisk {
   }
 
   @Override
-  void rename(Path from, Path to) throws IOException {
+  public void rename(Path from, Path to) throws IOException {
     step();
     super.rename(from, to);
   }
 
   @Override
-  void delete(Path file) throws IOException {
+  public void delete(Path file) throws IOException {
     step();
     super.delete(file);
   }
 
   @Override
-  void sync(Path directory) throws IOException {
+  public void sync(Path directory) throws IOException {
     step();
     super.sync(directory);
   }

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.adapter.node.disk.Disk;
 import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.NodeDirectory;

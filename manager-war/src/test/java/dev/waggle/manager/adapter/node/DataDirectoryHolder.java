@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.node;
 
+import dev.waggle.manager.adapter.node.disk.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.node.disk.Disk;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.protocol.LockSetting;
 import dev.waggle.protocol.NodeIdentity.DiskIdentity;

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.adapter.node.disk.Disk;
 import dev.waggle.testing.DiskWatch;
 import java.io.IOException;
 import java.nio.file.Path;

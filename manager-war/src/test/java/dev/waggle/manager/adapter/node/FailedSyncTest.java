@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.manager.adapter.node.disk.Disk;
 import dev.waggle.manager.app.Identities;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.protocol.NodeIdentity.Stage;
@@ -22,7 +23,7 @@ class FailedSyncTest {
     Disk disk =
         new Disk() {
           @Override
-          void sync(Path directory) throws IOException {
+          public void sync(Path directory) throws IOException {
             if (broken) {
               throw new IOException("Input/output error");
             }

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.manager.adapter.node.disk.Disk;
 import dev.waggle.protocol.LockSetting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +25,7 @@ class FailedWipeTest {
     private boolean fullAfterDelete;
 
     @Override
-    void create(Path file, byte[] bytes) throws IOException {
+    public void create(Path file, byte[] bytes) throws IOException {
       if (bytes.length > 0 && full) {
         throw new IOException("No space left on device");
       }
@@ -32,7 +33,7 @@ class FailedWipeTest {
     }
 
     @Override
-    void delete(Path file) throws IOException {
+    public void delete(Path file) throws IOException {
       if (fullAfterDelete && file.endsWith("entries")) {
         full = true;
       }

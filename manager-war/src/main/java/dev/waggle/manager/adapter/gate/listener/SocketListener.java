@@ -103,7 +103,7 @@ public final class SocketListener {
     }
     Path bound = socket.resolveSibling(".gate");
     try {
-      clear(bound);
+      Files.deleteIfExists(bound);
       bindPrivately(bound);
       Files.setPosixFilePermissions(bound, PosixFilePermissions.fromString("rw-------"));
       permissionsFrom.ifPresent(source -> copyPermissions(bound, source));
@@ -161,13 +161,6 @@ public final class SocketListener {
     } catch (IOException e) {
       LOG.log(Level.DEBUG, "the group of " + source + " may not use " + bound, e);
     }
-  }
-
-  private static void clear(Path hidden) throws IOException {
-    if (Files.isDirectory(hidden, LinkOption.NOFOLLOW_LINKS)) {
-      Files.deleteIfExists(hidden.resolve("s")); // release 0.3 bound its socket here
-    }
-    Files.deleteIfExists(hidden);
   }
 
   private static Object key(Path path) throws IOException {

@@ -1,4 +1,4 @@
-package dev.waggle.manager.adapter.node;
+package dev.waggle.manager.adapter.node.disk;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,12 +21,13 @@ import java.util.Set;
  * The file operations from which changes to the data directory are built. Tests subclass it to stop
  * before any one of them, as kill -9 would.
  */
-class Disk {
-  static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("rw-------");
-  static final Set<PosixFilePermission> DIRECTORY = PosixFilePermissions.fromString("rwx------");
+public class Disk {
+  public static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("rw-------");
+  public static final Set<PosixFilePermission> DIRECTORY =
+      PosixFilePermissions.fromString("rwx------");
 
   /** Creates and fsyncs a file. Its name is durable only after a {@link #sync} of its parent. */
-  void create(Path file, byte[] bytes) throws IOException {
+  public void create(Path file, byte[] bytes) throws IOException {
     Files.deleteIfExists(file);
     FileAttribute<?> mode = PosixFilePermissions.asFileAttribute(FILE);
     Set<StandardOpenOption> options =
@@ -40,27 +41,27 @@ class Disk {
     }
   }
 
-  void rename(Path from, Path to) throws IOException {
+  public void rename(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  void delete(Path file) throws IOException {
+  public void delete(Path file) throws IOException {
     Files.deleteIfExists(file);
   }
 
   /** Fsyncs a directory, which makes its entries durable. */
-  void sync(Path directory) throws IOException {
+  public void sync(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       force(channel);
     }
   }
 
-  void force(FileChannel channel) throws IOException {
+  protected void force(FileChannel channel) throws IOException {
     channel.force(true);
   }
 
   /** Creates the directory and its parents with mode 0700. */
-  static void ensureDirectory(Path directory) throws IOException {
+  public static void ensureDirectory(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(DIRECTORY));
     }
@@ -70,7 +71,7 @@ class Disk {
   }
 
   /** Deletes what is in a directory, which itself stays. Links are deleted, never followed. */
-  final void deleteContents(Path directory) throws IOException {
+  public final void deleteContents(Path directory) throws IOException {
     if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }

@@ -1,5 +1,6 @@
-package dev.waggle.manager.adapter.node;
+package dev.waggle.manager.adapter.node.upgrade;
 
+import dev.waggle.manager.adapter.node.disk.Disk;
 import dev.waggle.node.NodeDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

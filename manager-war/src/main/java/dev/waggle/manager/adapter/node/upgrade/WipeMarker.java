@@ -1,5 +1,6 @@
-package dev.waggle.manager.adapter.node;
+package dev.waggle.manager.adapter.node.upgrade;
 
+import dev.waggle.manager.adapter.node.disk.Disk;
 import dev.waggle.node.NodeDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,11 +11,13 @@ import java.nio.file.Path;
  * join despite the marker, which must not cause the new membership to be wiped.
  */
 final class WipeMarker {
+  private static final String NAME = "wiping";
+
   private WipeMarker() {}
 
   /** Deletes a marker that is older than the node's identity. */
   static void dropIfOutdated(Path dataDirectory, Disk disk) throws IOException {
-    Path marker = dataDirectory.resolve(DataDirectory.WIPING);
+    Path marker = dataDirectory.resolve(NAME);
     Path node = dataDirectory.resolve(NodeDirectory.NAME);
     Path identity = node.resolve(NodeDirectory.IDENTITY);
     if (Files.exists(marker)

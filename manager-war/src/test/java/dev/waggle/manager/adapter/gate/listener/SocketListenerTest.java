@@ -84,8 +84,7 @@ class SocketListenerTest {
   @Test
   void what_a_killed_process_left_is_replaced() throws IOException {
     Files.createFile(node.socket());
-    Files.createDirectory(node.dir.resolve(".gate"));
-    Files.createFile(node.dir.resolve(".gate/s"));
+    Files.createFile(node.dir.resolve(".gate"));
     node.openLocal();
     try (Wire wire = node.connect()) {
       assertThat(wire.get("/_ping").status()).isEqualTo(200);
