@@ -44,10 +44,10 @@ test("an old answer is missing; a pause neither ages it nor brings it back", asy
   assert.deepEqual(shown, [true, false, false]);
 });
 
-test("an older leader is named as the reason", async () => {
-  status = 404;
+test("an error is named as the reason", async () => {
+  status = 500;
   await answered();
-  assert.match(draw().why, /older Waggle/);
+  assert.match(draw().why, /^Usage is missing: /);
 });
 
 test("nothing is asked in the past, or without a leader", () => {

@@ -34,10 +34,8 @@ function asCompose({ ID, Version, Spec }) {
     { everyMs: 0 },
   );
   if (!source.error) return loaded(source, ({ Yaml }) => listing(Yaml));
-  const { status, message } = source.error;
-  const why = status === 404 ? "the leader runs an older version." : message;
   return html`<div class="stack">
-    ${notice("warn", text(`Shown as JSON: ${why}`))} ${listing(withoutNulls(Spec))}
+    ${notice("warn", text(`Shown as JSON: ${source.error.message}`))} ${listing(withoutNulls(Spec))}
   </div>`;
 }
 

@@ -158,7 +158,6 @@ function changeEncryption(on) {
   });
 }
 
-/** An older leader has no such setting. */
 const encryption = () =>
   loaded(
     read(SETTINGS),
@@ -168,7 +167,7 @@ const encryption = () =>
           <strong id="encrypt">${Encrypt ? "On" : "Off"}</strong>
           <p class="muted">Networks that exist stay as they are.</p>
         </div>
-        ${action("Change", () => changeEncryption(Encrypt), { role: "administrator", of: "encryption", off: Encrypt === undefined ? "Upgrade all managers first." : "" })}
+        ${action("Change", () => changeEncryption(Encrypt), { role: "administrator", of: "encryption" })}
       </div>`,
   );
 
@@ -200,7 +199,6 @@ function changeCleanup(on, minutes) {
   });
 }
 
-/** An older leader has no such setting. */
 const cleanup = () =>
   loaded(
     read(SETTINGS),
@@ -212,7 +210,7 @@ const cleanup = () =>
           >
           <p class="muted">A node's label <code>dev.waggle.cleanup</code> overrides this.</p>
         </div>
-        ${action("Change", () => changeCleanup(Cleanup, CleanupAfter / MINUTE), { role: "administrator", of: "the image clean-up", off: CleanupAfter ? "" : "Upgrade all managers first." })}
+        ${action("Change", () => changeCleanup(Cleanup, CleanupAfter / MINUTE), { role: "administrator", of: "the image clean-up" })}
       </div>`,
   );
 
@@ -252,7 +250,6 @@ function changeKeptLogs(on, days, megabytes) {
   });
 }
 
-/** An older leader has no such setting. */
 const keptLogs = () =>
   loaded(
     read(SETTINGS),
@@ -264,7 +261,7 @@ const keptLogs = () =>
           >
           <p class="muted">They are lost with their machine.</p>
         </div>
-        ${action("Change", () => changeKeptLogs(KeepLogs, LogsMaxAge / DAY, LogsMaxSize / MB), { role: "administrator", of: "the kept logs", off: LogsMaxAge ? "" : "Upgrade all managers first." })}
+        ${action("Change", () => changeKeptLogs(KeepLogs, LogsMaxAge / DAY, LogsMaxSize / MB), { role: "administrator", of: "the kept logs" })}
       </div>`,
   );
 

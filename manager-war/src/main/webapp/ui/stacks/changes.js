@@ -37,7 +37,6 @@ function made({ Stack: plan, Forecast }, newest, verb, body, notes) {
   return {
     plan: { ...Forecast, Empty, Action: Target ? `Roll back to revision ${Target}` : "" },
     path: stackPath(Stack, verb),
-    // An older leader lists no such data, and refuses the field.
     body: { ...body, Check, UseData: consent ? UseData : undefined },
     consent,
     repeatable: true,

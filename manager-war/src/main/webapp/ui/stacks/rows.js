@@ -47,7 +47,7 @@ export const changeRows = (changes) =>
     )}
   </ul>`;
 
-/** Renders where the stack's volumes are or will be. An older leader omits these lines. @param {import("../types.js").StackPlan["Data"]} [lines] */
+/** Renders where the stack's volumes are or will be. @param {import("../types.js").StackPlan["Data"]} [lines] */
 export const dataRows = (lines) =>
   lines?.length
     ? html`<section id="plan-data" aria-label="Data">

@@ -25,8 +25,6 @@ export function usage(query) {
     earlier,
     takenAt = 0,
   } = read("/waggle/v1/usage", query, { everyMs: EVERY_MS });
-  if (error?.status === 404)
-    return { why: "The leader reports no usage. Upgrade it if it runs an older Waggle." };
   if (error) return { why: `Usage is missing: ${error.message}` };
   if (!connection.paused) now = Date.now();
   const stale = data && now - takenAt > STALE_MS;

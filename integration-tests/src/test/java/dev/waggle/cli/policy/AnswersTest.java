@@ -13,7 +13,6 @@ import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
 import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.model.object.Cluster;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -58,13 +57,13 @@ class AnswersTest {
   }
 
   @Test
-  void a_setting_that_is_off_does_not_look_unknown() {
+  void the_settings_are_read_as_the_leader_writes_them() {
     Setting.Values values =
         read(SettingsChange.Settings.of(ClusterState.empty()), Setting.Values.class);
 
-    assertThat(Setting.values()).allMatch(setting -> setting.valueIn(values).isPresent());
-    assertThat(Setting.GRACE.valueIn(values))
-        .isEqualTo(Optional.of(Cluster.Settings.DEFAULT.grace()));
+    assertThat(values)
+        .usingRecursiveComparison()
+        .isEqualTo(SettingsChange.Settings.of(ClusterState.empty()));
   }
 
   @Test
@@ -80,8 +79,7 @@ class AnswersTest {
             "CHAIN",
             "h1: FULL",
             "2 more nodes",
-            "3 more tasks")
-        .doesNotContain("older version");
+            "3 more tasks");
     assertThat(
             explained(List.of(new PolicyReport("LABEL", "NEXT", Optional.empty(), List.of(fact)))))
         .contains("LABEL: NEXT", "! 1970-01-01T00:00:00Z  FACT");

@@ -49,9 +49,7 @@ record Backups(Connection.Local node, Passphrase passphrase, PrintStream out) {
 
   private static RuntimeException failure(Path socket, Exception cause) {
     if (cause instanceof ErrorResponse error) {
-      return error.status() == 404
-          ? new Failure("this node or its leader runs an older version of Waggle: upgrade it")
-          : Failure.of(error);
+      return Failure.of(error);
     }
     return cause instanceof MalformedJsonException malformed
         ? malformed
@@ -130,13 +128,13 @@ record Backups(Connection.Local node, Passphrase passphrase, PrintStream out) {
             out.println("The swarm's alerts may not count this backup, so take another: " + why));
   }
 
-  /** Reports the backup as saved, and returns any error. A 0.3 leader (404) needs no report. */
+  /** Reports the backup as saved, and returns any error. */
   private Optional<String> confirm() {
     try {
       node.call("POST", Paths.BACKUP_WRITTEN, "{}");
       return Optional.empty();
     } catch (ErrorResponse e) {
-      return e.status() == 404 ? Optional.empty() : Optional.of(e.getMessage());
+      return Optional.of(e.getMessage());
     } catch (IOException _) {
       return Optional.of("no node answers on " + node.socket());
     }

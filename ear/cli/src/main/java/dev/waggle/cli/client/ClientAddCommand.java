@@ -76,8 +76,8 @@ public final class ClientAddCommand extends SwarmCommand {
               Optional.of(CertificateRequest.of(key)));
       Optional<KeyGrant> scoped =
           stack.map(own ->
-              ClientCommands.post(
-                  node, "key", new KeyRequest(own, request), KeyGrant.class, advice));
+              node.post(
+                  Paths.CLIENTS + "/key", new KeyRequest(own, request), KeyGrant.class, advice));
       ClientGrant grant =
           scoped
               .map(KeyGrant::client)

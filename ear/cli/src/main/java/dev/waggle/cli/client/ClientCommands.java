@@ -1,17 +1,12 @@
 package dev.waggle.cli.client;
 
-import dev.waggle.cli.command.Connection;
-import dev.waggle.cli.command.ErrorResponse;
-import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Lifetime;
 import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.SwarmCommand;
-import dev.waggle.json.EngineJson;
 import dev.waggle.model.api.ClientRenewal;
 import dev.waggle.model.api.ClientSummary;
 import dev.waggle.protocol.Paths;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
@@ -66,25 +61,15 @@ public final class ClientCommands {
     public int run(Invocation call) {
       ClientRenewal request = new ClientRenewal(lifetime.map(Lifetime::parse));
       ClientSummary client =
-          post(target.local(call), name + "/renew", request, ClientSummary.class, "try again");
+          target
+              .local(call)
+              .post(
+                  Paths.CLIENTS + "/" + name + "/renew", request, ClientSummary.class, "try again");
       call.terminal()
           .print(
               "Client %s is valid until %s. Its files stay as they are."
                   .formatted(name, client.expiresAt()));
       return 0;
-    }
-  }
-
-  /** Sends a request that 0.5 does not know. */
-  static <T> T post(Connection node, String route, Object body, Class<T> type, String advice) {
-    String path = Paths.CLIENTS + "/" + route;
-    try {
-      return EngineJson.api()
-          .fromJson(node.call("POST", path, EngineJson.api().toJson(body)), type);
-    } catch (IOException e) {
-      throw e instanceof ErrorResponse error && (error.isUnknownRoute() || error.status() == 405)
-          ? new Failure("the leader is too old for this: upgrade the managers")
-          : node.failure(path, e, "; " + advice);
     }
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.model.meta.Release;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
 import dev.waggle.node.LocalHttpExchange;
@@ -66,13 +67,15 @@ public interface Connection extends AutoCloseable {
 
   /** Whether the error comes from another product, such as Docker's engine. */
   default boolean isOtherProduct(ErrorResponse error, Duration limit) {
-    record Platform(String name) {}
-    record Product(Platform platform) {}
     return (error.isUnknownRoute() || !error.hasMessage())
-        && tryGet("/version", limit)
-            .map(json -> EngineJson.api().fromJson(json, Product.class).platform().name())
-            .filter(product -> !product.equals("Waggle"))
-            .isPresent();
+        && ServerVersion.of(this, limit).filter(server -> !server.isWaggle()).isPresent();
+  }
+
+  /** Fails at a manager that is too old: it would skip checks, or ignore a part of a request. */
+  default void requireRelease(Duration limit) {
+    if (ServerVersion.of(this, limit).filter(ServerVersion::isTooOld).isPresent()) {
+      throw new Failure(Release.tooOld("the manager at " + name()));
+    }
   }
 
   /** The timeout of each request below. */

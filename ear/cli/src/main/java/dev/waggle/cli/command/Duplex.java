@@ -46,17 +46,6 @@ public record Duplex(InputStream in, Sender out, Closeable outEnd, Closeable who
     return new DataInputStream(exchange.body());
   }
 
-  /** As {@link #request}, but empty if an older version lacks the route. */
-  public Optional<DataInputStream> requestIfKnown(String method, String path) throws IOException {
-    LocalHttpExchange exchange = send(method, path);
-    if (exchange.status() >= 300 && exchange.status() != 404) {
-      throw Failure.of(ErrorResponse.of(exchange.answer()));
-    }
-    return exchange.status() == 404
-        ? Optional.empty()
-        : Optional.of(new DataInputStream(exchange.body()));
-  }
-
   private LocalHttpExchange send(String method, String path, String... headers) throws IOException {
     out.send(LocalHttp.request(method, path, "", Stream.of(headers)));
     return new LocalHttpExchange(in, Duration.ofNanos(Long.MAX_VALUE), _ -> {});

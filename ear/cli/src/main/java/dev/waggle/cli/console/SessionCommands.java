@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,7 +22,7 @@ public final class SessionCommands {
   /**
    * A login link or a session, as the manager lists it.
    *
-   * @param made the sessions that this one invited, which end with it; empty from older managers
+   * @param made the sessions that this one invited, which end with it
    */
   record Session(
       ConsoleSessionId id,
@@ -32,7 +31,7 @@ public final class SessionCommands {
       String createdBy,
       Instant expiresAt,
       boolean opened,
-      Optional<List<ConsoleSessionId>> made) {}
+      List<ConsoleSessionId> made) {}
 
   private SessionCommands() {}
 
@@ -82,7 +81,7 @@ public final class SessionCommands {
     for (Session one : all) {
       String made =
           all.stream()
-              .filter(other -> one.made().orElse(List.of()).contains(other.id()))
+              .filter(other -> one.made().contains(other.id()))
               .map(Session::name)
               .collect(Collectors.joining(", "));
       Instant expires = one.expiresAt().truncatedTo(ChronoUnit.SECONDS);

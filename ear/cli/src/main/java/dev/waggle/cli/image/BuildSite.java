@@ -111,18 +111,15 @@ interface BuildSite {
    * @param asked the value of {@code --build-on}
    */
   static BuildSite choose(Optional<String> asked, Caller caller, ImageApi api) {
-    Optional<UploadTerms> terms = api.uploadTerms();
-    Optional<String> keyOf = terms.flatMap(UploadTerms::stack);
+    UploadTerms terms = api.uploadTerms();
+    Optional<String> keyOf = terms.stack();
     if (asked.orElse(keyOf.isPresent() ? "client" : "manager").equals("manager")) {
       if (keyOf.isPresent()) {
         throw new Failure("a stack's key cannot build on the manager: leave out --build-on");
       }
       return new OnManager(new DockerCli(caller, api.connection()), api);
     }
-    if (terms.isEmpty()) {
-      throw new Failure(
-          "this manager is too old to take an uploaded image: upgrade all managers, or leave out --build-on");
-    }
-    return new OnClient(OwnEngine.find(caller), api, terms.get().platform());
+
+    return new OnClient(OwnEngine.find(caller), api, terms.platform());
   }
 }

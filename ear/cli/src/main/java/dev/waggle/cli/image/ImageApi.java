@@ -12,7 +12,6 @@ import dev.waggle.model.image.ImageAdded;
 import dev.waggle.model.image.ImageSummary;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.image.UploadTerms;
-import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
@@ -42,27 +41,15 @@ record ImageApi(Connection connection, Consumer<String> progress) {
       ErrorResponse error =
           ErrorResponse.of(connection.send("POST", path(source, Optional.empty()), "", TIMEOUT));
       if (error.isUnknownRoute() || (error.status() != 404 && error.status() != 200)) {
-        throw refusal(error);
+        throw connection.refused(error, TIMEOUT);
       }
     } catch (IOException e) {
       throw connection.unreachable(e);
     }
   }
 
-  /** Empty if the manager is too old for uploads. */
-  Optional<UploadTerms> uploadTerms() {
-    try {
-      return Optional.of(
-          EngineJson.api()
-              .fromJson(connection.call("GET", Paths.IMAGE_UPLOAD, ""), UploadTerms.class));
-    } catch (ErrorResponse error) {
-      if (isTooOld(error) && !connection.isOtherProduct(error, TIMEOUT)) {
-        return Optional.empty();
-      }
-      throw refusal(error);
-    } catch (IOException e) {
-      throw connection.unreachable(e);
-    }
+  UploadTerms uploadTerms() {
+    return connection.get(Paths.IMAGE_UPLOAD, UploadTerms.class);
   }
 
   /**
@@ -79,9 +66,7 @@ record ImageApi(Connection connection, Consumer<String> progress) {
             .filter(image -> !image.copies().isEmpty())
             .toList();
     Predicate<ImageSummary> isTrusted =
-        image ->
-            !image.name().startsWith(PREFIX + keys)
-                || uploadTerms().flatMap(UploadTerms::stack).isPresent();
+        image -> !image.name().startsWith(PREFIX + keys) || uploadTerms().stack().isPresent();
     // An image's own list of services also has those that would only roll back to it.
     List<String> running =
         found.size() < 2 && found.stream().allMatch(isTrusted)
@@ -122,7 +107,7 @@ record ImageApi(Connection connection, Consumer<String> progress) {
 
   ImageAdded follow(LocalHttpExchange exchange) throws IOException {
     if (exchange.status() != 200) {
-      throw refusal(ErrorResponse.of(exchange.answer()));
+      throw connection.refused(ErrorResponse.of(exchange.answer()), TIMEOUT);
     }
     ImageAdded image =
         ProgressLines.follow(
@@ -135,21 +120,6 @@ record ImageApi(Connection connection, Consumer<String> progress) {
                 () -> new Failure("the manager stopped before it stored the image: try again"));
     progress.accept("Stored " + image.name() + " (" + Words.bytes(image.size()) + ")");
     return image;
-  }
-
-  private Failure refusal(ErrorResponse error) {
-    if (connection.isOtherProduct(error, TIMEOUT)) {
-      return new Failure(connection.notWaggle());
-    }
-    return isTooOld(error)
-        ? new Failure(
-            "this manager is too old to store images: upgrade all managers, or push the image to a registry")
-        : Failure.of(error);
-  }
-
-  /** An older manager forwards the request, and a newer leader serves it to no other node. */
-  private static boolean isTooOld(ErrorResponse error) {
-    return error.isUnknownRoute() || FrozenText.LOCAL_ROUTE.isIn(error.getMessage());
   }
 
   private static String path(String source, Optional<String> repository) {

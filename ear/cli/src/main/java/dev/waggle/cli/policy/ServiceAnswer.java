@@ -18,7 +18,7 @@ record ServiceAnswer(
     int moreNodes,
     List<TaskRow> slots,
     int moreSlots,
-    Optional<List<Policy>> policies) {
+    List<Policy> policies) {
   record Named(String name) {}
 
   record Failing(Instant since) {}
@@ -58,7 +58,7 @@ record ServiceAnswer(
     failing.ifPresent(
         loop -> page.row("Failing since " + loop.since().truncatedTo(ChronoUnit.SECONDS) + "."));
     page.section("What would help", help.stream());
-    for (Policy one : policies.orElse(List.of())) {
+    for (Policy one : policies) {
       page.paragraph(one.policy() + ": " + one.summary());
       one.facts().forEach(fact -> page.row(fact.line()));
     }
@@ -69,9 +69,7 @@ record ServiceAnswer(
         "Nodes, for one more task",
         nodes.stream().map(one -> one.node().name() + ": " + one.text()));
     page.more(moreNodes, "node");
-    if (policies.isEmpty()) {
-      page.paragraph("The leader runs an older version of Waggle, which has no policies.");
-    }
+
     return page.lines();
   }
 }

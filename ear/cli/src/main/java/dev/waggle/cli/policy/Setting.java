@@ -26,17 +26,17 @@ enum Setting {
   /** The API counts nanoseconds in 64 bits. */
   private static final Duration MAX_DURATION = Duration.ofNanos(Long.MAX_VALUE);
 
-  /** The leader's settings. An older leader omits those that it does not have. */
+  /** The leader's settings. */
   record Values(
-      Optional<Boolean> rebalance,
-      Optional<Boolean> cleanup,
-      Optional<Duration> cleanupAfter,
-      Optional<Boolean> ipv6,
-      Optional<Boolean> encrypt,
-      Optional<Boolean> keepLogs,
-      Optional<Duration> logsMaxAge,
-      Optional<Long> logsMaxSize,
-      Optional<Duration> grace) {}
+      boolean rebalance,
+      boolean cleanup,
+      Duration cleanupAfter,
+      boolean ipv6,
+      boolean encrypt,
+      boolean keepLogs,
+      Duration logsMaxAge,
+      long logsMaxSize,
+      Duration grace) {}
 
   final String word;
   final String field;
@@ -60,7 +60,7 @@ enum Setting {
     throw Failure.usage("unknown setting \"" + name + "\": there are " + all);
   }
 
-  Optional<?> valueIn(Values values) {
+  Object valueIn(Values values) {
     return switch (this) {
       case REBALANCE -> values.rebalance();
       case CLEANUP -> values.cleanup();

@@ -4,16 +4,13 @@ import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.SwarmCommand;
-import dev.waggle.model.meta.Words;
 import dev.waggle.protocol.Paths;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -40,7 +37,8 @@ public final class SettingsCommand extends SwarmCommand {
     Map<Setting, Object> wanted = parse(changes);
     try (Connection leader = target.localFirst(call)) {
       Setting.Values before = leader.get(Paths.SETTINGS, Setting.Values.class);
-      Setting.Values after = wanted.isEmpty() ? before : change(leader, before, wanted);
+      leader.requireRelease(leader.timeout());
+      Setting.Values after = wanted.isEmpty() ? before : change(leader, wanted);
       table(after).forEach(call.terminal()::print);
       return 0;
     }
@@ -58,44 +56,17 @@ public final class SettingsCommand extends SwarmCommand {
     return wanted;
   }
 
-  private static Setting.Values change(
-      Connection leader, Setting.Values before, Map<Setting, Object> wanted) {
-    // Check first, because an older leader would silently ignore unknown settings.
-    List<String> unknown = words(wanted, one -> one.valueIn(before).isEmpty());
-    if (!unknown.isEmpty()) {
-      throw new Failure(
-          "the leader runs an older version of Waggle, without "
-              + Words.names(unknown)
-              + ". Nothing was changed: upgrade all managers");
-    }
+  private static Setting.Values change(Connection leader, Map<Setting, Object> wanted) {
     Map<String, Object> body = new TreeMap<>();
     wanted.forEach((setting, value) -> body.put(setting.field, value));
     String advice = "the change may have been made, so run this again";
-    Setting.Values after = leader.post(Paths.SETTINGS, body, Setting.Values.class, advice);
-    // Check again, because an older manager may have become the leader meanwhile.
-    List<String> ignored =
-        words(wanted, one -> !one.valueIn(after).equals(Optional.ofNullable(wanted.get(one))));
-    if (!ignored.isEmpty()) {
-      throw new Failure(
-          "the leader has ignored "
-              + Words.names(ignored)
-              + ": upgrade all managers. \"waggle settings\" shows what holds now");
-    }
-    return after;
-  }
-
-  private static List<String> words(Map<Setting, Object> wanted, Predicate<Setting> filter) {
-    return wanted.keySet().stream().filter(filter).map(setting -> setting.word).toList();
+    return leader.post(Paths.SETTINGS, body, Setting.Values.class, advice);
   }
 
   private static List<String> table(Setting.Values values) {
     List<String> lines = new ArrayList<>(List.of(row("SETTING", "VALUE", "MEANING")));
     for (Setting one : Setting.values()) {
-      lines.add(
-          one.valueIn(values)
-              .map(value -> row(one.word, Setting.format(value), one.meaning))
-              .orElseGet(
-                  () -> row(one.word, "-", "not in the leader's version: upgrade all managers")));
+      lines.add(row(one.word, Setting.format(one.valueIn(values)), one.meaning));
     }
     return lines;
   }

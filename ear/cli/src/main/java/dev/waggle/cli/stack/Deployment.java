@@ -125,11 +125,7 @@ record Deployment(
         // Going on unconfirmed could undo a rollback that somebody else has just made.
         throw new Failure("the rollback now has another target, so nothing was done: run it again");
       }
-      // Only a leader that knows the consent lists its data. An older one refuses the field.
-      Optional<List<String>> consent =
-          plan.useData().isEmpty()
-              ? Optional.empty()
-              : Optional.of(prompt ? plan.useData() : namedData());
+      Optional<List<String>> consent = Optional.of(prompt ? plan.useData() : namedData());
       // Send the user's --check even if this plan's differs, because a rerun job repeats its own.
       Optional<StackDeployed> result =
           api.write(
@@ -159,11 +155,7 @@ record Deployment(
       terminal.printPlan(plan.lines());
       terminal.print("");
     }
-    // A leader of 0.5 asks for no consent, and a CI job cannot know whether the data is restored.
-    if (plan.startsAfterReset() && plan.stack().useData().isEmpty() && !prompt) {
-      throw new Failure(
-          "a reset has stopped services, so nothing was changed. Once the data is restored, run \"waggle stack start SERVICE...\"");
-    }
+
     // With --check the user has approved one plan, and a rerun job finds its own revision.
     if (plan.hasChanges() && options.check.isEmpty()) {
       write

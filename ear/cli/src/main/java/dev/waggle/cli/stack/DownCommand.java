@@ -58,7 +58,8 @@ public final class DownCommand extends StackCommand.WithTimeout {
         remove(api, terminal, kind, one);
       }
       if (kind.equals("service") && volumes) {
-        deleteLogs(name, api, terminal);
+        api.deleteLogs(name); // after the services, so that no later task keeps its log
+        terminal.print("Removed the kept logs.");
       }
       if (kind.equals("service") && exit == Exit.DONE) {
         awaitRuns(api, services);
@@ -68,16 +69,6 @@ public final class DownCommand extends StackCommand.WithTimeout {
       terminal.printErr("there is no stack " + name + " to remove");
     }
     return Math.max(exit, doomed.map(all -> all.delete(api, terminal)).orElse(Exit.DONE));
-  }
-
-  /** After the services, so that no later task keeps its log. */
-  private static void deleteLogs(String stack, StackApi api, Terminal terminal) {
-    if (api.deleteLogs(stack)) {
-      terminal.print("Removed the kept logs.");
-    } else {
-      terminal.printWarning(
-          "the leader is too old to delete kept logs: if a node has some, they stay until they expire");
-    }
   }
 
   /** What another stack or a container uses stays, as under Compose. */

@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -61,24 +60,19 @@ final class FoundLines {
     }
   }
 
-  /**
-   * Prints the lines until {@code print} returns false.
-   *
-   * @return false if the manager is too old for searches
-   */
-  boolean read(String query, Predicate<LogLine> print, Consumer<String> warn) {
+  /** Prints the lines until {@code print} returns false. */
+  void read(String query, Predicate<LogLine> print, Consumer<String> warn) {
     StringBuilder path = new StringBuilder(Paths.STACKS + "/" + stack + "/logs?" + query);
     names.stream()
         .flatMap(name -> Stream.of(name, stack + "_" + name))
         .forEach(name -> path.append("&service=").append(URLEncoder.encode(name, UTF_8)));
     boolean isOpen = false;
     try (Duplex connection = api.connection().open()) {
-      Optional<DataInputStream> stream = connection.requestIfKnown("GET", path.toString());
-      isOpen = stream.isPresent();
-      for (boolean more = isOpen; more; ) {
-        more = Duplex.frame(stream.get()).filter(it -> take(it, print, warn)).isPresent();
+      DataInputStream stream = connection.request("GET", path.toString());
+      isOpen = true;
+      for (boolean more = true; more; ) {
+        more = Duplex.frame(stream).filter(it -> take(it, print, warn)).isPresent();
       }
-      return isOpen;
     } catch (IOException e) {
       throw isOpen
           ? new Failure("lost the connection to " + api.swarm() + ": go on with --since")

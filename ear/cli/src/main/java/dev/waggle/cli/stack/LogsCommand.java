@@ -76,23 +76,28 @@ public final class LogsCommand extends StackCommand {
     if (follow && search.until.isPresent()) {
       throw Failure.usage("--follow has no end: leave out it or --until");
     }
-    if (!search.isSearch() || !search(call, api, wanted)) {
+    if (search.isSearch()) {
+      search(call, api, wanted);
+    } else {
       List<Service> services = stack.services(call, api, names);
-      if (search.needsNewManager()) {
-        throw new Failure("the manager is too old for --grep and --until: upgrade the managers");
-      }
-      if (search.isSearch()) {
-        call.terminal().printWarning("the manager is too old to show the lines of removed tasks");
-      }
       Predicate<LogLine> print = printer(services, call.terminal());
       withLogs(
-          api, services, tail, wanted, logs -> follow ? follow(logs, print) : merge(logs, print));
+          api,
+          services,
+          tail,
+          wanted,
+          logs -> {
+            if (follow) {
+              follow(logs, print);
+            } else {
+              merge(logs, print);
+            }
+          });
     }
     return call.terminal().out().checkError() ? Exit.REFUSED : Exit.DONE;
   }
 
-  /** Returns false if the manager is too old for it. */
-  private boolean search(Invocation call, StackApi api, LogSearch.Lines wanted) {
+  private void search(Invocation call, StackApi api, LogSearch.Lines wanted) {
     String name = stack.name(call);
     FoundLines found = new FoundLines(api, name, names);
     String query = SearchOptions.query(wanted) + "&tail=" + tail;
@@ -101,35 +106,34 @@ public final class LogsCommand extends StackCommand {
       List<Service> services = stack.services(call, api, names);
       Predicate<LogLine> print = printer(services, call.terminal());
       FollowedLines later = new FollowedLines(wanted);
-      return withLogs(
+      withLogs(
           api,
           services,
           Integer.toString(tail.matches("0+") ? 0 : OVERLAP_LINES),
           wanted,
           logs -> {
-            boolean isKnown = found.read(query, print.and(later::onFound), warn);
-            if (isKnown && !call.terminal().out().checkError()) {
+            found.read(query, print.and(later::onFound), warn);
+            if (!call.terminal().out().checkError()) {
               follow(logs, line -> later.select(line).stream().allMatch(print));
             }
-            return isKnown;
           });
+      return;
     }
     // Only a try, because a search needs no leader.
     Optional<List<Service>> deployed = api.tryServicesOf(name);
     Predicate<LogLine> print = printer(deployed.orElse(List.of()), call.terminal());
-    boolean isKnown = found.read(query, print, warn);
-    if (isKnown && !call.terminal().out().checkError()) {
+    found.read(query, print, warn);
+    if (!call.terminal().out().checkError()) {
       deployed.ifPresent(found::requireKnownNames);
     }
-    return isKnown;
   }
 
-  private boolean withLogs(
+  private void withLogs(
       StackApi api,
       List<Service> services,
       String lines,
       LogSearch.Lines wanted,
-      Predicate<List<ServiceLog>> read) {
+      Consumer<List<ServiceLog>> read) {
     String query =
         "follow=%s&tail=%s&since=%s"
             .formatted(follow, lines, SearchOptions.seconds(wanted.sinceNanos()));
@@ -138,7 +142,7 @@ public final class LogsCommand extends StackCommand {
       // One at a time: over ssh each is a login.
       services.forEach(
           service -> logs.add(new ServiceLog(api, service, query, id -> nodeName(api, id))));
-      return read.test(logs);
+      read.accept(logs);
     } finally {
       logs.forEach(ServiceLog::close);
     }
@@ -168,11 +172,8 @@ public final class LogsCommand extends StackCommand {
     return next.isEmpty();
   }
 
-  /**
-   * Prints lines as they come, until all logs have ended or one fails. Returns as {@link #merge}
-   * does.
-   */
-  private static boolean follow(List<ServiceLog> logs, Predicate<LogLine> print) {
+  /** Prints lines as they come, until all logs have ended or one fails. */
+  private static void follow(List<ServiceLog> logs, Predicate<LogLine> print) {
     CompletableFuture<Optional<RuntimeException>> end = new CompletableFuture<>();
     AtomicInteger open = new AtomicInteger(logs.size());
     for (ServiceLog log : logs) {
@@ -191,7 +192,6 @@ public final class LogsCommand extends StackCommand {
     if (!logs.isEmpty() && end.join().isPresent()) {
       throw end.join().get();
     }
-    return open.get() == 0;
   }
 
   private Predicate<LogLine> printer(List<Service> services, Terminal terminal) {

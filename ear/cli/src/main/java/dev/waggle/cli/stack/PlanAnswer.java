@@ -50,10 +50,6 @@ record PlanAnswer(StackPlan stack, Forecast forecast) {
     return !stack.changes().isEmpty();
   }
 
-  boolean startsAfterReset() {
-    return stack.changes().stream().anyMatch(StackPlan.Change::startsAfterReset);
-  }
-
   List<String> lines() {
     Page page =
         new Page(

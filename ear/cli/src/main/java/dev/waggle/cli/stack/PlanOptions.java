@@ -7,7 +7,6 @@ import dev.waggle.cli.image.ImageBuilder;
 import dev.waggle.cli.local.DockerLogins;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.convert.Build;
-import dev.waggle.model.site.Site;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
@@ -81,14 +80,7 @@ final class PlanOptions extends ComposeOptions {
     if (loaded.isRefused()) {
       report(loaded, terminal);
     }
-    if (loaded.specs().services().stream()
-            .flatMap(spec -> Site.of(spec).stream())
-            .anyMatch(Site::isDeclared)
-        && !api.knowsSites(stack)) {
-      throw new Failure(
-          "the leader is too old for %s, and would leave the site out: upgrade the managers, or write Traefik's labels"
-              .formatted(Site.KEY));
-    }
+
     if (build && !loaded.unbuilt().isEmpty()) {
       throw new Failure(
           "cannot build the stored image "

@@ -55,11 +55,7 @@ public final class SearchOptions {
   Optional<String> around = Optional.empty();
 
   boolean isSearch() {
-    return since.isPresent() || needsNewManager();
-  }
-
-  boolean needsNewManager() {
-    return until.isPresent() || grep.isPresent();
+    return since.isPresent() || until.isPresent() || grep.isPresent();
   }
 
   /** Checks the options. Durations count back from {@code now}. */

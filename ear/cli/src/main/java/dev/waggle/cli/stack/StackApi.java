@@ -21,7 +21,6 @@ import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
-import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackStatus;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.protocol.Paths;
@@ -100,10 +99,14 @@ final class StackApi {
   /** Empty if there is no such stack. */
   Optional<StackStatus> status(String stack) {
     HttpAnswer answer = read("GET", stack, "status", "");
-    ErrorResponse error = ErrorResponse.of(answer);
-    return answer.status() == 404 && error.hasMessage() && !error.isUnknownRoute()
+    return isMissing(answer)
         ? Optional.empty()
         : Optional.of(EngineJson.api().fromJson(body(answer), StackStatus.class));
+  }
+
+  private static boolean isMissing(HttpAnswer answer) {
+    ErrorResponse error = ErrorResponse.of(answer);
+    return answer.status() == 404 && error.hasMessage() && !error.isUnknownRoute();
   }
 
   /** Returns the Compose dialect of the stack's last deploy, even if it was removed since. */
@@ -137,12 +140,10 @@ final class StackApi {
 
   KeptNames kept(String stack) {
     HttpAnswer answer = read("GET", stack, "kept", "");
-    if (answer.status() == 404) {
+    if (isMissing(answer)) {
       throw new Failure(
-          ErrorResponse.of(answer).isUnknownRoute()
-              ? "the leader is too old for --keep: upgrade the managers"
-              : "there is no stack %s to keep anything from: name the stack, or deploy it once without --keep"
-                  .formatted(stack));
+          "there is no stack %s to keep anything from: name the stack, or deploy it once without --keep"
+              .formatted(stack));
     }
     return EngineJson.api().fromJson(body(answer), KeptNames.class);
   }
@@ -167,10 +168,7 @@ final class StackApi {
   }
 
   private StackDefaults defaults(String stack) {
-    HttpAnswer answer = read("GET", stack, "defaults", "");
-    return answer.status() == 404
-        ? new StackDefaults(Dialect.COMPOSE, StackMemory.AS_WRITTEN)
-        : EngineJson.api().fromJson(body(answer), StackDefaults.class);
+    return EngineJson.api().fromJson(get(stack, "defaults"), StackDefaults.class);
   }
 
   String get(String stack, String route) {
@@ -183,12 +181,7 @@ final class StackApi {
 
   /** Creates the job of a run from files, and prints the warnings. It is safe to repeat. */
   void createRun(String stack, FileRunRequest request) {
-    HttpAnswer answer = read("POST", stack, "run", EngineJson.api().toJson(request));
-    if (!answer.isSuccess() && ErrorResponse.of(answer).isUnknownRoute()) {
-      throw new Failure(
-          "the leader is too old to run a service from its file: upgrade the managers, or deploy it first and leave out --build");
-    }
-    terminal.printErr(EngineJson.api().fromJson(body(answer), Notes.class).notes());
+    terminal.printErr(EngineJson.api().fromJson(plan(stack, "run", request), Notes.class).notes());
   }
 
   /** Returns the images that a plan's refusal blames on their registry. It may omit some. */
@@ -238,24 +231,10 @@ final class StackApi {
     return Math.max(0, Duration.ofNanos(timeoutEnd.nanoTime() - System.nanoTime()).toSeconds());
   }
 
-  /** Managers up to 0.4 know no sites. The leader says when the wait for them ends. */
+  /** The leader says when the wait for the sites ends. */
   SiteCheck checkSites(String stack, SiteCheck.Request request) {
-    deadline = polling.start(GET_TIMEOUT);
-    HttpAnswer answer =
-        send("POST", Paths.SITES + "/check/" + stack, EngineJson.api().toJson(request), false);
-    if (answer.status() == 400 && request.timeoutSeconds().isPresent()) {
-      return checkSites(stack, request.withTimeoutSeconds(Optional.empty())); // a leader of 0.5
-    }
-    return answer.status() == 404 && ErrorResponse.of(answer).isUnknownRoute()
-        ? new SiteCheck(List.of(), 0)
-        : EngineJson.api().fromJson(body(answer), SiteCheck.class);
-  }
-
-  /** A leader that knows sites refuses this empty check. An older one lacks the route. */
-  boolean knowsSites(String stack) {
-    deadline = polling.start(GET_TIMEOUT);
-    HttpAnswer answer = send("POST", Paths.SITES + "/check/" + stack, "{}", false);
-    return !ErrorResponse.of(answer).isUnknownRoute();
+    String json = call("POST", Paths.SITES + "/check/" + stack, EngineJson.api().toJson(request));
+    return EngineJson.api().fromJson(json, SiteCheck.class);
   }
 
   /**
@@ -303,15 +282,9 @@ final class StackApi {
         .map(json -> EngineJson.api().listFromJson(json, Service.class));
   }
 
-  /** Returns false if the leader is too old to know kept logs. */
-  boolean deleteLogs(String stack) {
+  void deleteLogs(String stack) {
     deadline = polling.start(GET_TIMEOUT);
-    HttpAnswer answer = send("DELETE", path(stack, "logs"), "", true);
-    if (answer.status() == 404) {
-      return false;
-    }
-    body(answer);
-    return true;
+    body(send("DELETE", path(stack, "logs"), "", true));
   }
 
   List<Service> servicesOf(String stack) {
@@ -357,6 +330,10 @@ final class StackApi {
             connection.send(method, path, json, deadline.requestTimeout(timeoutOf(method)));
         mayHaveWritten |= writes && answer.status() / 100 != 4;
         boolean retry = answer.status() >= 500 && isTransient(ErrorResponse.of(answer));
+        if (!hasConnected && !writes) {
+          // After the first answer, which has waited for a login or reported a wrong address.
+          connection.requireRelease(polling.minTimeout());
+        }
         hasConnected = true;
         if (!retry) {
           return answer;
@@ -395,10 +372,7 @@ final class StackApi {
           connection.notWaggle()
               + ". For Docker's own swarm use docker stack deploy, or move it with waggle import");
     }
-    if (FrozenText.UNKNOWN_LOGINS.isIn(error.getMessage())) {
-      throw new Failure(
-          "the leader is too old for --with-registry-auth: upgrade the managers, or store the login: echo USER:TOKEN | docker secret create -l dev.waggle.registry=HOST login -");
-    }
+
     List<Note> notes = notes(answer);
     terminal.printErr(notes);
     requireNoError(notes);

@@ -2,7 +2,6 @@ package dev.waggle.cli.volume;
 
 import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.ErrorResponse;
-import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.SwarmCommand;
 import dev.waggle.cli.command.Terminal;
@@ -49,11 +48,7 @@ abstract class DataCommand extends SwarmCommand {
       if (answer.isSuccess()) {
         return answer.body();
       }
-      ErrorResponse error = ErrorResponse.of(answer);
-      if (error.isUnknownRoute() && !connection.isOtherProduct(error, Connection.TIMEOUT)) {
-        throw new Failure("the leader is too old for this command: upgrade the managers");
-      }
-      throw error;
+      throw ErrorResponse.of(answer);
     } catch (IOException e) {
       throw connection.failure(
           path, e, isPlan ? "" : "; \"waggle volume ls\" shows whether it was done");

@@ -23,6 +23,7 @@ class PolicyCommandTest {
       "{'Cleanup':true,'CleanupAfter':172800000000000,'Grace':90000000000,'Rebalance':true}";
 
   @TempDir Path directory;
+  private String version = "0.6.0";
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
   private static String ok(String json) {
@@ -34,6 +35,11 @@ class PolicyCommandTest {
         new FakeNode(
             directory.resolve("waggle.sock"),
             request -> {
+              if (request.startsWith("GET /version ")) {
+                return ok(
+                    "{'Platform':{'Name':'Waggle'},'Components':[{'Name':'Waggle','Version':'%s'}]}"
+                        .formatted(version));
+              }
               requests.add(request);
               return answers[Math.min(requests.size(), answers.length) - 1];
             })) {
@@ -62,6 +68,17 @@ class PolicyCommandTest {
   }
 
   @Test
+  void a_manager_that_is_too_old_gets_no_change() {
+    version = "0.5.0";
+
+    Typed ended = waggle("settings keep-logs=off", BEFORE);
+
+    assertThat(ended.status()).isEqualTo(1);
+    assertThat(ended.err().lines()).singleElement().asString().contains("runs a Waggle before 0.6");
+    assertThat(requests).noneMatch(request -> request.startsWith("POST"));
+  }
+
+  @Test
   void only_what_is_named_is_sent() {
     assertThat(waggle("settings cleanup=false", BEFORE).status()).isZero();
     assertThat(requests.get(1)).endsWith("\n{\"Cleanup\":false}");
@@ -87,25 +104,6 @@ class PolicyCommandTest {
   void bad_input_sends_nothing(String line, String said) {
     waggle(line, BEFORE).failed(2, said);
     assertThat(requests).isEmpty();
-  }
-
-  @Test
-  void what_an_older_leader_lacks_has_no_value() {
-    assertThat(waggle("settings", OLD).out())
-        .containsPattern("cleanup +- +not in the leader's version")
-        .containsPattern("grace +30s");
-    assertThat(requests).hasSize(1);
-  }
-
-  @Test
-  void an_older_leader_does_not_get_half_a_change() {
-    waggle("settings grace=90s cleanup=on", OLD).failed(1, "without cleanup. Nothing was changed");
-    assertThat(requests).hasSize(1);
-  }
-
-  @Test
-  void an_older_leader_that_took_over_meanwhile_is_noticed() {
-    waggle("settings grace=30s cleanup=on", BEFORE, OLD).failed(1, "has ignored cleanup:");
   }
 
   @ParameterizedTest
@@ -174,14 +172,6 @@ class PolicyCommandTest {
               and 2 more nodes
             """);
     assertThat(requests.get(0)).startsWith("GET /waggle/v1/services/web/explain ");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"Policies, false", "Help, true"})
-  void only_a_leader_that_lists_no_policies_is_called_older(String field, boolean older) {
-    String report = "{'Service':{'Name':'web'},'Summary':'runs','" + field + "':[]}";
-
-    assertThat(waggle("explain web", ok(report)).out().contains("older version")).isEqualTo(older);
   }
 
   @Test

@@ -133,7 +133,5 @@ class ClientBuildTest {
     assertRefused(deploy, "for linux/arm64, and the engine is linux/amd64", "QEMU");
     user.environment.put("WAGGLE_BUILD_HOST", "unix://" + home.resolve("none"));
     assertRefused(deploy, "start Docker, or set WAGGLE_BUILD_HOST");
-    user.answer(Paths.IMAGE_UPLOAD, Session.error(404, "page not found"));
-    assertRefused(deploy, "too old to take an uploaded image");
   }
 }

@@ -163,7 +163,7 @@ class DailyCommandsTest {
     user.answer("/services/" + WEB + "/logs", log(1, 3));
     user.answer("/services/" + DB + "/logs", log(2));
     String[] lines = {"web.2 | line 1", "db.2  | line 2", "web.2 | line 3"};
-    assertThat(user.type("logs --since 2026-01-02")).as(user.err).isZero();
+    assertThat(user.type("logs")).as(user.err).isZero();
     assertThat(user.out.lines()).containsExactly(lines);
     assertThat(user.type("logs -f")).isZero();
     assertThat(user.out.lines()).containsExactlyInAnyOrder(lines);
@@ -249,7 +249,7 @@ class DailyCommandsTest {
         "services: {web: {image: a}, tool: {image: a, profiles: [t]}, x: {env_file: gone, profiles: [x]}}";
     user.input = file;
     assertThat(user.type("run -c - -d --stack shop tool")).as(user.err).isEqualTo(1);
-    assertThat(user.err).contains("the leader is too old");
+    assertThat(user.err).contains("older version");
 
     user.file("compose.yaml", file);
     user.environment.put("COMPOSE_PROFILES", "own");

@@ -173,24 +173,6 @@ class DeploymentTest {
     assertThat(user.err).contains("not rolled back: no earlier revision");
   }
 
-  @Test
-  void only_a_person_starts_what_a_reset_has_stopped_under_an_older_leader() {
-    String plan = Session.plan("c1", Session.WEB.replace("}", ",'Stopped':'by_reset'}"));
-    user.answer("plan", plan);
-    user.answer("rollback/plan", plan);
-
-    for (String verb : List.of("deploy", "deploy --yes", "rollback shop --check c1")) {
-      assertThat(user.type(verb)).isEqualTo(Exit.REFUSED);
-      assertThat(user.err).contains("Once the data is restored");
-    }
-    assertThat(user.requests).doesNotContain("POST deploy", "POST rollback");
-
-    user.onTerminal = true;
-    user.input = "y\n";
-    assertThat(user.type("deploy --use-data shop_data")).isZero();
-    assertThat(user.sent("deploy")).singleElement().asString().doesNotContain("UseData");
-  }
-
   @ParameterizedTest
   @CsvSource({"deploy,deploy,plan", "rollback shop,rollback,rollback/plan"})
   void only_the_name_of_old_data_is_a_consent(String verb, String route, String planRoute) {

@@ -89,13 +89,6 @@ class DirectoryReaderTest {
         .contains("takes 700 KB", "archive=Optional.empty");
   }
 
-  @Test
-  void an_older_manager_gets_none() throws IOException {
-    session.answer("defaults", Session.error(404, "page not found"));
-    deploy("./conf:/c:ro");
-    assertThat(session.sent("deploy").getFirst()).doesNotContain("Directories");
-  }
-
   @ParameterizedTest
   @CsvSource({"0755,0640,1", "0755,0604,0", "0750,0640,0", "0750,0600,1", "0700,0600,0"})
   void files_more_private_than_the_project_are_reported(int project, int file, int count)

@@ -106,15 +106,4 @@ esac
     assertThat(user.type("rollback -d --with-registry-auth shop")).isZero();
     assertThat(user.sent("rollback").getFirst()).contains("r.test").doesNotContain("docker.io");
   }
-
-  @Test
-  void an_older_leader_gets_a_field_that_it_refuses() {
-    user.answer(
-        "rollback/plan",
-        Session.plan("c", ""),
-        Session.error(400, "unknown field \\'RegistryAuth\\': use Check"));
-    assertThat(user.type("rollback --with-registry-auth shop")).isOne();
-    assertThat(user.sent("rollback/plan").get(1)).contains("RegistryAuth");
-    assertThat(user.err).contains("upgrade the managers");
-  }
 }

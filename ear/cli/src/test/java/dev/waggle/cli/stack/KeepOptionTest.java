@@ -134,12 +134,4 @@ class KeepOptionTest {
     assertThat(sent.files()).containsKey("web.env");
     assertThat(sent.variables()).containsKey("WHO");
   }
-
-  @Test
-  void an_older_leader_is_named() {
-    session.answer("kept", Session.error(404, "page not found"));
-
-    assertThat(session.type("deploy --keep shop")).isEqualTo(1);
-    assertThat(session.err).contains("too old for --keep");
-  }
 }

@@ -121,16 +121,6 @@ class LogSearchTest {
             "order 1", "order 2", "b", "order 3", "warning: incomplete logs: node n2 is down");
   }
 
-  @Test
-  void an_older_manager_still_serves_since_and_is_named_for_the_rest() {
-    user.answer("/services/" + WEB + "/logs", OK + live(1, "up"));
-    assertThat(user.type("logs -f --since 1h")).as(user.err).isZero();
-    assertThat(user.out.lines()).containsExactly("web.2 | up");
-    assertThat(user.err).contains("too old to show the lines of removed tasks");
-    assertThat(user.type("logs --grep up")).isOne();
-    assertThat(user.err).contains("too old for --grep and --until: upgrade the managers");
-  }
-
   @ParameterizedTest
   @CsvSource({
     "wbe --since 1h, 1, 'has no service wbe, and no such line of it is kept: use one of web'",

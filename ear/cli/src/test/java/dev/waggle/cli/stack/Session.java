@@ -52,6 +52,9 @@ final class Session {
     answer("status", NO_STACK, status(2, "converged"));
     answer("plan", plan("c1", WEB));
     answer("deploy", stored(2));
+    answer("defaults", json(200, "{'Dialect':'compose','Rules':1}"));
+    answer("/waggle/v1/sites/check/shop", json(200, "{}"));
+    answer("/waggle/v1/images/upload", json(200, "{'Platform':'linux/amd64'}"));
   }
 
   void file(String name, String text) throws IOException {
@@ -112,8 +115,10 @@ final class Session {
             .split("[ ?]", 3)[1]
             .replace("/waggle/v1/stacks/shop/", "")
             .replaceAll("shop_\\w+-run-[\\w.]+", "JOB");
-    targets.add(request.split(" ", 3)[1]);
-    requests.add(request.split(" ", 2)[0] + " " + route);
+    if (!route.equals("/version")) {
+      targets.add(request.split(" ", 3)[1]);
+      requests.add(request.split(" ", 2)[0] + " " + route);
+    }
     sent(route).add(request.split("\r\n\r\n", 2)[1]);
     List<String> all = answers.getOrDefault(route, List.of(error(404, "page not found")));
     return all.get(Math.min(sent(route).size(), all.size()) - 1);

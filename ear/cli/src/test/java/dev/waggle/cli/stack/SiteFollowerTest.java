@@ -65,26 +65,6 @@ class SiteFollowerTest {
   }
 
   @Test
-  void an_older_leader_is_asked_without_the_timeout() {
-    user.answer(CHECK, error(400, "unknown field"), site("passed", UP));
-
-    assertThat(user.type("deploy")).isZero();
-    assertThat(user.sent(CHECK).get(1)).doesNotContain("Timeout");
-  }
-
-  @Test
-  void a_leader_that_would_ignore_the_line_gets_no_deploy() throws IOException {
-    user.file("compose.yaml", "services: {web: {image: nginx, x-waggle-site: 'shop.test:80'}}");
-
-    assertThat(user.type("deploy")).isEqualTo(1);
-    assertThat(user.err).contains("too old for x-waggle-site");
-    assertThat(user.deploys()).isEmpty();
-
-    user.answer(CHECK, error(400, "no ID"), site("passed", UP));
-    assertThat(user.type("deploy")).isZero();
-  }
-
-  @Test
   void a_deploy_answers_for_the_services_that_it_starts() {
     String change = Session.WEB.replace("}", ",'Stopped':'by_hand'}");
     user.answer("plan", Session.plan("c1", change));

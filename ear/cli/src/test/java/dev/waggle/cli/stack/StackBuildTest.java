@@ -202,9 +202,9 @@ class StackBuildTest {
   }
 
   @Test
-  void an_older_manager_is_named_before_the_build() throws IOException {
-    user.answer(Paths.IMAGES, Session.error(404, "page not found"));
-    assertRefused("too old to store images");
+  void a_refusal_comes_before_the_build() throws IOException {
+    user.answer(Paths.IMAGES, Session.error(403, "this needs an administrator"));
+    assertRefused("this needs an administrator");
     assertThat(builds()).isEmpty();
   }
 

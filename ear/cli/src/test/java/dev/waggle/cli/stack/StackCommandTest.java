@@ -197,13 +197,20 @@ class StackCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "404, page not found, Waggle, upgrade all managers",
-    "404, page not found, Docker Engine, is not Waggle",
-    "503, not a swarm manager, Waggle, not a swarm manager"
+    "404, page not found, Waggle, 0.6.0, upgrade all managers",
+    "404, page not found, Docker Engine, 28.5.0, is not Waggle",
+    "503, not a swarm manager, Waggle, 0.7.0, not a swarm manager",
+    "404, stack shop not found, Waggle, 0.5.0, runs a Waggle before 0.6: install 0.7 there"
   })
-  void another_server_gets_no_files(int status, String message, String product, String advice) {
+  void another_server_gets_no_files(
+      int status, String message, String product, String version, String advice) {
     user.answer("status", error(status, message));
-    user.answer("/version", json(200, "{'Platform':{'Name':'" + product + "'}}"));
+    user.answer(
+        "/version",
+        json(
+            200,
+            "{'Platform':{'Name':'%1$s'},'Components':[{'Name':'%1$s','Version':'%2$s'}]}"
+                .formatted(product, version)));
 
     assertThat(user.type("deploy --dialect compose")).isEqualTo(1);
     assertThat(user.err.lines()).singleElement().asString().contains(advice);
@@ -290,6 +297,7 @@ class StackCommandTest {
     String deployed = Session.status(1, "converged");
     user.answer("status", hasShop ? deployed : Session.NO_STACK);
     user.answer("/waggle/v1/stacks/web/status", hasWeb ? deployed : Session.NO_STACK);
+    user.answer("/waggle/v1/stacks/web/defaults", json(200, "{'Rules':2}"));
     if (!variable.isEmpty()) {
       user.environment.put("COMPOSE_PROJECT_NAME", variable);
     }

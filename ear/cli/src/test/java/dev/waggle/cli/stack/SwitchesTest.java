@@ -38,6 +38,7 @@ class SwitchesTest {
     user.answer("/networks", json(200, "[{'Id':'n1','Name':'shop_default'}]"));
     user.answer(
         "/networks/n1", error(400, "rpc error: code = FailedPrecondition desc = is in use"));
+    user.answer("logs", json(200, "{}"));
     user.answer(REMOVAL, json(200, "{}"));
     user.answer(
         Paths.LOCAL_VOLUMES,
@@ -329,10 +330,7 @@ class SwitchesTest {
   void only_down_v_deletes_the_kept_logs_and_only_after_the_services() {
     assertThat(user.type("down")).isZero();
     assertThat(user.sent("logs")).isEmpty();
-    assertThat(user.type("down -v --yes")).isZero();
-    assertThat(user.err).contains("the leader is too old to delete kept logs");
 
-    user.answer("logs", json(200, "{}"));
     user.requests.clear();
     assertThat(user.type("down -v --yes")).isZero();
     assertThat(user.requests)

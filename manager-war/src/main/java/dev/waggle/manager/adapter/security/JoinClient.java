@@ -10,7 +10,6 @@ import dev.waggle.manager.adapter.security.JoinOutcome.Unanswered;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.FrozenText;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.HttpCalls.Identified;
 import dev.waggle.protocol.EpochStatus;
@@ -274,8 +273,7 @@ public final class JoinClient {
 
   private static <G> JoinOutcome<G> notGranted(HttpAnswer answer) {
     String message = message(answer);
-    // Older leaders refuse with 400 even if their connection to this node only timed out.
-    if (RETRYABLE.contains(answer.status()) || FrozenText.JOIN_TIMED_OUT.begins(message)) {
+    if (RETRYABLE.contains(answer.status())) {
       return new Unanswered<>(message, true);
     }
     EngineKind kind =

@@ -296,19 +296,6 @@ class JoinClientTest {
   }
 
   @Test
-  void nor_is_the_timeout_that_a_released_leader_words_as_one() throws Exception {
-    String words =
-        "the managers cannot reach this node at 192.0.2.9:2378 (%s): set --advertise-addr";
-    for (String why : List.of("Connect timed out", "Read timed out", "No route to host")) {
-      assertThat(answeredWith(400, words.formatted(why))).isInstanceOf(Unanswered.class);
-    }
-    for (String why :
-        List.of("Connection refused", "a different process answers at that address")) {
-      assertThat(answeredWith(400, words.formatted(why))).isInstanceOf(Refused.class);
-    }
-  }
-
-  @Test
   void somebody_else_who_answers_there_is_said_to_be_no_manager() throws Exception {
     for (String body : List.of("", "<html>", "{\"message\":\"\"}")) {
       server.removeContext("/waggle/v1/ca");

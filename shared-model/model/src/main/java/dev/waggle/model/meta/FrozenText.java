@@ -78,14 +78,10 @@ public enum FrozenText {
   // A manager's warning, which it must send to docker as a line of a task's log.
   INCOMPLETE_LOGS("incomplete logs: <>"),
 
-  // A manager's refusal. The last three matter only from older managers.
+  // A manager's refusal.
   UNLISTED_KEY("this manager does not list this node's key"),
   JOIN_WITH("join with an <\\w+> address"),
-  REGISTRY_REFUSED("the registry refused <.*?>: "),
-  JOIN_TIMED_OUT(
-      "the managers cannot reach this node at <\\S+> (<Connect timed out|Read timed out|No route to host|Connection reset>"),
-  LOCAL_ROUTE("not served over the network"),
-  UNKNOWN_LOGINS("unknown field \"RegistryAuth\"");
+  REGISTRY_REFUSED("the registry refused <.*?>: ");
 
   private final String format;
   private final String head;

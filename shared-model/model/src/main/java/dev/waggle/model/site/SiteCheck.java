@@ -16,7 +16,7 @@ public record SiteCheck(List<Result> sites, long waitSeconds) {
    * @param id chosen by the client, and the same in each repeat: the grace period begins with it
    * @param changed whether the client has stored or followed this rollout
    * @param started the services that the client has just started or restarted
-   * @param timeoutSeconds what was left of the command's time when it first asked; 0.5 refuses it
+   * @param timeoutSeconds what was left of the command's time when it first asked
    */
   public record Request(
       long revision,

@@ -76,9 +76,6 @@ class FrozenTextTest {
       UNLISTED_KEY|this manager does not list this node's key|
       JOIN_WITH|join with an {IPv4} address|
       REGISTRY_REFUSED|the registry refused {web:1 and db:2}: |
-      JOIN_TIMED_OUT|the managers cannot reach this node at {10.0.0.1:2377} ({Read timed out}|
-      LOCAL_ROUTE|not served over the network|
-      UNKNOWN_LOGINS|unknown field "RegistryAuth"|
       """;
 
   @ParameterizedTest
