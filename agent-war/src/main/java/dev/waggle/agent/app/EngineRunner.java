@@ -89,7 +89,7 @@ final class EngineRunner implements AutoCloseable {
   EngineRunner(Engine engine, EngineCalls calls, int maxStarts, Supplier<Duration> idle) {
     this.engine = engine;
     this.calls = calls;
-    int max = Math.min(MAX_CHANGES, Math.max(CHANGES_AT_ONCE, maxStarts));
+    int max = Math.clamp(maxStarts, CHANGES_AT_ONCE, MAX_CHANGES);
     shortPool = threads("waggle-engine", max);
     startLimiter = new StartLimiter(Math.min(max, maxStarts), idle);
   }

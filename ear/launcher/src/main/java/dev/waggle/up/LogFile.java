@@ -10,7 +10,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;
@@ -115,7 +114,7 @@ public final class LogFile extends Handler {
   private void retry() {
     try {
       do {
-        TimeUnit.NANOSECONDS.sleep(RETRY.toNanos());
+        Thread.sleep(RETRY);
       } while (!catchUp());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Reports that the API socket answers. Notifies systemd, so that {@code systemctl start} returns
@@ -34,7 +33,7 @@ final class ReadyNotice {
     LocalHttp node = new LocalHttp(data.resolve("waggle.sock"));
     try {
       while (!node.answersPing()) {
-        TimeUnit.NANOSECONDS.sleep(POLL.toNanos());
+        Thread.sleep(POLL);
       }
       write(data.resolve("log/started-by"), startedBy);
       if (System.getenv("NOTIFY_SOCKET") != null) {

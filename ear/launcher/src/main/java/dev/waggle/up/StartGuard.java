@@ -3,7 +3,6 @@ package dev.waggle.up;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Exits the JVM if the server started but the node did not. Payara Micro reports ready and keeps
@@ -64,7 +63,7 @@ final class StartGuard {
       if (System.nanoTime() - lastProgress > limit.toNanos()) {
         return false;
       }
-      TimeUnit.NANOSECONDS.sleep(POLL.toNanos());
+      Thread.sleep(POLL);
     }
     return true;
   }

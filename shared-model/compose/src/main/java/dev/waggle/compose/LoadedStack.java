@@ -10,8 +10,6 @@ import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.stack.WrittenBind;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,10 +58,9 @@ public record LoadedStack(
             .flatMap(spec -> StoredImageName.parse(spec.imageOrEmpty()))
             .map(StoredImageName::repository);
     Set<String> needed = new HashSet<>();
-    List<String> lastFirst = new ArrayList<>(builds.keySet());
-    Collections.reverse(lastFirst);
+
     Set<String> contexts = new HashSet<>();
-    for (String builder : lastFirst) {
+    for (String builder : List.copyOf(builds.keySet()).reversed()) {
       if (repository.equals(Optional.of(BuiltImages.repository(builder)))
           || contexts.contains(Build.SERVICE + builder)) {
         needed.add(builder);

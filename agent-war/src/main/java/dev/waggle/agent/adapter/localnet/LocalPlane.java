@@ -189,7 +189,7 @@ public final class LocalPlane implements DataPlane {
 
   private static void pause(Duration time) {
     try {
-      Thread.sleep(time.toMillis());
+      Thread.sleep(time);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new NetworkFailure("the node is stopping", e);

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 
 /**
  * Aborts the sockets of this machine's containers that lead to an ended task, at its own address or
@@ -37,10 +38,9 @@ final class OrphanedSockets {
    */
   static void abort(TcpFlows flows, String family, HostAddresses host) {
     List<String> pairs = orphanedPairs(flows, family, host);
-    for (int at = 0; at < pairs.size(); at += PAIRS_PER_FILTER) {
-      String filter =
-          String.join(" or ", pairs.subList(at, Math.min(pairs.size(), at + PAIRS_PER_FILTER)));
-      String abort = Programs.path("ss") + " -KtnH state established " + filter;
+    for (List<String> batch :
+        pairs.stream().gather(Gatherers.windowFixed(PAIRS_PER_FILTER)).toList()) {
+      String abort = Programs.path("ss") + " -KtnH state established " + String.join(" or ", batch);
       int tries = 1;
       while (!runInContainers(abort) && tries < MAX_TRIES) {
         tries++;

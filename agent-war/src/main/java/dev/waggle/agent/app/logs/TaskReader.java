@@ -111,9 +111,8 @@ final class TaskReader {
     // Back off: a container whose start has failed never produces output.
     pollNanos =
         now
-            + Math.max(
-                FIRST_POLL.toNanos(),
-                Math.min((now - lastOutputNanos) / 10, LONGEST_POLL.toNanos()));
+            + Math.clamp(
+                (now - lastOutputNanos) / 10, FIRST_POLL.toNanos(), LONGEST_POLL.toNanos());
     selection = selection.allSince(0);
     return selection.follow() ? ReadResult.IDLE : ReadResult.ENDED;
   }

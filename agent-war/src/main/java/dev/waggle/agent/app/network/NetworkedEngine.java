@@ -91,7 +91,7 @@ public final class NetworkedEngine implements Engine {
   public Optional<ContainerView> stop(TaskRef task, StopRule rule) {
     try {
       if (coordinator.drain(task.task(), NetworkReport.MAX_LAG)) {
-        Thread.sleep(drainPause.toMillis());
+        Thread.sleep(drainPause);
       }
     } catch (InterruptedException e) {
       throw interruptedFailure(e);

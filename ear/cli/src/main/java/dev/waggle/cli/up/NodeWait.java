@@ -83,7 +83,7 @@ final class NodeWait {
         reportAt = now + (now - start); // the interval doubles
         progress.accept("waiting for " + missing);
       }
-      Thread.sleep(POLL.toMillis());
+      Thread.sleep(POLL);
     }
   }
 

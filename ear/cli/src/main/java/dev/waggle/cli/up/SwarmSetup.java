@@ -78,7 +78,7 @@ final class SwarmSetup {
     }
     for (UpNode node : locked) {
       while (state(node).equals("locked")) {
-        Thread.sleep(LOCKED_POLL.toMillis());
+        Thread.sleep(LOCKED_POLL);
       }
     }
   }

@@ -208,7 +208,7 @@ final class Up {
   private void awaitExits() throws InterruptedException {
     List<UpNode> running = new ArrayList<>(nodes.stream().filter(UpNode::isChildProcess).toList());
     while (!running.isEmpty()) {
-      Thread.sleep(POLL.toMillis());
+      Thread.sleep(POLL);
       for (UpNode node : List.copyOf(running)) {
         Optional<Integer> status = node.exitStatus();
         if (status.isPresent()) {

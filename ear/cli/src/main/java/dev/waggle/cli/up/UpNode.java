@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A node of {@code up}: its directory, and its process if this run started it. */
@@ -128,7 +127,7 @@ final class UpNode {
 
   private void awaitStop(Duration limit) throws InterruptedException {
     Process started = process;
-    if (started != null && !started.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
+    if (started != null && !started.waitFor(limit)) {
       started.destroyForcibly().waitFor();
     }
   }

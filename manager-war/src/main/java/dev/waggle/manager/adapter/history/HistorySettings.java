@@ -28,7 +28,7 @@ public record HistorySettings(
   public static final int QUEUED_ROWS = 20_000;
 
   public HistorySettings {
-    if (maxRows < 1 || maxAge.isNegative() || maxAge.isZero() || queuedRows < 1) {
+    if (maxRows < 1 || !maxAge.isPositive() || queuedRows < 1) {
       throw new IllegalArgumentException(maxRows + " rows, " + maxAge + ", " + queuedRows);
     }
   }

@@ -63,7 +63,7 @@ final class HistoryWriter {
       } catch (RuntimeException | Error e) {
         boolean full = isFull(e);
         onFailure(e, full);
-        backoff = Math.min(Math.max(1, 2 * backoff), full ? LONGEST_PAUSE_IF_FULL : LONGEST_PAUSE);
+        backoff = Math.clamp(2L * backoff, 1, full ? LONGEST_PAUSE_IF_FULL : LONGEST_PAUSE);
         queue.pause(firstPause.toMillis() * backoff);
       }
     }

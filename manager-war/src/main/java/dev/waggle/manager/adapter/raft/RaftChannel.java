@@ -109,7 +109,7 @@ final class RaftChannel implements AutoCloseable {
 
   private static boolean pause() {
     try {
-      Thread.sleep(PAUSE.toMillis());
+      Thread.sleep(PAUSE);
       return true;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -109,7 +109,7 @@ final class LogRequestCheck {
       return 0;
     }
     String[] parts = value("since").split("\\.", 2);
-    long seconds = Math.max(0, Math.min(number(parts[0]), Long.MAX_VALUE / NANOS - 1));
+    long seconds = Math.clamp(number(parts[0]), 0, Long.MAX_VALUE / NANOS - 1);
     boolean fraction = parts.length == 2 && number(parts[1]) > 0;
     return seconds * NANOS + (fraction ? number((parts[1] + "00000000").substring(0, 9)) : 0);
   }

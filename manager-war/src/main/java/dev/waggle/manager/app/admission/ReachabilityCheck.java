@@ -128,7 +128,7 @@ public final class ReachabilityCheck implements AutoCloseable {
    *     be a lost packet or a busy machine: 503, so that it asks again
    */
   static void require(String at, String greeting, OptionalLong timeoutMillis) {
-    long millis = Math.max(MIN_WAIT_MILLIS, Math.min(timeoutMillis.orElse(0) / 3, MAX_WAIT_MILLIS));
+    long millis = Math.clamp(timeoutMillis.orElse(0) / 3, MIN_WAIT_MILLIS, MAX_WAIT_MILLIS);
     try {
       if (!sendsGreeting(at, greeting, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis))) {
         throw unreachable(at, "a different process answers at that address");

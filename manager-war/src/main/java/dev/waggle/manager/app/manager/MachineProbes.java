@@ -16,7 +16,6 @@ import dev.waggle.protocol.ProbeAnswer;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +26,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -82,12 +82,8 @@ public final class MachineProbes implements AutoCloseable {
 
   /** Keeps batches as small as possible, since a dead machine delays its batch by a second. */
   private static List<List<ProbeRequest>> batches(List<ProbeRequest> all) {
-    int size = Math.min((all.size() - 1) / BATCHES_PER_CHECK + 1, ProbeAnswer.MAX_MACHINES);
-    List<List<ProbeRequest>> batches = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += size) {
-      batches.add(all.subList(from, Math.min(from + size, all.size())));
-    }
-    return batches;
+    int size = Math.clamp(Math.ceilDiv(all.size(), BATCHES_PER_CHECK), 1, ProbeAnswer.MAX_MACHINES);
+    return all.stream().gather(Gatherers.windowFixed(size)).toList();
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // a probe that was not sent gives no result

@@ -89,6 +89,6 @@ final class AdaptiveTimeout {
     long[] sorted = maxPauses.clone();
     Arrays.sort(sorted);
     long usual = Math.max(expectedPause, sorted[WINDOW_SECONDS - MIN_OCCURRENCES]);
-    limit = Math.max(min, Math.min(FACTOR * usual, MAX_FACTOR * min));
+    limit = Math.clamp(FACTOR * usual, min, MAX_FACTOR * min);
   }
 }

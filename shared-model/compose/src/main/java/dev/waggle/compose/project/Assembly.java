@@ -8,7 +8,6 @@ import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.ProjectPaths;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -82,8 +81,9 @@ final class Assembly {
       layers.add(loadInclude(item, scope));
     }
     includeStack.pop();
-    Collections.reverse(layers);
-    return layers.stream().reduce((base, next) -> merger.mergeInto(base, next, "")).orElseThrow();
+    return layers.reversed().stream()
+        .reduce((base, next) -> merger.mergeInto(base, next, ""))
+        .orElseThrow();
   }
 
   private Node loadInclude(Node item, Scope scope) {

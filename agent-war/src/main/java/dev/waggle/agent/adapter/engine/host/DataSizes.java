@@ -105,7 +105,7 @@ public final class DataSizes {
           Programs.builder(List.of("nice", "du", "-sxkH", path))
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start();
-      boolean ended = du.waitFor(limit.toNanos(), TimeUnit.NANOSECONDS);
+      boolean ended = du.waitFor(limit);
       String out =
           ended ? new String(du.getInputStream().readAllBytes(), StandardCharsets.UTF_8) : "";
       return new DataSize(

@@ -161,7 +161,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
     boolean open = ready.isSuccess();
     if (kind == ExecFrame.REFUSAL) {
       ExecFrame.Refusal refusal = parse(content, ExecFrame.Refusal.class);
-      fail(ctx, (int) Math.max(400, Math.min(599, refusal.status())), refusal.reason());
+      fail(ctx, Math.clamp(refusal.status(), 400, 599), refusal.reason());
     } else if (kind == ExecFrame.READY && !open) {
       ExecFrame.Ready engine = parse(content, ExecFrame.Ready.class);
       dialect =

@@ -66,7 +66,7 @@ public record GateLimits(
         Duration.ofSeconds(10),
         8L << 20,
         Duration.ofSeconds(60),
-        Math.max(8L << 20, Math.min(32L << 20, heapBytes / 16)),
+        Math.clamp(heapBytes / 16, 8L << 20, 32L << 20),
         Duration.ofSeconds(5),
         Duration.ofSeconds(2),
         Duration.ofSeconds(60));

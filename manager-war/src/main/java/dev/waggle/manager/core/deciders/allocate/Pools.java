@@ -137,7 +137,7 @@ final class Pools {
 
   /** The slice around an address: a 128th of the range, but 8 to 256 addresses. */
   static Subnet slice(Overlay overlay, long address) {
-    return new Subnet(address, Math.max(24, Math.min(29, overlay.range().length() + 7)));
+    return new Subnet(address, Math.clamp(overlay.range().length() + 7L, 24, 29));
   }
 
   boolean isFree(String space, long number) {
@@ -152,7 +152,7 @@ final class Pools {
   }
 
   private static long middle(Subnet range) {
-    return range.first() + (range.size() + 1) / 2;
+    return range.first() + Math.ceilDiv(range.size(), 2);
   }
 
   private NumberPool roundRobinPool(String space, long first, long last) {

@@ -33,8 +33,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
 
   /** Returns the data that ties the service's first slots to their nodes. */
   public List<LocalData> pinningData() {
-    return LongStream.rangeClosed(
-            1, Math.min(MAX_SLOTS, Math.max(1, Stopped.replicas(service.spec()))))
+    return LongStream.rangeClosed(1, Math.clamp(Stopped.replicas(service.spec()), 1, MAX_SLOTS))
         .boxed()
         .flatMap(slot -> pins.pinnedData(service, slot).stream())
         .distinct()

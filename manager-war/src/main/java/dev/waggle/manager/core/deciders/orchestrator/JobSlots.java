@@ -45,7 +45,7 @@ record JobSlots(Set<Long> active, Set<Long> finished) {
     long capacity = job.maxConcurrentOrDefault() - active.size();
     return LongStream.range(0, total)
         .filter(slot -> !finished.contains(slot) && !active.contains(slot))
-        .limit(Math.max(0, Math.min(Math.min(remaining, capacity), Replacement.MAX_PER_ROUND)))
+        .limit(Math.clamp(Math.min(remaining, capacity), 0, Replacement.MAX_PER_ROUND))
         .boxed()
         .toList();
   }

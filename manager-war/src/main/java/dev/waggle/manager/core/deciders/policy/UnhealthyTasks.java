@@ -162,6 +162,6 @@ public final class UnhealthyTasks implements Decider {
     long passed = check.intervalOrDefault().toMillis() * (check.retriesOrDefault() - 1);
     return new Keep(
         "a dependency may yet turn out to be down",
-        since + Math.max(MIN_NOTICE_MILLIS, Math.min(ofDependencies - passed, MAX_NOTICE_MILLIS)));
+        since + Math.clamp(ofDependencies - passed, MIN_NOTICE_MILLIS, MAX_NOTICE_MILLIS));
   }
 }

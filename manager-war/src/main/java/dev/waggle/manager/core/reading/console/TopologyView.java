@@ -73,8 +73,7 @@ public record TopologyView(
             query.sort().equals("name")
                 ? Comparator.comparing(NodeHealth::name)
                 : Comparator.comparing(NodeHealth::health));
-    int max =
-        Math.max(MIN_CHIPS, Math.min(MAX_CHIPS, PAGE_CHIPS / Math.max(1, page.elements().size())));
+    int max = Math.clamp(PAGE_CHIPS / Math.max(1, page.elements().size()), MIN_CHIPS, MAX_CHIPS);
     return new TopologyView(
         swarmHealth.index(),
         swarmHealth.frame(),

@@ -30,7 +30,7 @@ public record Window(int total, int all, int page, int pages, int limit, int fro
     List<T> found =
         all.stream().filter(matches).sorted(query.reversed() ? order.reversed() : order).toList();
     int limit = query.limit();
-    int pages = Math.max(1, (found.size() + limit - 1) / limit);
+    int pages = Math.max(1, Math.ceilDiv(found.size(), limit));
     int page = Math.min(query.page(), pages);
     int start = (page - 1) * limit;
     int end = Math.min(found.size(), start + limit);

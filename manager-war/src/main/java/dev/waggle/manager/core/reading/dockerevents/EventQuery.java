@@ -69,7 +69,7 @@ public record EventQuery(
                   + text
                   + "\": invalid syntax"));
     }
-    long seconds = Math.max(-MAX_SECONDS, Math.min(MAX_SECONDS, Long.parseLong(match.group(1))));
+    long seconds = Math.clamp(Long.parseLong(match.group(1)), -MAX_SECONDS, MAX_SECONDS);
     String fraction = (match.group(2) == null ? "" : match.group(2)) + "000000000";
     return Optional.of(Instant.ofEpochSecond(seconds, Long.parseLong(fraction.substring(0, 9))))
         .filter(time -> !time.equals(NO_TIME));

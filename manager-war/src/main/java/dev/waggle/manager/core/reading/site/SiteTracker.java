@@ -280,7 +280,7 @@ public final class SiteTracker {
             Math.max(deadline, site == null ? check.deadline(watched) : check.deadline(site));
       }
     }
-    return new SiteCheck(results, (deadline - now + 999) / 1_000);
+    return new SiteCheck(results, Math.ceilDiv(deadline - now, 1_000));
   }
 
   /** Leaves out the sites that have not answered since then. */

@@ -183,7 +183,7 @@ public final class SharedPulls implements AutoCloseable {
               : new IllegalStateException(e.getCause());
         } catch (CancellationException _) {
           report(pull);
-          Thread.sleep(tick.toMillis() / 5); // for the engine to drop the stalled download
+          Thread.sleep(tick.dividedBy(5)); // for the engine to drop the stalled download
           pull = getOrStart(image);
         } catch (TimeoutException _) {
           if (pull.layers().hasNew()) {
