@@ -1,8 +1,6 @@
 package dev.waggle.sim.check;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.decision.Features;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Label;
@@ -15,9 +13,7 @@ final class ConsentChecks {
   /** Reads the labels themselves, so that it shares no mistake with the deciders. */
   static void check(Invariants invariants, Node node) {
     ClusterState state = invariants.newest();
-    if (!Features.isEnabled(state, Feature.POLICIES)) {
-      return;
-    }
+
     for (Task task : state.tasksOn(node.id())) {
       if (Invariants.wanted(task)
           && !task.state().isBefore(TaskState.ASSIGNED)

@@ -14,12 +14,10 @@ import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.commands.image.ImageCommands;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.StoredImageName;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Sha256;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.DiskSpace;
@@ -68,10 +66,7 @@ class ImageCopiesIT {
       nodes.add(node);
       if (i == 0) {
         node.init(false);
-        node.current()
-            .submit((draft, context) ->
-                Verdict.of("", Features.require(draft, context, Feature.STORED_IMAGES)));
-        // Now, because the other managers have no agents that would report their versions.
+
         key = RemoteClientsIT.add(node, "ci", "127.0.0.1", Optional.of("shop"));
       } else {
         node.join(nodes.get(0), Role.MANAGER);

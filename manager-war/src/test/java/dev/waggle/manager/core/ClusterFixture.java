@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** The cluster object with Docker's defaults, unless said otherwise. */
 public final class ClusterFixture implements Clusters.Part {
   private ClusterSpec spec = ClusterSpec.DEFAULT;
-  private long format = 1;
+  private long format = Cluster.FORMAT;
 
   ClusterFixture() {}
 

@@ -226,6 +226,7 @@ public final class NetworkedSwarm {
   /** All managers are lost, and n1 is restored from this state; its agents still run. */
   public void restore(ClusterState backup) {
     leader.closeStreams();
+    context.advanceTo(Math.max(context.clusterMillis(), backup.clusterMillis()));
     RestoredState restored = new RestoredState(backup, context.wallClock());
     long epoch = restored.epoch(List.of(), context.wallClock());
     leader = leaderOf(restored.withManager(newNode("n1", Role.MANAGER), epoch, Set.of(), context));

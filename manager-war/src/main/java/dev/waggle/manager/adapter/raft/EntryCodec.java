@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.PayloadSize;
 import dev.waggle.manager.core.state.Snapshot;
 import dev.waggle.manager.core.state.Transaction;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.StoredObject;
@@ -24,7 +25,7 @@ public final class EntryCodec {
    * The newest readable format. An entry that writes the cluster object has that object's format
    * minus one, so an older version stops at the entry that upgrades the cluster's format.
    */
-  public static final int FORMAT = (int) Cluster.FORMAT - 1;
+  public static final int FORMAT = (int) Release.CURRENT.format() - 1;
 
   /** The format that every released version reads. */
   private static final int FIRST_FORMAT = 1;

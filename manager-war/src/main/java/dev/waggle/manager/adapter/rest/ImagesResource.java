@@ -3,16 +3,10 @@ package dev.waggle.manager.adapter.rest;
 import dev.waggle.manager.core.commands.image.ImageChange;
 import dev.waggle.manager.core.commands.image.ImageCommands;
 import dev.waggle.manager.core.commands.key.OwnImages;
-import dev.waggle.manager.core.membership.cluster.ManagerView;
 import dev.waggle.manager.core.reading.lists.ImageList;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Proposals;
-import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.ImageSummary;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;
@@ -23,31 +17,22 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Optional;
 
 /** The leader's routes for stored images. The gate itself adds them and serves their files. */
 @RestResource
 @Path(Paths.IMAGES)
 public class ImagesResource {
   private final Proposals proposals;
-  private final ManagerView managers;
 
   @Inject
-  public ImagesResource(Proposals proposals, ManagerView managers) {
+  public ImagesResource(Proposals proposals) {
     this.proposals = proposals;
-    this.managers = managers;
   }
 
-  /** Refuses while older managers remain, so that a client learns of them before it builds. */
   @GET
   public List<ImageSummary> list() {
     ClusterState state = proposals.read();
-    Optional<Rejection> refusal =
-        Features.refusal(
-            state, Feature.STORED_IMAGES, managers.leaderNode().map(NodeId::value).orElse(""));
-    if (refusal.isPresent()) {
-      throw new RejectedException(refusal.get());
-    }
+
     return KeyScope.of(proposals)
         .stack()
         .map(stack -> ImageList.ofStack(state, stack, name -> OwnImages.has(state, stack, name)))

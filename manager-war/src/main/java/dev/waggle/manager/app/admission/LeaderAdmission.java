@@ -11,7 +11,6 @@ import dev.waggle.manager.core.membership.cluster.Admission;
 import dev.waggle.manager.core.membership.cluster.Admitted;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.NewNode;
-import dev.waggle.manager.core.membership.cluster.OlderNodes;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.membership.cluster.RootCommands;
 import dev.waggle.manager.core.membership.lifecycle.ManagerList;
@@ -19,6 +18,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.UpgradeRule;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Release;
@@ -96,10 +96,7 @@ public final class LeaderAdmission implements Admission {
         .ifPresent(why -> {
           throw new RejectedException(Rejection.failedPrecondition(why));
         });
-    OlderNodes.refusal(state, request, role)
-        .ifPresent(why -> {
-          throw new RejectedException(why);
-        });
+
     Predicate<X509Certificate> sameKey = SameKey.as(request.certificateRequest());
     NodeId id = alreadyAdmitted(state, sameKey, role).orElseGet(LeaderAdmission::newNodeId);
     String certificate = certificates.sign(cluster, request.certificateRequest(), id, role);
@@ -131,8 +128,7 @@ public final class LeaderAdmission implements Admission {
             .submit(
                 RootCommands.ifCaUnchanged(
                     cluster,
-                    OlderNodes.withFormatCheck(
-                        role, request.readsFormat(), admitOnce(joining, sameKey))));
+                    UpgradeRule.ifUpgraded(request.version(), admitOnce(joining, sameKey))));
     ManagerList managerList = ManagerList.of(runtime.current().stale());
     return new JoinGrant(
         id,

@@ -5,7 +5,6 @@ import dev.waggle.manager.app.manager.LeaderCalls;
 import dev.waggle.manager.app.manager.PeerHttp;
 import dev.waggle.manager.core.commands.session.SessionChange;
 import dev.waggle.manager.core.commands.session.SessionCommands;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.protocol.Paths;
 import java.util.function.Consumer;
 
@@ -16,7 +15,7 @@ public final class LeaderStore implements Consumer<SessionChange> {
 
   public LeaderStore(CurrentManager manager, PeerHttp peers) {
     this.manager = manager;
-    this.leader = new LeaderCalls(manager, peers, Paths.CONSOLE_CHANGES, Feature.CONSOLE_SESSIONS);
+    this.leader = new LeaderCalls(manager, peers, Paths.CONSOLE_CHANGES);
   }
 
   @Override

@@ -7,7 +7,6 @@ import dev.waggle.manager.app.manager.LeaderCalls;
 import dev.waggle.manager.app.manager.PeerHttp;
 import dev.waggle.manager.core.commands.image.ImageChange;
 import dev.waggle.model.image.Blob;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.node.LocalHttp;
@@ -33,7 +32,7 @@ final class ImagePeers {
   ImagePeers(CurrentManager manager, PeerHttp http) {
     this.manager = manager;
     this.http = http;
-    this.leader = new LeaderCalls(manager, http, Paths.IMAGE_CHANGES, Feature.STORED_IMAGES);
+    this.leader = new LeaderCalls(manager, http, Paths.IMAGE_CHANGES);
   }
 
   /** Returns a log index at which the state has the change. */

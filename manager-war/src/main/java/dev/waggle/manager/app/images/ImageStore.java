@@ -102,7 +102,7 @@ public final class ImageStore implements Images, AutoCloseable {
   public UploadTerms terms(Optional<String> stack, boolean withLayers) {
     try {
       ClusterState state = manager.stale();
-      requireAllowed("any");
+
       Node node =
           state
               .nodes()
@@ -178,7 +178,7 @@ public final class ImageStore implements Images, AutoCloseable {
   }
 
   private void requireAllowed(String repository) {
-    Optional<Rejection> refusal = ImageCommands.refusal(manager.stale(), repository, self());
+    Optional<Rejection> refusal = ImageCommands.refusal(repository);
     if (refusal.isPresent()) {
       throw new RejectedException(refusal.get());
     }

@@ -5,7 +5,6 @@ import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.protocol.ManagerAddress;
 import java.io.IOException;
@@ -27,16 +26,11 @@ public final class LeaderCalls {
   private final CurrentManager manager;
   private final PeerHttp peers;
   private final String path;
-  private final Feature feature;
 
-  /**
-   * @param feature what a leader lacks that does not know the path
-   */
-  public LeaderCalls(CurrentManager manager, PeerHttp peers, String path, Feature feature) {
+  public LeaderCalls(CurrentManager manager, PeerHttp peers, String path) {
     this.manager = manager;
     this.peers = peers;
     this.path = path;
-    this.feature = feature;
   }
 
   /**
@@ -83,21 +77,17 @@ public final class LeaderCalls {
       throw new RejectedException(LeaderErrors.DEADLINE);
     }
     if (!answer.isSuccess()) {
-      throw new RejectedException(refusal(answer.status(), answer.body(), feature));
+      throw new RejectedException(refusal(answer.status(), answer.body()));
     }
     return answer.body();
   }
 
   /** Converts the leader's error response back into a rejection. */
-  public static Rejection refusal(int status, byte[] body, Feature feature) {
+  public static Rejection refusal(int status, byte[] body) {
     if (status >= 500) {
       return LeaderErrors.DEADLINE;
     }
-    if (status == 404) {
-      return Rejection.failedPrecondition(
-          feature.subject()
-              + " needs a version that supports it on every manager: upgrade the leader");
-    }
+
     String message;
     try {
       message = EngineJson.api().fromJson(body, Failure.class).message();

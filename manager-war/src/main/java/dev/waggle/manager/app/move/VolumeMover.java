@@ -14,7 +14,6 @@ import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.VolumeMovePlan;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.protocol.Paths;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -33,8 +32,7 @@ public record VolumeMover(
   public VolumeMovePlan move(
       String name, String node, boolean planOnly, String actor, Progress progress)
       throws InterruptedException {
-    LeaderCalls leader =
-        new LeaderCalls(manager, peers, Paths.VOLUME_MOVE_CHANGES, Feature.VOLUME_MOVES);
+    LeaderCalls leader = new LeaderCalls(manager, peers, Paths.VOLUME_MOVE_CHANGES);
     MoveDriver.Swarm swarm =
         new MoveDriver.Swarm() {
           @Override

@@ -28,6 +28,10 @@ final class ChangedObjects {
     events.clear();
   }
 
+  boolean isEverything() {
+    return checkAll;
+  }
+
   boolean isEmpty() {
     return !checkAll && events.isEmpty();
   }

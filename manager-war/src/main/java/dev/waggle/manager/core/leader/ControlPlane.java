@@ -210,7 +210,7 @@ public final class ControlPlane {
     softState.tick(state, now);
     Optional<InFlightRound> blocking = currentRound();
     if (blocking.isEmpty() && nextRoundMillis() <= now) {
-      blocking = decide(context);
+      blocking = upgrade(context).or(() -> decide(context));
     }
     return blocking.filter(InFlightRound::hasNext).map(f -> f.propose(++proposals, now));
   }
@@ -244,6 +244,15 @@ public final class ControlPlane {
         .or(softState::reasonToStepDown);
   }
 
+  /** Commands stay queued meanwhile, so that none meets the state as an earlier release left it. */
+  private Optional<InFlightRound> upgrade(DecisionContext context) {
+    if (!changed.isEverything()) {
+      return Optional.empty();
+    }
+    Round round = new Round(new Draft(state), context, limits, new EntrySizes(size));
+    return begin(round, round.runDeciders(List.of(new StateUpgrade()), term.orElseThrow()));
+  }
+
   private Optional<InFlightRound> decide(DecisionContext context) {
     long now = context.clusterMillis();
     Draft draft = new Draft(state);
@@ -266,6 +275,10 @@ public final class ControlPlane {
         round.decided().forEach(waiting -> waiting.reject(LeaderErrors.LOST_LEADERSHIP));
       }
     }
+    return begin(round, parts);
+  }
+
+  private Optional<InFlightRound> begin(Round round, List<Transaction> parts) {
     if (parts.isEmpty()) {
       return Optional.empty();
     }

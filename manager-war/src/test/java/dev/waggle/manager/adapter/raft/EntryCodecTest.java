@@ -4,9 +4,9 @@ import static dev.waggle.manager.core.Clusters.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.commands.payload.Payloads;
 import dev.waggle.manager.core.commands.session.LinkTerms;
-import dev.waggle.manager.core.commands.session.Swarms;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.ObjectKind;
@@ -14,6 +14,7 @@ import dev.waggle.manager.core.state.Snapshot;
 import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.ConsoleRole;
@@ -79,13 +80,14 @@ class EntryCodecTest {
   }
 
   @Test
-  void older_versions_can_read_everything_until_the_state_has_format_3() {
-    for (long format = 1; format <= 3; format++) {
-      StoredObject cluster = Swarms.ofFormat(format).objects().findFirst().orElseThrow();
+  void the_first_byte_stops_a_release_that_cannot_read_the_states_format() {
+    for (long format = 1; format <= Release.CURRENT.format(); format++) {
+      StoredObject cluster = Clusters.cluster().format(format).build();
       byte[] entry =
           EntryCodec.encode(new Transaction(1, 1, List.of(), List.of(new Change.Put(cluster, 0))));
       byte[] snapshot = EntryCodec.encode(new Snapshot(1, 1, 1, List.of(), List.of(cluster, NODE)));
-      assertThat(List.of(entry[0], snapshot[0])).containsOnly((byte) (format < 3 ? 1 : 2));
+      assertThat(List.of(entry[0], snapshot[0])).containsOnly((byte) Math.max(1, format - 1));
+      assertThat(EntryCodec.decodeSnapshot(snapshot).objects()).contains(cluster);
     }
   }
 

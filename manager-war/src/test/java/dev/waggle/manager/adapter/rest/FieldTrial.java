@@ -49,7 +49,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -154,11 +153,7 @@ final class FieldTrial {
         String rack = node.hostname().equals("n3") ? "b" : "a";
         draft.put(
             node.withDescription(machine.withHostname(node.description().hostname()))
-                .withSpec(node.spec().withLabels(Map.of("rack", rack)))
-                .withBookkeeping(
-                    node.bookkeeping()
-                        .withTrust(Optional.of("any"))
-                        .withReadsFormat(OptionalLong.of(Cluster.FORMAT))));
+                .withSpec(node.spec().withLabels(Map.of("rack", rack))));
       }
       draft.put(
           cluster()

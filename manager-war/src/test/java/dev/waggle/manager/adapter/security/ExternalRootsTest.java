@@ -4,14 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.manager.core.agents.dispatch.Dispatcher;
-import dev.waggle.manager.core.membership.cluster.Admitted;
-import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.NewCluster;
-import dev.waggle.manager.core.membership.cluster.OlderNodes;
-import dev.waggle.manager.core.state.decision.Command;
-import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.CaConfig;
@@ -22,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,12 +28,6 @@ class ExternalRootsTest {
 
   ExternalRootsTest() throws Exception {
     ca = new FakeCfssl();
-    swarm.runner.done(admit(RotatingSwarm.FOUNDER, Cluster.FORMAT));
-  }
-
-  private static Command<Admitted> admit(NodeId id, long format) {
-    return OlderNodes.withFormatCheck(
-        Role.WORKER, OptionalLong.of(format), ClusterCommands.admit(RotatingSwarm.joining(id)));
   }
 
   private static CaConfig with(CaConfig settings, String url, String root) {
@@ -102,7 +89,7 @@ class ExternalRootsTest {
   void a_swarm_rotates_to_an_external_ca_and_back() throws Exception {
     rotate(to(ca));
     assertThat(swarm.cluster().bookkeeping().caKeyPem()).isEmpty();
-    assertThat(swarm.cluster().bookkeeping().format()).isEqualTo(Feature.EXTERNAL_CA.format());
+
     rotate(with(swarm.forced(), ca.url(), ""));
     assertThat(ExternalRoot.ofNodes(swarm.cluster())).isEmpty();
   }
@@ -145,15 +132,6 @@ class ExternalRootsTest {
   void a_new_swarm_may_have_no_key() {
     NewCluster.Authority first = RotatingSwarm.ROOTS.initialRoot(to(ca));
     assertThat(List.of(first.certPem(), first.keyPem())).containsExactly(ca.pem(), "");
-  }
-
-  @Test
-  void older_workers_and_external_cas_exclude_each_other() {
-    swarm.runner.done(admit(Swarm.NODE, 4));
-    assertThat(refused(to(ca))).contains("on every node", Swarm.NODE.value());
-    swarm.runner.done(admit(Swarm.NODE, Cluster.FORMAT));
-    swarm.runner.done(swarm.update(to(ca)));
-    assertThat(swarm.runner.refused(() -> admit(Swarm.NODE, 4))).contains("upgrade it");
   }
 
   @Test

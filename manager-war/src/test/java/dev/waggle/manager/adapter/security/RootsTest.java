@@ -185,11 +185,4 @@ class RootsTest {
 
     assertThat(refused(swarm.forced())).contains(id.value());
   }
-
-  @Test
-  void no_rotation_begins_beside_a_node_of_an_older_version() {
-    report(Optional.empty());
-
-    assertThat(refused(swarm.forced())).contains("older version of Waggle: host;");
-  }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.NativeCiphers;
 import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.manager.core.membership.backup.RestoredState;
@@ -12,6 +13,7 @@ import dev.waggle.manager.core.membership.cluster.NewNode;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.net.Lease;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
@@ -27,6 +29,7 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.DirectoryArchive;
+import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.task.TaskState;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +38,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Every later version restores these files, which {@code waggle backup} wrote. Never replace one:
@@ -195,12 +200,41 @@ class KeptBackupsTest {
         .contains(Payload.of("geheim\n".getBytes(UTF_8)));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "268f6a9",
+        "268f6a9-format-4",
+        "1ff6247",
+        "2d70465",
+        "e96d416",
+        "7423cb7",
+        "7423cb7-created"
+      })
+  void the_restored_leader_converts_the_state_and_loses_nothing(String version) throws IOException {
+    ClusterState stored = read(version + ".backup", RELEASED).backup();
+    NetworkedSwarm swarm = new NetworkedSwarm();
+
+    swarm.restore(stored);
+
+    ClusterState state = swarm.state();
+    assertThat(state.cluster().orElseThrow().bookkeeping().format()).isEqualTo(Cluster.FORMAT);
+    assertThat(state.services().stream().map(Service::spec))
+        .containsExactlyElementsOf(stored.services().stream().map(Service::spec).toList());
+    assertThat(state.stackRevisions().stream())
+        .hasSize(stored.stackRevisions().size())
+        .allMatch(revision -> revision.memory().flatMap(StackMemory::dropped).isPresent());
+  }
+
+  private static RestoredState read(String name, String passphrase) throws IOException {
+    try (InputStream file = KeptBackupsTest.class.getResourceAsStream(name)) {
+      return Backups.read(ByteBuffer.wrap(file.readAllBytes()), passphrase);
+    }
+  }
+
   /** Restores the backup as a new machine would. */
   private static ClusterState restored(String name, String passphrase) throws IOException {
-    RestoredState read;
-    try (InputStream file = KeptBackupsTest.class.getResourceAsStream(name)) {
-      read = Backups.read(ByteBuffer.wrap(file.readAllBytes()), passphrase);
-    }
+    RestoredState read = read(name, passphrase);
     NewNode self =
         new NewNode(
             Clusters.nodeId("new"),

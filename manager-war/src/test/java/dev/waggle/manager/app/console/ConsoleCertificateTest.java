@@ -1,7 +1,6 @@
 package dev.waggle.manager.app.console;
 
 import static dev.waggle.manager.app.console.ConsoleManager.ROOT;
-import static dev.waggle.manager.core.commands.session.Swarms.ofFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -79,7 +78,7 @@ class ConsoleCertificateTest {
     install(first, first);
     try (ConsoleManager manager =
         new ConsoleManager(
-            Clusters.clusterWith(ofFormat(2)), options(port), dir, TestNode.LONG_TIMEOUTS)) {
+            Clusters.clusterWith(Clusters.cluster()), options(port), dir, TestNode.LONG_TIMEOUTS)) {
       LinkGrant link = manager.link(ConsoleRole.VIEWER);
       assertThat(link.link()).startsWith("https://127.0.0.1:" + port + "/ui/#");
       assertThat(manager.logins(ROOT).open(new SignIn(link.code(), false, false)).setCookie())
@@ -104,7 +103,7 @@ class ConsoleCertificateTest {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         ConsoleManager manager =
             new ConsoleManager(
-                Clusters.clusterWith(ofFormat(2)),
+                Clusters.clusterWith(Clusters.cluster()),
                 options(taken.getLocalPort()),
                 dir,
                 TestNode.LONG_TIMEOUTS)) {

@@ -1,7 +1,6 @@
 package dev.waggle.manager.app.console;
 
 import static dev.waggle.manager.app.console.ConsoleManager.ROOT;
-import static dev.waggle.manager.core.commands.session.Swarms.ofFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -40,7 +39,7 @@ class ConsoleGateTest {
 
   private ConsoleManager open(GateLimits limits) throws IOException {
     ConsoleManager made =
-        new ConsoleManager(Clusters.clusterWith(ofFormat(2)), LOOPBACK, dir, limits);
+        new ConsoleManager(Clusters.clusterWith(Clusters.cluster()), LOOPBACK, dir, limits);
     made.node.openCluster();
     return made;
   }

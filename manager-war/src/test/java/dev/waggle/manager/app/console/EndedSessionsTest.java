@@ -1,7 +1,6 @@
 package dev.waggle.manager.app.console;
 
 import static dev.waggle.manager.app.console.ConsoleManager.ROOT;
-import static dev.waggle.manager.core.commands.session.Swarms.ofFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -39,7 +38,7 @@ class EndedSessionsTest {
   void open() throws IOException {
     manager =
         new ConsoleManager(
-            Clusters.clusterWith(ofFormat(2)),
+            Clusters.clusterWith(Clusters.cluster()),
             new ConsoleOptions(Optional.empty(), Optional.empty()),
             dir,
             TestNode.LONG_TIMEOUTS);

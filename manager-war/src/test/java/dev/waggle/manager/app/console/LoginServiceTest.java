@@ -1,7 +1,6 @@
 package dev.waggle.manager.app.console;
 
 import static dev.waggle.manager.app.console.ConsoleManager.ROOT;
-import static dev.waggle.manager.core.commands.session.Swarms.ofFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,7 +22,6 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.api.LinkRequest;
 import dev.waggle.model.id.ConsoleSessionId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.model.object.Node;
 import dev.waggle.testing.FreePorts;
@@ -62,7 +60,7 @@ class LoginServiceTest {
 
   @BeforeEach
   void start() throws IOException {
-    start(Clusters.clusterWith(ofFormat(2), Clusters.node("leader")));
+    start(Clusters.clusterWith(Clusters.cluster(), Clusters.node("leader")));
   }
 
   @AfterEach
@@ -102,7 +100,7 @@ class LoginServiceTest {
     Node placed =
         stopped.withBookkeeping(
             stopped.bookkeeping().withClusterAddr("127.0.0.1:" + (cluster + 6)));
-    manager.state = Clusters.clusterWith(ofFormat(2), () -> Stream.of(placed));
+    manager.state = Clusters.clusterWith(Clusters.cluster(), () -> Stream.of(placed));
     ConsoleManager.Browser anna;
     try (ServerSocket taken = new ServerSocket(cluster + 5, 1, HERE)) {
       anna = manager.signIn(ConsoleRole.VIEWER);
@@ -235,7 +233,7 @@ class LoginServiceTest {
               : refusal.equals(SessionCommands.limitReached()) ? 409 : 400;
       byte[] body =
           DockerAnswer.error(status, refusal.message()).body().getBytes(StandardCharsets.UTF_8);
-      assertThat(LeaderCalls.refusal(status, body, Feature.CONSOLE_SESSIONS)).isEqualTo(refusal);
+      assertThat(LeaderCalls.refusal(status, body)).isEqualTo(refusal);
     }
   }
 }

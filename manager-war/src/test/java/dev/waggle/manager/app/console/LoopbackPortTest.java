@@ -1,6 +1,5 @@
 package dev.waggle.manager.app.console;
 
-import static dev.waggle.manager.core.commands.session.Swarms.ofFormat;
 import static dev.waggle.model.object.ConsoleRole.ADMINISTRATOR;
 import static dev.waggle.model.object.ConsoleRole.VIEWER;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,7 +53,7 @@ class LoopbackPortTest {
 
   @BeforeEach
   void start() throws IOException {
-    start(Clusters.clusterWith(ofFormat(2), Clusters.node("leader")));
+    start(Clusters.clusterWith(Clusters.cluster(), Clusters.node("leader")));
   }
 
   @AfterEach

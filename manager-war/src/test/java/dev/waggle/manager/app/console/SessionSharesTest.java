@@ -3,7 +3,6 @@ package dev.waggle.manager.app.console;
 import static dev.waggle.manager.core.Clusters.node;
 import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.Clusters.task;
-import static dev.waggle.manager.core.commands.session.Swarms.ofFormat;
 import static dev.waggle.model.object.ConsoleRole.ADMINISTRATOR;
 import static dev.waggle.model.object.ConsoleRole.VIEWER;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -77,7 +76,7 @@ class SessionSharesTest {
   void open() throws IOException {
     manager =
         new ConsoleManager(
-            Clusters.clusterWith(ofFormat(2)),
+            Clusters.clusterWith(Clusters.cluster()),
             new ConsoleOptions(Optional.empty(), Optional.empty()),
             dir,
             LIMITS);

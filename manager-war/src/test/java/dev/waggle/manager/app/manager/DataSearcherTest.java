@@ -9,14 +9,12 @@ import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.protocol.data.DataReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -34,10 +32,7 @@ class DataSearcherTest {
 
   private static Optional<ClusterState> withUnusedPin(String volume) {
     Node node = Clusters.node("n").label("dev.waggle.volume." + volume, "here").build();
-    Node current =
-        node.withBookkeeping(
-            node.bookkeeping().withReadsFormat(OptionalLong.of(Feature.LOCAL_DATA.format())));
-    return Optional.of(Clusters.clusterWith(() -> Stream.of(current)));
+    return Optional.of(Clusters.clusterWith(() -> Stream.of(node)));
   }
 
   private DataSearcher searcher(Duration period, Runnable whileAsking) {

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RegistryWatchTest {
-  private final CommandRunner runner = new CommandRunner(Clusters.cluster().format(5));
+  private final CommandRunner runner = new CommandRunner(Clusters.cluster());
   private Optional<Failed> answer = Optional.of(new Failed(RegistryError.DENIED, "token expired"));
   private int checks;
   private final RegistryWatch watch =

@@ -11,14 +11,12 @@ import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.NewerCopy;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.Availability;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -151,16 +149,12 @@ class MovePlanTest {
   }
 
   @Test
-  void the_target_needs_a_local_image_and_this_version() {
+  void the_target_needs_a_local_image() {
     pinned(service("db"), "data");
     String image = world.stored("db").spec().imageOrEmpty();
     swarm.disks.missingImages.add(image);
     swarm.disks.imagesFromRegistry.put(image, false);
     assertRefused("data", "n2 lacks the image");
-    Node old = world.node("n2");
-    world.change(draft ->
-        draft.put(old.withBookkeeping(old.bookkeeping().withReadsFormat(OptionalLong.of(5)))));
-    assertRefused("data", "n2 cannot move data: upgrade");
   }
 
   @Test

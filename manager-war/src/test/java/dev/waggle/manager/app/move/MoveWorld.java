@@ -59,9 +59,7 @@ final class MoveWorld implements MoveDriver.Swarm, DataTransport, Proposals {
   PullReport.State pullState = PullReport.State.PRESENT;
   private final ImagePulls pulls = new ImagePulls(_ -> true, _ -> true);
 
-  MoveWorld() {
-    Disks.upgrade(world);
-  }
+  MoveWorld() {}
 
   /** From now on images are pulled ahead. The nodes report at each {@link #pause}. */
   void pullAhead() {

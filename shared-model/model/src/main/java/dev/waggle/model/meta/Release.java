@@ -49,6 +49,11 @@ public record Release(int major, int minor) implements Comparable<Release> {
         .formatted(peer, OLDEST_PEER.text(), CURRENT.text());
   }
 
+  /** The format of a state that uses what this release has brought. That of 0.6 is 6. */
+  public long format() {
+    return major * 100L + minor;
+  }
+
   public boolean isBefore(Release other) {
     return compareTo(other) < 0;
   }

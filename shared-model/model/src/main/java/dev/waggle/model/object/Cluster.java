@@ -4,7 +4,7 @@ import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.AnswerForm;
 import dev.waggle.model.meta.Copies;
-import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.node.LeftData;
 import dev.waggle.model.object.node.TlsInfo;
@@ -34,8 +34,8 @@ public record Cluster(
     Optional<JoinTokens> joinTokens,
     Bookkeeping bookkeeping)
     implements StoredObject, AnswerForm<Cluster>, ClusterBuilder.With {
-  /** The newest format of the state that this version reads. */
-  public static final long FORMAT = Feature.newestFormat();
+  /** The format of a new or upgraded state, until it uses what the oldest peer cannot read. */
+  public static final long FORMAT = Release.OLDEST_PEER.format();
 
   public Cluster {
     defaultAddrPool = defaultAddrPool.map(Copies::of);
@@ -74,7 +74,7 @@ public record Cluster(
    * @param rootRotation the new root during a rotation
    * @param lastForcedRotation {@code ForceRotate} that was last acted on
    * @param epoch counts forced new clusters
-   * @param format of the state, which leaders raise when they enable a {@link Feature}
+   * @param format of the state, as in {@link Release#format}. It never goes down
    * @param nextRaftNumber next {@code n} for a Raft id {@code <node id>.<n>}
    * @param removedNodes node id to the cluster time until which its certificate stays refused
    * @param settings the settings that Docker does not have
@@ -253,11 +253,6 @@ public record Cluster(
 
     public Settings {
       cleanupAfter = cleanupAfter.isZero() ? WEEK : cleanupAfter; // older versions store none
-    }
-
-    /** Whether a rebalance or cleanup setting is in use, which older versions would ignore. */
-    public boolean needPolicies() {
-      return rebalance || cleanup || !cleanupAfter.equals(WEEK);
     }
   }
 

@@ -2,7 +2,6 @@ package dev.waggle.model.object;
 
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Release;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.node.DataMove;
@@ -66,14 +65,6 @@ public record Node(
   /** Whether the node is a manager, or is being promoted. */
   public boolean mayLead() {
     return role() == Role.MANAGER || spec.wantedRole() == Role.MANAGER;
-  }
-
-  /** Whether the node's last reported version has the feature. */
-  public boolean supports(Feature feature) {
-    // Features without a format came with the first version that reports a trust mark.
-    return feature.hasFormat()
-        ? bookkeeping.readsFormat().orElse(0) >= feature.format()
-        : bookkeeping.trust().isPresent();
   }
 
   /**

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param check the checksum of the revision's plan, which identifies a repeated request
  * @param leftOver services that were no longer in the file: no rollout waits for them
  * @param bytes the revision's size, including the secrets and configs that it added
- * @param memory empty from older versions
+ * @param memory empty in one of 0.3 that no leader has upgraded yet
  * @param baseline empty from older versions, and for a state that was found
  * @param runs empty if its state says all, and from older versions
  */

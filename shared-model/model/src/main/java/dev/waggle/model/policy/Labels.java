@@ -130,13 +130,6 @@ public final class Labels {
     return VOLUME.matcher(name).matches();
   }
 
-  /** Whether {@code after} adds or changes one of Waggle's labels. */
-  public static boolean addsToNode(Map<String, String> before, Map<String, String> after) {
-    return after.entrySet().stream()
-        .filter(label -> !label.getValue().equals(before.get(label.getKey())))
-        .anyMatch(label -> Label.byKey(label.getKey()).isPresent());
-  }
-
   /** The names under {@value Label#PREFIX} that are stored and have no effect. */
   public static List<String> unknown(Map<String, String> labels) {
     return labels.keySet().stream()

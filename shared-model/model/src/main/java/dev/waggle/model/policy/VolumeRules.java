@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The options for pinning a service's tasks to their data. Needs {@code Feature.LOCAL_DATA}.
+ * The options for pinning a service's tasks to their data.
  *
  * @param overlap whether {@code start-first} may run two tasks of a slot on pinned data
  * @param perNode whether each node's copy is as good as any other

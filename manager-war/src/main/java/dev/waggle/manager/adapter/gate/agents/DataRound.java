@@ -5,7 +5,6 @@ import dev.waggle.manager.core.agents.logs.Calls;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.protocol.data.DataFrame;
@@ -79,8 +78,7 @@ final class DataRound {
   private void add(Node node) {
     if (node.status().state() == NodeState.DOWN) {
       failures.put(node.id(), "is Down");
-    } else if (!node.supports(Feature.LOCAL_DATA)) {
-      failures.put(node.id(), "runs an older version");
+
     } else if (queryFrame.length > DataFrame.MAX_BYTES) {
       failures.put(node.id(), TOO_LARGE);
     } else {

@@ -66,6 +66,11 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
 
   /** Loads the files from the request and the newest revision. Reads nothing from disk. */
   public static StackFiles load(Stack stack, DeployRequest request) {
+    if (stack.newest().filter(newest -> newest.memory().isEmpty()).isPresent()) {
+      // A read may overtake a new leader's first transaction, and binds would lose their base.
+      throw new RejectedException(
+          Rejection.unavailable("the swarm's state is being upgraded: try again"));
+    }
     KeptInputs.Completed inputs = KeptInputs.complete(stack, request, ComposeLoader::fileVariables);
     Dialect dialect = request.dialect().orElseGet(stack::dialect);
     int rules = request.rules().orElseGet(() -> stack.rules(dialect));

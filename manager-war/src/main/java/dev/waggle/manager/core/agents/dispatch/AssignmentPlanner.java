@@ -216,7 +216,7 @@ public final class AssignmentPlanner {
 
   /** Returns the task's registry credentials, but only while it may still pull its image. */
   private static Optional<Payload> login(ClusterState state, Task task) {
-    return mayPull(task) && RegistrySecrets.areInUse(state)
+    return mayPull(task) && state.hasRegistrySecrets()
         ? state
             .specOf(task)
             .flatMap(spec -> RegistrySecrets.of(state, spec.taskTemplate()))

@@ -463,7 +463,6 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
     }
     reports.write(
         draft,
-        context,
         id -> budget.spend(draft.state(), id, WriteBudget.Cost.CHANGE, context.clusterMillis()));
     degraded.write(draft, context);
     refused.write(draft);

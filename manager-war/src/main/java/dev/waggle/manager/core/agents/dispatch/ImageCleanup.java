@@ -4,13 +4,11 @@ import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Table;
 import dev.waggle.manager.core.state.decision.Command;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.NodeNames;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.image.StoredImageName;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -57,7 +55,7 @@ public final class ImageCleanup {
 
   /** Returns how long an image must be unused; empty if the node may remove none. */
   private static Optional<Duration> minIdleTime(ClusterState state, NodeId node) {
-    if (!state.nodes().contains(node) || !Features.isEnabled(state, Feature.POLICIES)) {
+    if (!state.nodes().contains(node) || !byLabel(state, node).orElse(true)) {
       return Optional.empty();
     }
     return state
@@ -66,9 +64,6 @@ public final class ImageCleanup {
         // Not during a restore: the node may return to the original swarm, which has newer specs.
         .filter(internal -> internal.restoration().filter(Cluster.Restoration::holding).isEmpty())
         .map(Cluster.Bookkeeping::settings)
-        .filter(settings ->
-            byLabel(state, node)
-                .orElse(settings.cleanup() || Features.isEnabled(state, Feature.STORED_IMAGES)))
         .map(Cluster.Settings::cleanupAfter);
   }
 
@@ -156,7 +151,6 @@ public final class ImageCleanup {
   public static boolean needsWrite(ClusterState state, NodeId node, RemovedImages total) {
     return total.count() > 0
         && total.bytes() >= 0
-        && Features.isEnabled(state, Feature.POLICIES)
         && state
             .nodes()
             .get(node)

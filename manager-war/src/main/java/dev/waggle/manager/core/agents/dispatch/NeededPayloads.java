@@ -5,7 +5,6 @@ import dev.waggle.manager.core.state.lookup.UsedPayloads;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.SecretId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
@@ -32,7 +31,6 @@ record NeededPayloads(SortedMap<SecretId, Secret> secrets, SortedMap<ConfigId, C
         ContainerSpec container = container(state, task);
         container.secretsOrEmpty().stream()
             .flatMap(reference -> UsedPayloads.secret(state, reference).stream())
-            .filter(secret -> secret.spec().driver().isEmpty() || supportsDrivers(state, node))
             .forEach(secret -> secrets.put(secret.id(), secret));
         container.configsOrEmpty().stream()
             .flatMap(reference -> UsedPayloads.config(state, reference).stream())
@@ -40,11 +38,6 @@ record NeededPayloads(SortedMap<SecretId, Secret> secrets, SortedMap<ConfigId, C
       }
     }
     return new NeededPayloads(secrets, configs);
-  }
-
-  /** Checked because a downgraded node would ignore the driver and mount an empty secret. */
-  private static boolean supportsDrivers(ClusterState state, NodeId node) {
-    return state.nodes().get(node).filter(it -> it.supports(Feature.SECRET_DRIVERS)).isPresent();
   }
 
   private static boolean isLive(Task task) {

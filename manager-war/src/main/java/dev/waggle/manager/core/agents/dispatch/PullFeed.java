@@ -4,7 +4,6 @@ import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
 import dev.waggle.manager.core.deciders.update.ImagePulls;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.PullOrder;
 import java.util.List;
@@ -59,7 +58,7 @@ final class PullFeed {
       sent = next;
     }
     for (NodeId node : outdated) {
-      if (state.nodes().get(node).filter(found -> found.supports(Feature.PULL_AHEAD)).isPresent()) {
+      if (state.nodes().contains(node)) {
         deliver.accept(
             node,
             new ManagerMessage.Pulls(

@@ -5,7 +5,6 @@ import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Volume;
 import dev.waggle.model.spec.Payload;
@@ -41,7 +40,7 @@ final class VolumeFeed {
     boolean wantsEmptyList = lastSent.isPresent() || node.description().csiInfo().isPresent();
     List<VolumeOrder> orders =
         state.volumes().isEmpty() ? List.of() : VolumeOrders.of(state, node.id());
-    if (!wantsEmptyList && orders.isEmpty() || !node.supports(Feature.CLUSTER_VOLUMES)) {
+    if (!wantsEmptyList && orders.isEmpty()) {
       return Optional.empty();
     }
     Map<String, Payload> secrets = new TreeMap<>();

@@ -2,10 +2,8 @@ package dev.waggle.manager.core.agents.nettable;
 
 import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.object.Node;
@@ -32,11 +30,7 @@ final class LeaseRows {
         .map(lease -> MemberRow.of(node.id(), lease));
   }
 
-  /** Returns the network's lease status; empty until all managers support leases. */
-  static Optional<NetworkRow.Leasing> leasing(ClusterState state, NetworkId network) {
-    if (!Features.isAvailable(state, Feature.LEASES)) {
-      return Optional.empty();
-    }
+  static NetworkRow.Leasing leasing(ClusterState state, NetworkId network) {
     List<NodeId> recalled = new ArrayList<>();
     List<LeaseClaims.Request> refused = new ArrayList<>();
     for (Node node : state.nodes()) {
@@ -49,11 +43,10 @@ final class LeaseRows {
         refused.addAll(refusedRequests(part.get(), network));
       }
     }
-    return Optional.of(
-        new NetworkRow.Leasing(
-            recalled,
-            refused.stream().map(LeaseClaims.Request::id).toList(),
-            addressesToReclaim(state, network, refused)));
+    return new NetworkRow.Leasing(
+        recalled,
+        refused.stream().map(LeaseClaims.Request::id).toList(),
+        addressesToReclaim(state, network, refused));
   }
 
   /** Returns the addresses to reclaim: those requested, or idle ones if the network is full. */

@@ -1,12 +1,8 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.manager.core.rules.network.NetworkUpgrade;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeNetwork;
@@ -103,10 +99,7 @@ public final class NodeReports {
    *
    * @param trySpend charges one write to a node's budget; false if that is exhausted
    */
-  public void write(Draft draft, DecisionContext context, Predicate<NodeId> trySpend) {
-    if (!byNode.isEmpty()) {
-      NetworkUpgrade.step(draft, byNode::containsKey, context);
-    }
+  public void write(Draft draft, Predicate<NodeId> trySpend) {
     SortedSet<NodeId> due = draft.changedNodes();
     due.addAll(unwritten);
     if (!due.isEmpty()) {
@@ -117,11 +110,11 @@ public final class NodeReports {
       Optional<Node> node = draft.state().nodes().get(id);
       if (node.isEmpty()) {
         forget(id);
-      } else if (Features.isEnabled(draft.state(), Feature.OVERLAY_NETWORKS)) {
+      } else {
         checked(id)
             .map(CheckedReport::storable)
             .or(() -> disabledIfDowngraded(node.get()))
-            .map(current -> withLeases(draft, context, node.get(), current))
+            .map(current -> withLeases(node.get(), current))
             .ifPresent(current -> write(draft, node.get(), current, trySpend));
       }
     }
@@ -149,14 +142,11 @@ public final class NodeReports {
     }
   }
 
-  /** Keeps the stored lease claims if none are reported, or the format cannot hold them yet. */
-  private static NodeNetwork.Reported withLeases(
-      Draft draft, DecisionContext context, Node node, NodeNetwork.Reported current) {
+  /** Keeps the stored lease claims if none are reported. */
+  private static NodeNetwork.Reported withLeases(Node node, NodeNetwork.Reported current) {
     return current.withLeases(
         current
             .leases()
-            .filter(one ->
-                one.equals(LeaseClaims.NONE) || Features.tryEnable(draft, context, Feature.LEASES))
             .or(() -> node.bookkeeping().network().flatMap(part -> part.reported().leases())));
   }
 

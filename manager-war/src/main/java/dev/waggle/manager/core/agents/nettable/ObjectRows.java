@@ -171,7 +171,9 @@ final class ObjectRows {
         overlay.isEncrypted(),
         spec.isAttachable(),
         slices,
-        spec.isAttachable() ? LeaseRows.leasing(state, overlay.id()) : Optional.empty(),
+        spec.isAttachable()
+            ? Optional.of(LeaseRows.leasing(state, overlay.id()))
+            : Optional.empty(),
         Optional.of(description(overlay.network())),
         spec.isIngress() && state.cluster().orElseThrow().bookkeeping().settings().ipv6(),
         Optional.of(overlay.pools()).filter(pools -> !pools.isPlain()));

@@ -3,10 +3,8 @@ package dev.waggle.manager.core.agents.nettable;
 import dev.waggle.manager.core.agents.nettable.SwarmTable.Leaving;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerMessage.Networks;
@@ -261,9 +259,7 @@ public final class TableFeeds {
         && state
             .nodes()
             .get(id)
-            .filter(node ->
-                node.bookkeeping().network().isPresent()
-                    || !Features.isEnabled(state, Feature.OVERLAY_NETWORKS))
+            .filter(node -> node.bookkeeping().network().isPresent())
             .isPresent();
   }
 

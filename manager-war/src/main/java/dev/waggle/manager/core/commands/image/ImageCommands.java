@@ -8,12 +8,10 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.ImageContent;
 import dev.waggle.model.image.StoredImageName;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.meta.Words;
@@ -37,14 +35,13 @@ public final class ImageCommands {
   private ImageCommands() {}
 
   /** Why adding would be refused, as far as that is known before the image is read. */
-  public static Optional<Rejection> refusal(ClusterState state, String repository, NodeId self) {
-    if (!StoredImageName.isRepository(repository)) {
-      return Optional.of(
-          Rejection.badParameter(
-              "invalid repository \"%s\": use up to 128 lower-case letters and digits, separated by . _ - or /"
-                  .formatted(Printable.line(repository))));
-    }
-    return Features.refusal(state, Feature.STORED_IMAGES, self.value());
+  public static Optional<Rejection> refusal(String repository) {
+    return StoredImageName.isRepository(repository)
+        ? Optional.empty()
+        : Optional.of(
+            Rejection.badParameter(
+                "invalid repository \"%s\": use up to 128 lower-case letters and digits, separated by . _ - or /"
+                    .formatted(Printable.line(repository))));
   }
 
   /**
@@ -58,9 +55,7 @@ public final class ImageCommands {
         (draft, context) -> {
           ClusterState state = draft.state();
           Optional<Rejection> refusal =
-              refusal(state, repository, new NodeId(context.leaderNode()))
-                  .or(() -> conflict(state, name, content))
-                  .or(() -> Features.require(draft, context, Feature.STORED_IMAGES));
+              refusal(repository).or(() -> conflict(state, name, content));
           if (refusal.isPresent()) {
             return Verdict.refused(refusal.get());
           }

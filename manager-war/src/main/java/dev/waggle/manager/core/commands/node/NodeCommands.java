@@ -2,7 +2,6 @@ package dev.waggle.manager.core.commands.node;
 
 import dev.waggle.manager.core.membership.cluster.DemotionRule;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
-import dev.waggle.manager.core.membership.cluster.OlderNodes;
 import dev.waggle.manager.core.membership.cluster.RoleStep;
 import dev.waggle.manager.core.rules.write.PolicyAdmission;
 import dev.waggle.manager.core.state.Draft;
@@ -14,6 +13,7 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.OptimisticLock;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.SpecFaults;
+import dev.waggle.manager.core.state.decision.UpgradeRule;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.id.NodeId;
@@ -65,13 +65,13 @@ public final class NodeCommands {
     Optional<Rejection> refusal =
         demotes
             ? DemotionRule.refusal(draft.state(), node, log.get())
-            : OlderNodes.refusal(draft.state(), node, spec.wantedRole());
+            : UpgradeRule.promotionRefusal(draft.state(), node, spec.wantedRole());
     refusal =
         refusal
             .or(() -> MixedAddresses.promotionRefusal(draft.state(), node, spec.wantedRole()))
             .or(() ->
                 SpecFaults.newLabelFault(Labels.faults(spec), () -> Labels.faults(node.spec())))
-            .or(() -> PolicyAdmission.refusal(draft, context, node, spec));
+            .or(() -> PolicyAdmission.refusal(draft.state(), node, spec));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }

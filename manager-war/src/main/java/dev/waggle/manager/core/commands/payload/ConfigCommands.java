@@ -8,7 +8,6 @@ import dev.waggle.manager.core.state.decision.SpecFaults;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.id.ConfigId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.spec.ConfigSpec;
@@ -22,7 +21,6 @@ public final class ConfigCommands {
   static final PayloadKind<ConfigId, Config> CONFIG =
       new PayloadKind<>(
           "config",
-          Feature.REPLACED_CONFIGS,
           ConfigId::new,
           References::config,
           ClusterState::configNamed,

@@ -9,11 +9,9 @@ import dev.waggle.manager.core.state.PayloadSize;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.SpecFaults;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
@@ -32,7 +30,6 @@ import java.util.stream.Stream;
  * The command logic shared by secrets and configs, which are both called payloads.
  *
  * @param typeName "secret" or "config", for messages
- * @param replacement the feature that replacing a payload requires
  * @param id parses an id
  * @param resolve resolves a client's reference
  * @param named finds the payload with a name, ignoring case
@@ -41,7 +38,6 @@ import java.util.stream.Stream;
  */
 record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     String typeName,
-    Feature replacement,
     Function<String, I> id,
     BiFunction<ClusterState, String, Verdict<T>> resolve,
     BiFunction<ClusterState, String, Optional<T>> named,
@@ -69,7 +65,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     }
     Optional<Rejection> refusal =
         PayloadRules.overSizeLimit(draft.state(), PayloadSize.of(created))
-            .or(() -> admit(draft, existing, created, context));
+            .or(() -> admit(draft, existing, created));
     return refusal.isPresent() ? Verdict.refused(refusal.get()) : put(draft, created);
   }
 
@@ -79,15 +75,14 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
   }
 
   /** Checks the final object of a write, since a request may carry only labels or only data. */
-  Optional<Rejection> admit(Draft draft, Optional<T> stored, T next, DecisionContext context) {
+  Optional<Rejection> admit(Draft draft, Optional<T> stored, T next) {
     return labelFault(next.spec(), stored)
         .or(() ->
-            RegistrySecrets.admit(draft, context, stored.map(PayloadObject::spec), next.spec()))
+            RegistrySecrets.refusal(draft.state(), stored.map(PayloadObject::spec), next.spec()))
         .or(() ->
             next.spec().driverName().isEmpty()
                 ? Optional.empty()
-                : neededByVolume(draft.state(), next.name())
-                    .or(() -> Features.require(draft, context, Feature.SECRET_DRIVERS)));
+                : neededByVolume(draft.state(), next.name()));
   }
 
   /** Rejects a driver for a secret that a volume uses: drivers give values only to tasks. */
@@ -167,7 +162,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
                 addedBytes > 0
                     ? PayloadRules.overSizeLimit(draft.state(), addedBytes)
                     : Optional.empty())
-            .or(() -> admit(draft, Optional.of(stored), changed, context));
+            .or(() -> admit(draft, Optional.of(stored), changed));
     return refusal.isPresent() ? Verdict.refused(refusal.get()) : put(draft, changed);
   }
 

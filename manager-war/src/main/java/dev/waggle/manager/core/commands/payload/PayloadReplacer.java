@@ -8,7 +8,6 @@ import dev.waggle.manager.core.state.PayloadSize;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.OptimisticLock;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
@@ -121,7 +120,7 @@ record PayloadReplacer<I, T extends StoredObject & PayloadObject<T>>(PayloadKind
     T changed = stored.withLabels(labels, context.wallClock());
     Optional<Rejection> refusal =
         PayloadRules.overSizeLimit(draft.state(), PayloadSize.of(changed) - PayloadSize.of(stored))
-            .or(() -> kind.admit(draft, Optional.of(stored), changed, context));
+            .or(() -> kind.admit(draft, Optional.of(stored), changed));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
@@ -152,13 +151,12 @@ record PayloadReplacer<I, T extends StoredObject & PayloadObject<T>>(PayloadKind
 
   /** Replaces the object and touches no service. */
   Verdict<I> supersede(Draft draft, T stored, T next, DecisionContext context) {
-    // An older manager would drop the superseded mark, and have two objects of one name.
+
     Optional<Rejection> refusal =
         PayloadRules.overSizeLimit(
                 draft.state(),
                 draft.state().find(ObjectRef.of(next)).isPresent() ? 0 : PayloadSize.of(next))
-            .or(() -> kind.admit(draft, Optional.of(stored), next, context))
-            .or(() -> Features.require(draft, context, kind.replacement()));
+            .or(() -> kind.admit(draft, Optional.of(stored), next));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }

@@ -9,7 +9,6 @@ import dev.waggle.manager.core.state.decision.SpecFaults;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.id.SecretId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.Payload;
@@ -23,7 +22,6 @@ public final class SecretCommands {
   static final PayloadKind<SecretId, Secret> SECRET =
       new PayloadKind<>(
           "secret",
-          Feature.REPLACED_SECRETS,
           SecretId::new,
           References::secret,
           ClusterState::secretNamed,

@@ -5,7 +5,6 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectRef;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.SpecFaults;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.ConfigId;
@@ -93,7 +92,7 @@ public final class StackPayloads {
       PayloadKind<I, T> kind, String name, Draft trial, Draft draft, DecisionContext context) {
     T wanted = kind.named().apply(trial.state(), name).orElseThrow();
     if (draft.state().find(ObjectRef.of(wanted)).isEmpty()) {
-      Verdict.of(name, Features.require(draft, context, kind.replacement())).orThrow();
+
       T current = kind.named().apply(draft.state(), name).orElse(wanted);
       draft.put(wanted.supersededBy(current.key(), context.wallClock()));
     }

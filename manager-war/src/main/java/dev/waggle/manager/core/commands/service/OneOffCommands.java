@@ -12,13 +12,11 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -88,8 +86,7 @@ public final class OneOffCommands {
             .map(data ->
                 Rejection.conflict(
                     "%s, and a second server could damage the data: give a command, or use waggle stack exec"
-                        .formatted(data)))
-            .or(() -> Features.require(draft, context, Feature.ONE_OFF));
+                        .formatted(data)));
     return Verdict.of(new OneOffNode(draft.state(), service, inventory), refusal)
         .then(OneOffNode::choose)
         .then(node ->

@@ -5,10 +5,8 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.ConsoleSessionId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.model.object.ConsoleSession;
 import java.time.Duration;
@@ -117,10 +115,7 @@ public final class SessionCommands {
         terms = terms.atMost(Duration.between(now, caller.get().expiresAt()));
       }
     }
-    Optional<Rejection> unsupported = Features.require(draft, context, Feature.CONSOLE_SESSIONS);
-    if (unsupported.isPresent()) {
-      return Verdict.refused(unsupported.get());
-    }
+
     draft.state().consoleSessions().stream()
         .filter(one -> !isValid(one, context))
         .toList()

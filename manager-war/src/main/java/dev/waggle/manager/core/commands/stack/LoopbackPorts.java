@@ -2,10 +2,7 @@ package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.stack.Stack;
-import dev.waggle.manager.core.state.decision.NodeNames;
 import dev.waggle.manager.core.state.lookup.PublishedPorts;
-import dev.waggle.model.meta.Feature;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.network.PortConfig;
@@ -35,15 +32,7 @@ public final class LoopbackPorts {
                   text -> notes.add(place.withMessage(Note.Level.WARNING, text)))
               : spec);
     }
-    List<Node> older =
-        stack.state().nodes().stream()
-            .filter(node -> !node.supports(Feature.LOOPBACK_PORTS))
-            .toList();
-    if (!older.isEmpty() && services.stream().anyMatch(ServiceSpec::hasLoopbackPort)) {
-      notes.add(
-          Note.info(
-              "loopback ports stay closed on " + NodeNames.of(older) + ": upgrade Waggle there"));
-    }
+
     return wanted.withServices(services).withNotes(notes);
   }
 

@@ -9,10 +9,8 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.PayloadObject;
@@ -155,10 +153,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
         .isPresent()) {
       return new Done(before.newestNumber(), true, Optional.empty());
     }
-    Optional<Rejection> unsupported = Features.require(draft, context, Feature.STACK_REVISIONS);
-    if (unsupported.isPresent()) {
-      throw new RejectedException(unsupported.get());
-    }
+
     for (Service service : before.services()) {
       if (draft.hasChanged(service)) {
         throw conflict("service " + service.name() + " has just been changed: try again");

@@ -7,7 +7,6 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.api.VolumeCreateRequest;
@@ -15,7 +14,6 @@ import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.id.VolumeId;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Secret;
@@ -51,9 +49,7 @@ public final class VolumeCommands {
         (draft, context) ->
             secrets(draft.state(), spec)
                 .then(secrets -> {
-                  Optional<Rejection> refusal =
-                      refusal(draft.state(), sent.name(), spec)
-                          .or(() -> Features.require(draft, context, Feature.CLUSTER_VOLUMES));
+                  Optional<Rejection> refusal = refusal(draft.state(), sent.name(), spec);
                   if (refusal.isPresent()) {
                     return Verdict.refused(refusal.get());
                   }

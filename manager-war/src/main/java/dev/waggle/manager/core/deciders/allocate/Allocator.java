@@ -9,12 +9,10 @@ import dev.waggle.manager.core.state.Releases;
 import dev.waggle.manager.core.state.Table;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Network;
@@ -85,12 +83,11 @@ public final class Allocator implements Decider {
     Pools pools = new Pools(draft, quarantine);
     Map<NetworkId, String> reasons = Map.copyOf(waitingNetworks);
     TaskAllocation tasks = new TaskAllocation(draft, context, pools, waitingNetworks);
-    if (Features.isEnabled(draft.state(), Feature.OVERLAY_NETWORKS)) {
-      allocateNetworks(draft, context, pools, !freedSpaces.isEmpty());
-      leases.grant(draft, pools, !freedSpaces.isEmpty());
-      allocateReplacements(draft, freedSpaces, tasks, pools);
-      allocateNodes(draft, pools, !freedSpaces.isEmpty());
-    }
+
+    allocateNetworks(draft, context, pools, !freedSpaces.isEmpty());
+    leases.grant(draft, pools, !freedSpaces.isEmpty());
+    allocateReplacements(draft, freedSpaces, tasks, pools);
+    allocateNodes(draft, pools, !freedSpaces.isEmpty());
     Set<ServiceId> toCheckFully =
         servicesToCheckFully(draft, freedSpaces, !reasons.equals(waitingNetworks));
     allocateServices(draft, toCheckFully, tasks, pools);

@@ -5,10 +5,8 @@ import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Node;
@@ -73,7 +71,7 @@ final class Leases {
               .network()
               .filter(nodeNet -> nodeNet.reported().leases().isPresent())
               .flatMap(nodeNet -> withRecalls(draft, nodeNet, claims));
-      if (recalling.isPresent() && Features.tryEnable(draft, context, Feature.LEASES)) {
+      if (recalling.isPresent()) {
         draft.put(node.withBookkeeping(node.bookkeeping().withNetwork(recalling)));
       }
     }

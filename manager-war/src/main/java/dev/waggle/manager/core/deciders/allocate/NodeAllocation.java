@@ -4,9 +4,7 @@ import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.AllocationIndex;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeNetwork;
@@ -110,10 +108,6 @@ record NodeAllocation(Draft draft, Pools pools) {
   private Optional<Subnet> allocateShare(Overlay overlay, NodeNetwork nodeNet) {
     return overlay.network().spec().isIngress()
         ? pools.addresses(overlay).take().map(address -> new Subnet(address, 32))
-        : pools.takeSlice(overlay, nodeNet.reported().leases().isPresent() && canLease());
-  }
-
-  private boolean canLease() {
-    return Features.isAvailable(draft.state(), Feature.LEASES);
+        : pools.takeSlice(overlay, nodeNet.reported().leases().isPresent());
   }
 }

@@ -3,10 +3,8 @@ package dev.waggle.manager.core.deciders.allocate;
 import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.Service;
@@ -91,13 +89,11 @@ record ServiceAllocation(Draft draft, Pools pools) {
 
   /** Whether the port has no number, or a duplicate, which an older manager may have allowed. */
   private boolean needsNumber(PortConfig port) {
-    return Features.isEnabled(draft.state(), Feature.OVERLAY_NETWORKS)
-        && (port.isDynamic()
-            || draft
-                .state()
-                .allocations()
-                .isShared(
-                    AllocatedNumber.ports(port.protocolOrDefault()), port.publishedPortOrZero()));
+    return port.isDynamic()
+        || draft
+            .state()
+            .allocations()
+            .isShared(AllocatedNumber.ports(port.protocolOrDefault()), port.publishedPortOrZero());
   }
 
   private PortConfig allocatePort(PortConfig port, List<Shortage> shortages) {

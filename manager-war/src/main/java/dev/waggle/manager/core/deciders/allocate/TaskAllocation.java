@@ -5,13 +5,11 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
@@ -35,9 +33,6 @@ import java.util.stream.Stream;
  */
 record TaskAllocation(
     Draft draft, DecisionContext context, Pools pools, Map<NetworkId, String> networkErrors) {
-  private static final String OLDER_MANAGERS =
-      "overlay networks are not available until every manager is up and runs this version:"
-          + " upgrade or demote the others";
 
   /**
    * Allocates or releases the task's addresses. Returns the shortage that blocks the task, if any.
@@ -155,10 +150,8 @@ record TaskAllocation(
             .map(_ ->
                 fault(
                     state.allocations().ingress(),
-                    Features.isEnabled(state, Feature.OVERLAY_NETWORKS)
-                        ? "no ingress network is present: create one with \"docker network"
-                            + " create --driver overlay --ingress ingress\""
-                        : OLDER_MANAGERS));
+                    "no ingress network is present: create one with \"docker network"
+                        + " create --driver overlay --ingress ingress\""));
     Stream<Optional<String>> others =
         configs.stream()
             .filter(config -> !NetworkTargets.isBuiltIn(config))
@@ -180,7 +173,9 @@ record TaskAllocation(
         ? Optional.of(ifAbsent)
         : network
             .filter(found -> found.driverState().isEmpty())
-            .map(found -> networkErrors.getOrDefault(found.id(), OLDER_MANAGERS));
+            .map(found ->
+                networkErrors.getOrDefault(
+                    found.id(), "network " + found.name() + " has no subnet yet"));
   }
 
   private static Optional<NetworkAttachment> allocatedOn(Task task, Overlay overlay) {

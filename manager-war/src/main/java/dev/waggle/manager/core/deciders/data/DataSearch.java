@@ -9,13 +9,11 @@ import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Decider;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Labels;
@@ -123,23 +121,17 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
         : Optional.of(new DataSearch(nodes, queryFor(data), List.of()));
   }
 
-  /**
-   * Returns the nodes to search. Nodes of an older version cannot answer, so they are skipped until
-   * the swarm enables {@link Feature#LOCAL_DATA}.
-   */
+  /** Returns the nodes to search. */
   public static List<Node> nodesOf(ClusterState state) {
-    boolean askAll = Features.isEnabled(state, Feature.LOCAL_DATA);
     return state.nodes().stream()
-        .filter(node ->
-            !NodeConditions.hasLeft(state, node.id())
-                && (askAll || node.supports(Feature.LOCAL_DATA)))
+        .filter(node -> !NodeConditions.hasLeft(state, node.id()))
         .toList();
   }
 
   /** Why the scheduler may not choose a node for the task's data yet. */
   public static Optional<String> whyWaits(ClusterState state, VolumePins pins, Task task) {
     List<LocalData> unlocated = pins.withoutNode(pins.pinnedData(task));
-    if (unlocated.isEmpty() || task.dataHint().isNew() || nodesOf(state).isEmpty()) {
+    if (unlocated.isEmpty() || task.dataHint().isNew()) {
       return Optional.empty();
     }
     return Optional.of(

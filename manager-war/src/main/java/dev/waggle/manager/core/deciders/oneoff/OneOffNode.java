@@ -10,7 +10,6 @@ import dev.waggle.manager.core.state.data.DataGroup;
 import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.Verdict;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -85,7 +84,6 @@ public record OneOffNode(ClusterState state, Service service, Optional<Inventory
 
   private static boolean isAvailable(Node node) {
     return node.status().state() == NodeState.READY
-        && node.spec().availabilityOrDefault() == Availability.ACTIVE
-        && node.supports(Feature.ONE_OFF);
+        && node.spec().availabilityOrDefault() == Availability.ACTIVE;
   }
 }

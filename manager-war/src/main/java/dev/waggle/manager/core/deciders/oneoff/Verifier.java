@@ -14,10 +14,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Verdict;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.object.service.Verification;
@@ -138,7 +135,7 @@ public final class Verifier implements Decider {
         throw new RejectedException(Rejection.conflict("remove the service " + job.verifierName()));
       }
       ServiceSpec spec = specOfRun(draft.state(), TaskFactory.effective(job));
-      Verdict.of(spec, Features.require(draft, context, Feature.ONE_OFF)).orThrow();
+
       SpecWrite.ofNew(Cause.CREATE, draft, context, spec, job.bookkeeping().registryAuth())
           .store()
           .orThrow();

@@ -1,13 +1,9 @@
 package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.SpecFaults;
 import dev.waggle.model.api.RegistryAuth;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LabelFault;
@@ -22,21 +18,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Registry credentials in secrets with {@link Label#REGISTRY}. They are inactive until the swarm
- * has {@link Feature#POLICIES}, or pulls would depend on the leader's version.
- */
+/** Registry credentials in secrets with {@link Label#REGISTRY}. */
 public final class RegistrySecrets {
-  private RegistrySecrets() {}
+  /** The key under which an upgrade keeps a registry label that had no effect before. */
+  public static final String INACTIVE = "inactive." + Label.REGISTRY.key();
 
-  public static boolean areInUse(ClusterState state) {
-    return state.hasRegistrySecrets() && Features.isEnabled(state, Feature.POLICIES);
-  }
+  private RegistrySecrets() {}
 
   /** Returns the secrets that are in effect, by their prefix. */
   public static Map<String, Secret> byPrefix(ClusterState state) {
     Map<String, Secret> all = new TreeMap<>();
-    if (areInUse(state)) {
+    if (state.hasRegistrySecrets()) {
       state.secrets().stream()
           .flatMap(secret -> Labels.registry(secret.spec()).stream())
           .forEach(
@@ -47,7 +39,7 @@ public final class RegistrySecrets {
 
   /** Returns the registry secret with the longest prefix that matches the task's image. */
   public static Optional<Secret> of(ClusterState state, TaskSpec task) {
-    return areInUse(state)
+    return state.hasRegistrySecrets()
         ? RegistryPrefix.covering(task.imageOrEmpty()).stream()
             .flatMap(prefix -> state.registrySecret(prefix).stream())
             .findFirst()
@@ -73,19 +65,12 @@ public final class RegistrySecrets {
         .toList();
   }
 
-  /** Checks a secret's registry label. Enables the feature, so call it right before the write. */
-  public static Optional<Rejection> admit(
-      Draft draft, DecisionContext context, Optional<PayloadSpec> stored, PayloadSpec next) {
-    Optional<String> prefix = Labels.registry(next);
-    if (prefix.isEmpty()) {
-      return Optional.empty();
-    }
-    Optional<Rejection> refusal =
-        duplicate(draft.state(), next)
-            .map(SpecFaults::rejection)
-            .or(() -> Features.require(draft, context, Feature.POLICIES));
-    // An unchanged label passes, so a secret from an older version can be redeployed.
-    return prefix.equals(stored.flatMap(Labels::registry)) ? Optional.empty() : refusal;
+  /** Checks a secret's registry label. An unchanged one passes, even as a stored duplicate. */
+  public static Optional<Rejection> refusal(
+      ClusterState state, Optional<PayloadSpec> stored, PayloadSpec next) {
+    return Labels.registry(next).equals(stored.flatMap(Labels::registry))
+        ? Optional.empty()
+        : duplicate(state, next).map(SpecFaults::rejection);
   }
 
   private static Optional<LabelFault> duplicate(ClusterState state, PayloadSpec spec) {
@@ -100,16 +85,15 @@ public final class RegistrySecrets {
                     + " already serves these images for all services: replace or remove it, or name a longer path"));
   }
 
-  /** Why a secret that an older version has stored has no effect. */
+  /** Why the secret's credentials are not used. */
   public static Optional<String> warning(ClusterState state, Secret secret) {
-    if (secret.isSuperseded() || Labels.registry(secret.spec()).isEmpty()) {
+    if (secret.isSuperseded()) {
       return Optional.empty();
     }
-    return areInUse(state)
-        ? duplicate(state, secret.spec()).map(LabelFault::text)
-        : Optional.of(
-            "an older version has stored its label "
-                + Label.REGISTRY.key()
-                + ", and it has no effect. Upgrade all managers, then deploy or create the secret again");
+    return secret.spec().labelsOrEmpty().containsKey(INACTIVE)
+        ? Optional.of(
+            "its label %s had no effect, and an upgrade has renamed it to %s. To use it for pulls, deploy or create the secret again"
+                .formatted(Label.REGISTRY.key(), INACTIVE))
+        : duplicate(state, secret.spec()).map(LabelFault::text);
   }
 }

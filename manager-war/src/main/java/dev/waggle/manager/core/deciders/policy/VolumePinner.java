@@ -11,11 +11,9 @@ import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DirtySlots;
 import dev.waggle.manager.core.state.slot.NodeConditions;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.LocalData;
@@ -30,9 +28,7 @@ public final class VolumePinner implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
     ClusterState state = draft.state();
-    if (!Features.isEnabled(state, Feature.POLICIES)) {
-      return;
-    }
+
     resetUnusedPins(draft, context);
     boolean nodesChanged = !draft.changedNodes().isEmpty();
     List<TaskData> started =

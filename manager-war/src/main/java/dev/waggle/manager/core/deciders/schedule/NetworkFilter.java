@@ -2,7 +2,6 @@ package dev.waggle.manager.core.deciders.schedule;
 
 import dev.waggle.manager.core.rules.network.IngressExtensions;
 import dev.waggle.manager.core.state.Overlay;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.Impairment;
 import java.util.List;
@@ -36,12 +35,7 @@ final class NetworkFilter implements PlacementFilter {
     if (all.stream().map(Overlay::id).anyMatch(Impairment.of(node).broken()::contains)) {
       return Optional.of(subject + " does not work on this node, whose status says why");
     }
-    if (!node.supports(Feature.NETWORK_POOLS) && !overlay.pools().isPlain()) {
-      return Optional.of(subject + " has subnets that this node cannot serve: upgrade it");
-    }
-    if (all.size() > 1 && !node.supports(Feature.INGRESS_EXTENSIONS)) {
-      return Optional.of(subject + " was enlarged, which this node cannot serve: upgrade it");
-    }
+
     return node.bookkeeping()
         .network()
         .filter(nodeNet -> isIngress && view.allocations().ingressShare(nodeNet).isEmpty())

@@ -6,11 +6,8 @@ import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.model.constraint.Constraint;
 import dev.waggle.model.constraint.ConstraintParser;
-import dev.waggle.model.id.Ids;
-import dev.waggle.model.id.SecretId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.RetainedSpec;
-import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.spec.Resources;
 import dev.waggle.model.spec.network.EndpointSpec;
@@ -35,10 +32,6 @@ record Requirements(
     List<Overlay> overlays,
     Placement placement,
     Optional<RunOptions> run,
-    boolean directories,
-    boolean secretDrivers,
-    boolean keepsAnonymous,
-    boolean closesStdin,
     boolean storedImage) {
 
   static Requirements of(ClusterState state, RetainedSpec spec) {
@@ -57,19 +50,7 @@ record Requirements(
             .toList(),
         placement,
         spec.policiesOrNone().run(),
-        !spec.taskTemplate().containerOrEmpty().directoryTargets().isEmpty(),
-        usesSecretDriver(state, spec),
-        spec.policiesOrNone().volumeRules().keepsAnonymous().orElse(false),
-        OneOff.is(spec.serviceLabels())
-            && spec.taskTemplate().containerOrEmpty().openStdin().orElse(false),
         state.images().contains(spec.taskTemplate().imageOrEmpty()));
-  }
-
-  private static boolean usesSecretDriver(ClusterState state, RetainedSpec spec) {
-    return spec.taskTemplate().containerOrEmpty().secretsOrEmpty().stream()
-        .flatMap(used -> used.secretId().filter(Ids::isWellFormed).stream())
-        .flatMap(id -> state.secrets().get(new SecretId(id)).stream())
-        .anyMatch(secret -> secret.spec().driver().isPresent());
   }
 
   boolean reserves() {

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.deciders.schedule;
 
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.Label;
@@ -33,11 +32,9 @@ public record RunFilter(
         .flatMap(run -> whyUnsupported(node, run).or(() -> whyForbidden(node, run)));
   }
 
-  /** Returns why the node cannot apply the options. An older agent would ignore them. */
+  /** Returns why the node cannot apply the options. */
   private static Optional<String> whyUnsupported(Node node, RunOptions run) {
-    if (!node.supports(Feature.POLICIES)) {
-      return Optional.of("needs a newer Waggle on the node");
-    } else if (node.description().engine().runsProcesses()) {
+    if (node.description().engine().runsProcesses()) {
       return Optional.of("needs a Docker Engine on the node");
     }
     List<GenericResource> resources = node.description().resources().genericOrEmpty();

@@ -7,12 +7,10 @@ import dev.waggle.manager.core.state.Table;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.AnonymousVolumes;
@@ -246,13 +244,12 @@ final class SchedulingRound {
   /** A cheap pre-check, so that most services avoid loading all pins. */
   private boolean mayHavePinnedData(Task task) {
     TaskData data = new TaskData(before, task);
-    return Features.isEnabled(before, Feature.POLICIES)
-        && data.service()
-            .filter(service ->
-                (service.dataPolicy().followsPins() && !data.mounted().isEmpty())
-                    || !task.dataHint().kept().isEmpty()
-                    || pinOwners().contains(service.name()))
-            .isPresent();
+    return data.service()
+        .filter(service ->
+            (service.dataPolicy().followsPins() && !data.mounted().isEmpty())
+                || !task.dataHint().kept().isEmpty()
+                || pinOwners().contains(service.name()))
+        .isPresent();
   }
 
   /** The names of the services whose anonymous volumes have pins. */

@@ -1,7 +1,6 @@
 package dev.waggle.manager.core.deciders.schedule;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.service.TaskSpec;
@@ -24,9 +23,7 @@ public final class StoredImageFilter implements PlacementFilter {
   }
 
   private static Optional<String> whyUnsupported(Node node) {
-    if (!node.supports(Feature.STORED_IMAGES)) {
-      return Optional.of("a stored image needs a newer Waggle on the node");
-    }
+
     return node.description().engine().runsProcesses()
         ? Optional.of("a stored image needs a Docker Engine on the node")
         : Optional.empty();

@@ -9,9 +9,7 @@ import dev.waggle.model.policy.Policies;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.DataHistory;
-import dev.waggle.model.stack.RevisionSummary.Origin;
 import dev.waggle.model.stack.StackMemory;
-import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.validation.ImageReference;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -80,26 +78,7 @@ public record DataUse(Stack stack) {
 
   /** Returns the services that stay although they have left the file. */
   public List<String> dropped(StackRevision revision) {
-    return revision.memory().flatMap(StackMemory::dropped).orElseGet(() -> guessDropped(revision));
-  }
-
-  /** Older versions list what {@code --only} leaves out as left over, too. */
-  private List<String> guessDropped(StackRevision revision) {
-    if (!isFound(revision)
-        && revision.source().stream()
-            .noneMatch(kept -> kept.source().compose().contains(StackSource.ONLY_FILE))) {
-      return revision.leftOver();
-    }
-    return stack.revisions().stream()
-        .filter(earlier -> earlier.number() < revision.number())
-        .limit(1)
-        .flatMap(earlier -> dropped(earlier).stream())
-        .filter(name -> isFound(revision) || revision.leftOver().contains(name))
-        .toList();
-  }
-
-  private static boolean isFound(StackRevision revision) {
-    return revision.summary().origin() == Origin.FOUND;
+    return revision.memory().flatMap(StackMemory::dropped).orElse(List.of());
   }
 
   /** A dropped service is no user, even if it still runs, until no service depends on it. */

@@ -3,29 +3,22 @@ package dev.waggle.manager.core.deciders.stack;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Table;
-import dev.waggle.manager.core.state.data.DataClaims;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Network;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.StoredObject;
-import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.Labels;
-import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.network.NetworkAttachmentConfig;
 import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Dialect;
-import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.RemovedStack;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.Rollout;
@@ -40,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -143,27 +135,9 @@ public record Stack(ClusterState state, String name) {
         .orElse(StackMemory.NONE);
   }
 
-  /**
-   * Returns the base directories and volume names stored with the revision. An older version stored
-   * none, so its bind mounts are taken as relative to the project directory.
-   */
+  /** Returns the base directories and volume names stored with the revision. */
   public static StackMemory memoryOf(StackRevision revision) {
-    return revision
-        .memory()
-        .orElseGet(() -> {
-          Map<String, String> directories = new TreeMap<>();
-          revision
-              .source()
-              .flatMap(kept -> kept.source().directory())
-              .ifPresent(directory ->
-                  revision.content().services().stream()
-                      .flatMap(spec -> DataClaims.mounted(spec, 1).stream())
-                      .filter(LocalData::isBind)
-                      .forEach(bind ->
-                          directories.put(
-                              ProjectPaths.relative(directory, bind.source()), directory)));
-          return StackMemory.NONE.withDirectories(directories);
-        });
+    return revision.memory().orElse(StackMemory.NONE);
   }
 
   public boolean isNew() {
@@ -172,19 +146,7 @@ public record Stack(ClusterState state, String name) {
 
   /** Returns the default for {@code --rules}, which decides whether services are pinned to data. */
   public int rules(Dialect dialect) {
-
-    // The only manager runs this code, though it may not have reported its version yet.
-    boolean managersSupport =
-        Features.isAvailable(state, Feature.LOCAL_DATA)
-            || state.nodes().stream().filter(Node::mayLead).count() == 1;
-    // An older worker would get no task, and new data would wait for its answer.
-    boolean nodesSupport =
-        state.nodes().stream()
-            .allMatch(node ->
-                node.supports(Feature.LOCAL_DATA) || node.status().state() != NodeState.READY);
-    return isNew() && managersSupport && nodesSupport && dialect == Dialect.COMPOSE
-        ? StackMemory.DATA_STAYS
-        : memory().rules();
+    return isNew() ? StackMemory.rulesOfNewStack(dialect) : memory().rules();
   }
 
   /** Returns a service's name without the stack prefix, as in the Compose file. */

@@ -154,7 +154,6 @@ final class ImageGate {
           Stream.concat(
                   Stream.ofNullable(targets.get(slot.taskSlot())),
                   needsOldNodes ? slot.keptOn().stream() : Stream.empty())
-              .map(node -> pulls.standInFor(draft.state(), node))
               .toList();
       needed.stream()
           .filter(node -> !hasImage(slot, node))

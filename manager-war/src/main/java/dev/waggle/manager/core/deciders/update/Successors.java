@@ -68,7 +68,7 @@ public final class Successors {
   static Optional<DataHint> search(
       Draft draft, Function<ClusterState, DataOwners> owners, SlotUpdate slot, UpdateRules rules) {
     Task old = slot.overlapping(rules).isEmpty() ? slot.taskWithData().orElse(null) : null;
-    if (old == null || DataSearch.nodesOf(slot.state()).isEmpty()) {
+    if (old == null) {
       return Optional.empty();
     }
     VolumePins pins = owners.apply(slot.state()).pins();

@@ -9,7 +9,6 @@ import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.StoredImageName;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
@@ -118,10 +117,9 @@ final class UpdatePulls {
     return service.spec().imageOrEmpty();
   }
 
-  /** False if the node cannot or must not pull ahead, or if there is nothing to find out. */
+  /** False if the node must not pull ahead, or if there is nothing to find out. */
   boolean needsPull(ClusterState state, NodeId node) {
-    return canPull(state, node)
-        && !isForbidden(state, node)
+    return !isForbidden(state, node)
         && (state.tasksOn(node).stream().noneMatch(task -> runsImage(state, task))
             || !newBinds(state, node).isEmpty());
   }
@@ -157,32 +155,12 @@ final class UpdatePulls {
         .isEmpty();
   }
 
-  /** Whether {@link #await} will have a result for the node. */
-  private boolean canPull(ClusterState state, NodeId node) {
-    return state.nodes().get(node).filter(found -> found.supports(Feature.PULL_AHEAD)).isPresent()
-        || whyUnfit(state, node).isPresent();
-  }
-
   private Optional<String> whyUnfit(ClusterState state, NodeId node) {
     return state
         .nodes()
         .get(node)
         .flatMap(
             found -> StoredImageFilter.refusal(state, found, service.spec().taskTemplateOrEmpty()));
-  }
-
-  /**
-   * Returns the node itself or, if it cannot pull ahead, another that shows whether the image
-   * exists.
-   */
-  NodeId standInFor(ClusterState state, NodeId node) {
-    return canPull(state, node)
-        ? node
-        : nodes.entrySet().stream()
-            .filter(other -> takesTasks(other.getKey()))
-            .max(Comparator.comparing(other -> other.getValue().is(PullReport.State.PRESENT)))
-            .map(Map.Entry::getKey)
-            .orElse(node);
   }
 
   private boolean runsImage(ClusterState state, Task task) {
@@ -212,9 +190,7 @@ final class UpdatePulls {
             .nodes()
             .get(node)
             .filter(found ->
-                found.supports(Feature.PULL_AHEAD)
-                    && (pull.awaited
-                        || found.spec().availabilityOrDefault() == Availability.ACTIVE))
+                pull.awaited || found.spec().availabilityOrDefault() == Availability.ACTIVE)
             .isPresent();
   }
 

@@ -1,17 +1,13 @@
 package dev.waggle.manager.core.membership.cluster;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Cluster.UnlockHandover;
-import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.cluster.EncryptionConfig;
 import dev.waggle.protocol.LockSetting;
 import java.util.ArrayList;
@@ -19,10 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * Manages the unlock key in the cluster state. A manager of an older version would store that key
- * and the state unencrypted, so autolock and such managers exclude each other.
- */
+/** Manages the unlock key in the cluster state. */
 public final class Autolock {
 
   /** Limits the earlier keys that still unlock a manager until the newest one is fetched. */
@@ -151,16 +144,5 @@ public final class Autolock {
                     validKeys.isEmpty()
                         ? Optional.empty()
                         : Optional.of(new UnlockHandover(validKeys, 0))));
-  }
-
-  /** Why the swarm cannot have this spec; empty if it can. */
-  static Optional<Rejection> refusal(ClusterState state, ClusterSpec spec) {
-    return spec.autoLockManagers() && !isOn(state)
-        ? Features.refusal(state, Feature.AUTOLOCK)
-        : Optional.empty();
-  }
-
-  private static boolean isOn(ClusterState state) {
-    return state.cluster().flatMap(cluster -> cluster.bookkeeping().unlockKey()).isPresent();
   }
 }

@@ -5,11 +5,9 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.ByEngine;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.manager.core.state.decision.Command;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.api.ClientSummary;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.RemoteClient;
 import java.time.Duration;
@@ -53,10 +51,7 @@ public final class ClientCommands {
                 draft,
                 cluster -> {
                   Instant now = context.wallClock();
-                  Optional<Rejection> fault =
-                      validate(request)
-                          .map(Rejection::badParameter)
-                          .or(() -> Features.require(draft, context, Feature.REMOTE_CLIENTS));
+                  Optional<Rejection> fault = validate(request).map(Rejection::badParameter);
                   if (fault.isPresent()) {
                     return Verdict.refused(fault.get());
                   }

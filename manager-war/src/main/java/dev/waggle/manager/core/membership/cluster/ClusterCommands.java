@@ -7,7 +7,6 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.StoreCode;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.PredefinedNetworks;
@@ -122,17 +121,7 @@ public final class ClusterCommands {
     if (!draft.isCurrent(cluster, Autolock.effectiveVersion(cluster, version))) {
       return Verdict.refused(Rejection.outOfSequence());
     }
-    Optional<Rejection> cannotLock = Autolock.refusal(draft.state(), spec);
-    if (cannotLock.isPresent()) {
-      return Verdict.refused(cannotLock.get());
-    }
-    if (!spec.externalCas().isEmpty() && cluster.spec().externalCas().isEmpty()) {
-      Optional<Rejection> tooOld = OlderNodes.requireExternalCa(draft, context);
-      if (tooOld.isPresent()) {
-        return Verdict.refused(tooOld.get());
-      }
-    }
-    Cluster.Bookkeeping internal = cluster.bookkeeping().withFormat(Features.format(draft.state()));
+    Cluster.Bookkeeping internal = cluster.bookkeeping();
     JoinTokens tokens =
         new JoinTokens(
             rotation.worker() ? rotated(internal.workerToken(), context) : internal.workerToken(),

@@ -3,8 +3,6 @@ package dev.waggle.manager.core.membership.cluster;
 import dev.waggle.manager.core.membership.cluster.NewCluster.Addresses;
 import dev.waggle.manager.core.membership.cluster.NewCluster.Authority;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -38,12 +36,10 @@ final class NewObjects {
         addresses.subnetSize(),
         addresses.dataPathPort(),
         Optional.of(params.authority().tokens()),
-        bookkeeping(
-            params.authority(),
-            spec.externalCas().isEmpty() ? Features.BASE_FORMAT : Feature.EXTERNAL_CA.format()));
+        bookkeeping(params.authority()));
   }
 
-  private static Cluster.Bookkeeping bookkeeping(Authority authority, long format) {
+  private static Cluster.Bookkeeping bookkeeping(Authority authority) {
     return new Cluster.Bookkeeping(
         authority.keyPem(),
         authority.certPem(),
@@ -53,7 +49,7 @@ final class NewObjects {
         Optional.empty(),
         0,
         FIRST_EPOCH,
-        format,
+        Cluster.FORMAT,
         RaftIds.FIRST + 1,
         Map.of(),
         Cluster.Settings.DEFAULT,

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.UpgradeRule;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
@@ -24,7 +25,7 @@ public final class Promotion implements Decider {
               .nodes()
               .get(id)
               .filter(Promotion::isDue)
-              .filter(due -> OlderNodes.canManage(draft.state(), due));
+              .filter(due -> UpgradeRule.readsState(draft.state(), due.release()));
       node.ifPresent(worker -> promote(draft, worker, context));
     }
   }

@@ -1,21 +1,15 @@
 package dev.waggle.manager.core.membership.cluster;
 
 import dev.waggle.manager.core.membership.cluster.RootMaker.NextRoot;
-import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
-import dev.waggle.manager.core.state.decision.NodeNames;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.ClusterId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Cluster.RootRotation;
-import dev.waggle.model.object.Node;
-import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.CaConfig;
 import dev.waggle.model.spec.cluster.ClusterSpec;
-import java.util.List;
 import java.util.Optional;
 
 /** Starts a rotation of the swarm's root CA. {@link RootRotator} performs the later steps. */
@@ -77,14 +71,6 @@ public final class RootCommands {
       draft.put(cluster.withBookkeeping(internal));
       return Verdict.accepted(cluster.id());
     }
-    List<Node> older = outdatedNodes(draft.state());
-    if (!older.isEmpty()) {
-      return Verdict.refused(
-          Rejection.failedPrecondition(
-              "the root CA cannot be rotated while these nodes may run an older version of Waggle: "
-                  + NodeNames.of(older)
-                  + "; upgrade or remove them"));
-    }
 
     // Nodes that lag behind the previous rotation still need its cross-signed certificate.
     RootRotation rotation =
@@ -123,14 +109,6 @@ public final class RootCommands {
                     ca.externalCas()
                         .map(all ->
                             all.stream().map(one -> one.withDefaultRoot(rootPem)).toList()))));
-  }
-
-  /** Returns the nodes that cannot rotate, except joining workers, whose version is unknown. */
-  private static List<Node> outdatedNodes(ClusterState state) {
-    return state.nodes().stream()
-        .filter(node -> node.role() == Role.MANAGER || !node.hostname().isEmpty())
-        .filter(node -> !node.supports(Feature.ROOT_ROTATION))
-        .toList();
   }
 
   private static long forceCounter(ClusterSpec spec) {

@@ -5,10 +5,8 @@ import dev.waggle.manager.core.rules.network.DefaultEncryption;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.protocol.logs.LogRules;
 import java.time.Duration;
@@ -88,13 +86,7 @@ public record SettingsChange(
                       cleanup.orElse(before.cleanup()),
                       cleanupAfter.orElse(before.cleanupAfter()),
                       ipv6.orElse(before.ipv6()));
-              Optional<Rejection> refusal =
-                  after.needPolicies() || (after.ipv6() && !before.ipv6())
-                      ? Features.require(draft, context, Feature.POLICIES)
-                      : Optional.empty();
-              if (refusal.isPresent()) {
-                return Verdict.refused(refusal.get());
-              }
+
               boolean wasOn = DefaultEncryption.isOn(draft.state());
               boolean isOn = encrypt.orElse(wasOn);
               LogRules oldLogs = LogSettings.of(draft.state());
@@ -104,16 +96,14 @@ public record SettingsChange(
                       logsMaxAge.orElse(oldLogs.maxAge()),
                       logsMaxSize.orElse(oldLogs.maxSize()),
                       oldLogs.deleted());
-              // Always rewrite IPv6: a manager that ran an older version may have dropped it.
-              if (!after.equals(before)
-                  || ipv6.isPresent()
-                  || isOn != wasOn
-                  || !logs.equals(oldLogs)) {
-                Cluster latest = draft.state().cluster().orElseThrow();
+
+              if (!after.equals(before) || isOn != wasOn || !logs.equals(oldLogs)) {
+
                 draft.put(
-                    latest
-                        .withSpec(LogSettings.set(DefaultEncryption.set(latest.spec(), isOn), logs))
-                        .withBookkeeping(latest.bookkeeping().withSettings(after))
+                    cluster
+                        .withSpec(
+                            LogSettings.set(DefaultEncryption.set(cluster.spec(), isOn), logs))
+                        .withBookkeeping(cluster.bookkeeping().withSettings(after))
                         .withUpdatedAt(context.wallClock()));
               }
               return Verdict.accepted(Settings.of(draft.state()));

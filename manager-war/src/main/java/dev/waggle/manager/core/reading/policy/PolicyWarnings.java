@@ -121,7 +121,7 @@ public final class PolicyWarnings {
             labels(Labels.faults(spec), spec.labelsOrEmpty()),
             PolicyAdmission.hasInactivePolicies(service)
                 ? Stream.of(
-                    "an older version has stored its dev.waggle labels, and they have no effect. Upgrade all managers, then update the service")
+                    "an older version has stored its dev.waggle labels, and they have no effect. Update the service to apply them")
                 : Stream.<String>empty(),
             ofRisk(service).stream(),
             ofHeldEndpoint(service).stream())

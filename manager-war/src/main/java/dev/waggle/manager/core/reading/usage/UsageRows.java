@@ -5,7 +5,6 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.usage.NodeSample;
 import dev.waggle.manager.core.state.usage.UsageHour;
 import dev.waggle.manager.core.state.usage.UsageSnapshot;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -134,11 +133,8 @@ record UsageRows(ClusterState state, NodeChecks checks, UsageSnapshot usage, Ins
     if (usage.newest(node.id()).isPresent()) {
       return "it cannot measure its engine's machine";
     }
-    if (node.status().state() == NodeState.DOWN) {
-      return "it is Down";
-    }
-    return node.bookkeeping().readsFormat().orElse(0) < Feature.POLICIES.format()
-        ? "its version of Waggle does not measure: upgrade it"
+    return node.status().state() == NodeState.DOWN
+        ? "it is Down"
         : "this leader has no recent figures from it";
   }
 

@@ -6,19 +6,15 @@ import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.object.Network;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.network.IpamConfig;
 import dev.waggle.model.spec.network.IpamOptions;
 import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.protocol.Paths;
-import dev.waggle.protocol.ReportLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,8 +33,6 @@ public final class IngressExtensions {
 
   /** Each extension costs every node a bridge and its rules. */
   static final int MAX_EXTENSIONS = 16;
-
-  private static final Feature FEATURE = Feature.INGRESS_EXTENSIONS;
 
   private IngressExtensions() {}
 
@@ -75,12 +69,7 @@ public final class IngressExtensions {
       NetworkSpec spec = spec(draft.state(), primary.get(), request.subnet());
       NetworkSpecs.check(spec);
       Optional<Rejection> refusal = refusal(draft.state());
-      if (refusal.isEmpty() && !Features.tryEnable(draft, context, FEATURE)) {
-        return Verdict.refused(
-            Rejection.failedPrecondition(
-                FEATURE.subject()
-                    + " needs a version that supports it on every manager: upgrade them"));
-      }
+
       return refusal.isPresent()
           ? Verdict.refused(refusal.get())
           : NewNetworks.add(draft, spec, context)
@@ -102,24 +91,11 @@ public final class IngressExtensions {
   /** Adds an extension for the allocator. If that fails, waiting tasks show {@link #ADVICE}. */
   public static void grow(Draft draft, DecisionContext context) {
     Network primary = draft.state().allocations().ingress().orElseThrow();
-    if (Features.tryEnable(draft, context, FEATURE)) {
-      NewNetworks.add(draft, spec(draft.state(), primary, Optional.empty()), context);
-    }
+    NewNetworks.add(draft, spec(draft.state(), primary, Optional.empty()), context);
   }
 
   private static Optional<Rejection> refusal(ClusterState state) {
-    List<String> outdatedNodes =
-        state.nodes().stream()
-            .filter(node -> node.bookkeeping().network().isPresent() && !node.supports(FEATURE))
-            .map(Node::hostname)
-            .toList();
-    if (!outdatedNodes.isEmpty()) {
-      return Optional.of(
-          Rejection.failedPrecondition(
-              FEATURE.subject()
-                  + " needs a version that supports it on every node: upgrade or remove "
-                  + ReportLimits.text(String.join(", ", outdatedNodes))));
-    }
+
     return state.allocations().ingressNetworks().count() > MAX_EXTENSIONS
         ? Optional.of(
             Rejection.failedPrecondition(

@@ -147,14 +147,6 @@ public final class NetworkSpecs {
     return OverlayPools.of(ipam).span();
   }
 
-  /** Whether the spec has address pools that an older manager would allocate wrongly. */
-  static boolean needsPools(NetworkSpec spec) {
-    OverlayPools pools = OverlayPools.of(spec.ipamOptions());
-    return hasHostDriver(spec)
-        ? pools.configs().stream().anyMatch(pool -> pool.auxiliaryAddresses().isPresent())
-        : !pools.isPlain() || spec.asksForIpv6();
-  }
-
   static boolean hasHostDriver(NetworkSpec spec) {
     return HOST_DRIVERS.contains(name(spec.driverConfiguration(), OverlayLabels.DRIVER));
   }

@@ -3,11 +3,9 @@ package dev.waggle.manager.core.rules.network;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.PredefinedNetworks;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.net.Subnet;
@@ -35,9 +33,7 @@ public final class NewNetworks {
                     : PoolSpecs.ipv6Holder(draft.state(), spec).map(NewNetworks::overlap))
             .or(() -> vxlanIdTaken(others, spec))
             .or(() -> overLimit(others));
-    if (refusal.isEmpty() && NetworkSpecs.needsPools(spec)) {
-      refusal = Features.require(draft, context, Feature.NETWORK_POOLS);
-    }
+
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }

@@ -2,19 +2,15 @@ package dev.waggle.manager.core.rules.write;
 
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.data.VolumePins;
-import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.SpecFaults;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -42,16 +38,12 @@ public final class PolicyAdmission {
    * Checks the spec's policies, and enables policies on the service. If an older version stored
    * labels that would be refused, they stay inactive, so that the service can still be changed.
    */
-  static Verdict<Service> admit(
-      Draft draft, DecisionContext context, Service service, Service next) {
+  static Verdict<Service> admit(ClusterState state, Service service, Service next) {
     Policies wanted = Labels.policies(next.spec());
     if (wanted.isEmpty()) {
       return Verdict.accepted(next);
     }
-    ClusterState state = draft.state();
-    Optional<Rejection> refusal =
-        conflict(state, service, next.spec(), wanted)
-            .or(() -> Features.require(draft, context, newestFeature(wanted)));
+    Optional<Rejection> refusal = conflict(state, service, next.spec(), wanted);
     if (refusal.isEmpty()) {
       return Verdict.accepted(next.withPolicyState(same -> same));
     }
@@ -60,13 +52,6 @@ public final class PolicyAdmission {
             && service.bookkeeping().policy().isEmpty()
             && wanted.equals(Labels.policies(service.spec()));
     return isAlreadyStored ? Verdict.accepted(next) : Verdict.refused(refusal.get());
-  }
-
-  private static Feature newestFeature(Policies policies) {
-    if (policies.timeout().isPresent()) {
-      return Feature.JOB_TIMEOUT;
-    }
-    return policies.volumes().isPresent() ? Feature.LOCAL_DATA : Feature.POLICIES;
   }
 
   /** Whether the service's policy labels are inactive because an older version stored them. */
@@ -160,23 +145,20 @@ public final class PolicyAdmission {
   }
 
   /** Why the node cannot have these labels. */
-  public static Optional<Rejection> refusal(
-      Draft draft, DecisionContext context, Node node, NodeSpec spec) {
-    if (!Labels.addsToNode(node.spec().labelsOrEmpty(), spec.labelsOrEmpty())) {
-      return Optional.empty();
-    }
+  public static Optional<Rejection> refusal(ClusterState state, Node node, NodeSpec spec) {
     Set<String> oldPins = Set.copyOf(Labels.pins(node.spec()));
     List<LocalData> added =
         Labels.pins(spec).stream()
             .filter(volume -> !oldPins.contains(volume))
             .map(LocalData::volume)
             .toList();
-    return VolumePins.of(draft.state())
-        .refusal(added, node.withSpec(spec))
-        .map(why ->
-            Rejection.invalidArgument(
-                "invalid label %sNAME: %s. Use \"waggle volume move\". To move only the pin, scale the services of the volume to 0, then remove its label there with \"docker node update --label-rm\""
-                    .formatted(Label.PIN.key(), why)))
-        .or(() -> Features.require(draft, context, Feature.POLICIES));
+    return added.isEmpty()
+        ? Optional.empty()
+        : VolumePins.of(state)
+            .refusal(added, node.withSpec(spec))
+            .map(why ->
+                Rejection.invalidArgument(
+                    "invalid label %sNAME: %s. Use \"waggle volume move\". To move only the pin, scale the services of the volume to 0, then remove its label there with \"docker node update --label-rm\""
+                        .formatted(Label.PIN.key(), why)));
   }
 }

@@ -20,7 +20,7 @@ public final class PolicyRules {
   static Verdict<Service> admission(SpecWrite write, Service next) {
     return switch (write.cause()) {
       case CREATE, UPDATE, STACK_ROLLBACK ->
-          PolicyAdmission.admit(write.draft(), write.context(), write.before(), next);
+          PolicyAdmission.admit(write.draft().state(), write.before(), next);
       case ADJUST, REPLACE_SECRET, AUTOSCALE, STOP_OR_START, ROLLBACK, AUTO_ROLLBACK ->
           Verdict.accepted(next);
     };

@@ -4,15 +4,12 @@ import dev.waggle.manager.core.deciders.image.ImageAdmission;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.manager.core.state.lookup.PublishedPorts;
 import dev.waggle.manager.core.state.lookup.UsedPayloads;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.UpdateRun;
-import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Stopped;
 import java.util.Optional;
 
@@ -32,20 +29,6 @@ final class SpecRules {
         };
     return Verdict.of(
         next, isNew ? ImageAdmission.refusal(write.draft().state(), image) : Optional.empty());
-  }
-
-  /** Keeps out older managers: they would open a loopback port to everybody. */
-  static Verdict<Service> networkFeatures(SpecWrite write, Service next) {
-    boolean hasPort = next.spec().hasLoopbackPort();
-    if (!(hasPort || next.spec().labelsOrEmpty().containsKey(Label.OWN_NAMES.key()))) {
-      return Verdict.accepted(next);
-    }
-    Feature needed = hasPort ? Feature.LOOPBACK_PORTS : Feature.OWN_NAMES;
-    return switch (write.cause()) {
-      case AUTOSCALE, STOP_OR_START -> Verdict.accepted(next);
-      case CREATE, UPDATE, ADJUST, REPLACE_SECRET, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK ->
-          Verdict.of(next, Features.require(write.draft(), write.context(), needed));
-    };
   }
 
   /** Chooses the spec that a rollback will restore. */

@@ -38,7 +38,6 @@ public record SpecWrite(
       List.of(
           SpecRules::storedImage,
           PolicyRules::admission,
-          SpecRules::networkFeatures,
           change(StopRules::keepStopped),
           change(SpecRules::previousSpec),
           change(SpecRules::rollingUpdate),

@@ -2,10 +2,8 @@ package dev.waggle.manager.core.state.lookup;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.spec.network.EndpointSpec;
@@ -67,8 +65,7 @@ public final class NetworkTargets {
   public static Optional<Rejection> refusal(ClusterState state, ServiceSpec spec) {
     boolean lacksIngress =
         spec.endpointSpec().filter(EndpointSpec::needsIngress).isPresent()
-            && state.allocations().ingress().isEmpty()
-            && Features.isEnabled(state, Feature.OVERLAY_NETWORKS);
+            && state.allocations().ingress().isEmpty();
     return spec.taskNetworks().stream()
         .filter(config -> !isBuiltIn(config))
         .flatMap(config -> refusal(config.target().orElse(""), matches(state, config)).stream())

@@ -12,7 +12,6 @@ import dev.waggle.manager.core.agents.logs.Calls;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.NodeProof;
@@ -35,7 +34,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
@@ -55,13 +53,8 @@ class DataRoundTest {
   private int peak;
   private Optional<ClusterState> state = Optional.empty();
 
-  private static Node node(String name, long format) {
-    Node node = Clusters.node(name).build();
-    return node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.of(format)));
-  }
-
   private static Node node(String name) {
-    return node(name, Feature.LOCAL_DATA.format());
+    return Clusters.node(name).build();
   }
 
   private static byte[] report(String volume, List<HostPath> paths) {
@@ -148,15 +141,12 @@ class DataRoundTest {
   }
 
   @Test
-  void down_and_older_nodes_are_not_called() {
+  void a_down_node_is_not_called() {
     assertThat(
-            ask(
-                    List.of(Clusters.node("a").down().build(), node("b", 5)),
-                    report("v", PATHS),
-                    PATIENT)
+            ask(List.of(Clusters.node("a").down().build()), report("v", PATHS), PATIENT)
                 .silent()
                 .values())
-        .containsExactlyInAnyOrder("is Down", "runs an older version");
+        .containsExactly("is Down");
     assertThat(peak).isZero();
   }
 

@@ -6,21 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.api.NetworkCreateRequest;
 import dev.waggle.model.api.NetworkInspect;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.Ipv6Pool;
-import dev.waggle.model.object.Node;
 import dev.waggle.protocol.network.NetworkRow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -69,7 +64,7 @@ class NetworkPoolsTest {
             "10.10.0.6/29",
             "10.11.0.2/28",
             "10.11.0.3/28");
-    assertThat(Features.isEnabled(swarm.state(), Feature.NETWORK_POOLS)).isTrue();
+
     assertThatThrownBy(() -> create("b", "", subnets("10.10.7.0/24")))
         .hasMessageContaining("has 10.10.0.0/15");
   }
@@ -99,16 +94,6 @@ class NetworkPoolsTest {
   })
   void subnets_that_cannot_work_are_refused(String words, String why) {
     assertThatThrownBy(() -> create("a", "", subnets(words))).hasMessageContaining(why);
-  }
-
-  @Test
-  void an_older_node_gets_no_task() {
-    create("a", "", subnets("10.9.0.0/24 10.9.1.0/24"));
-    Node node = swarm.state().nodes().get(Clusters.nodeId("n1")).orElseThrow();
-    swarm.write(draft ->
-        draft.put(node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.of(4)))));
-    addressesOfTasks(1);
-    assertThat(swarm.tasks("web").getFirst().status().err().orElse("")).contains("upgrade it");
   }
 
   @Test

@@ -4,25 +4,17 @@ import static dev.waggle.manager.core.agents.dispatch.World.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.membership.cluster.Autolock;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
-import dev.waggle.manager.core.membership.cluster.LogMembers;
-import dev.waggle.manager.core.membership.cluster.OlderNodes;
 import dev.waggle.manager.core.membership.cluster.TokenRotation;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.meta.Release;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.model.object.Node;
-import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.cluster.EncryptionConfig;
-import dev.waggle.protocol.JoinRequest;
 import dev.waggle.protocol.LockSetting;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,15 +26,11 @@ class AutolockTest {
   void the_managers_are_of_this_version() {
     present("m1");
     present("m2");
-    older("w1");
+    present("w1");
   }
 
   private void present(String name) {
     world.open(World.hello(node(name), "p1").withTrust(Optional.of("mark")));
-  }
-
-  private void older(String name) {
-    world.open(World.hello(node(name), "p1").withTrust(Optional.empty()));
   }
 
   private Optional<String> update(boolean on, boolean rotate) {
@@ -55,18 +43,6 @@ class AutolockTest {
     Cluster after = world.state.cluster().orElseThrow();
     assertThat(after.spec().autoLockManagers()).isEqualTo(on);
     return after.bookkeeping().unlockKey();
-  }
-
-  private void promote(String name) {
-    Node node = world.stored(name);
-    world
-        .run(
-            NodeCommands.update(
-                node.id().value(),
-                node.version().index(),
-                node.spec().withRole(Role.MANAGER),
-                () -> LogMembers.NONE))
-        .orThrow();
   }
 
   @Test
@@ -143,35 +119,5 @@ class AutolockTest {
     world.run(update).orThrow();
 
     assertThatThrownBy(() -> world.run(update).orThrow()).hasMessageContaining("out of sequence");
-  }
-
-  @Test
-  void it_is_refused_beside_an_older_manager() {
-    older("m2");
-    assertThatThrownBy(() -> update(true, false))
-        .hasMessageContaining(": " + node("m2") + "; upgrade");
-  }
-
-  @Test
-  void an_older_node_becomes_no_manager() {
-    update(true, false);
-    JoinRequest old =
-        new JoinRequest(
-            "t",
-            "r",
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            OptionalLong.empty(),
-            OptionalLong.empty(),
-            Optional.of(Release.CURRENT));
-
-    assertThat(OlderNodes.refusal(world.state, old, Role.MANAGER)).isPresent();
-    assertThat(OlderNodes.refusal(world.state, old, Role.WORKER)).isEmpty();
-    assertThatThrownBy(() -> promote("w1")).hasMessageContaining(node("w1") + "; upgrade");
-    present("w1");
-    promote("w1");
   }
 }

@@ -12,7 +12,6 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.StoredImageName;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Cluster;
@@ -97,8 +96,7 @@ class ImageCleanupTest {
 
   @Test
   void a_node_that_is_short_of_space_cleans_up_unless_its_label_forbids_it() {
-    Cluster cluster = world.state.cluster().orElseThrow();
-    put(cluster.withBookkeeping(cluster.bookkeeping().withFormat(Feature.STORED_IMAGES.format())));
+
     put(service("app").image("used").build());
     Node node = world.stored("w1");
     put(
@@ -117,8 +115,7 @@ class ImageCleanupTest {
     StoredImageName kept = StoredImageName.of("kept", HEX);
     String dropped = StoredImageName.of("dropped", HEX).toString();
     String used = StoredImageName.of("used", HEX).toString();
-    Cluster cluster = world.state.cluster().orElseThrow();
-    put(cluster.withBookkeeping(cluster.bookkeeping().withFormat(Feature.STORED_IMAGES.format())));
+
     put(
         new StoredImage(
             kept,
@@ -135,13 +132,6 @@ class ImageCleanupTest {
 
     label("never");
     assertThat(unused(dropped)).isEmpty();
-  }
-
-  @Test
-  void nothing_is_released_or_stored_while_older_managers_may_lead() {
-    label("auto");
-    assertThat(unused("app")).isEmpty();
-    assertThat(rows(1, 1)).isEmpty();
   }
 
   @Test

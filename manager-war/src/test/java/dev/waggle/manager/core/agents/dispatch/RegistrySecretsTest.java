@@ -14,6 +14,7 @@ import dev.waggle.manager.core.commands.payload.Payloads;
 import dev.waggle.manager.core.commands.payload.SecretCommands;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
 import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
+import dev.waggle.manager.core.leader.StateUpgrade;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.manager.core.reading.policy.PolicyWarnings;
 import dev.waggle.manager.core.state.ClusterState;
@@ -21,11 +22,10 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.api.RegistryAuth;
 import dev.waggle.model.id.SecretId;
-import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.RegistryAccount;
-import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 class RegistrySecretsTest {
   private final CommandRunner runner =
       new CommandRunner(
-          cluster().format(4),
+          cluster(),
           node("n1"),
           service("web").image("r.test/shop/web").registryAuth("b3du"),
           task("web", 1).on("n1").observed(TaskState.PREPARING),
@@ -151,21 +151,22 @@ class RegistrySecretsTest {
   }
 
   @Test
-  void the_label_waits_for_all_managers() {
-
-    Node old = node("old").build();
-    store(old.withSpec(old.spec().withRole(Role.MANAGER)));
-    claims("r.test")
-        .forEach(claim -> assertThat(runner.refused(() -> claim)).contains("such a version: old"));
-
+  void a_label_that_had_no_effect_keeps_none_until_the_secret_is_created_again() {
     SecretSpec stored = login("b", "r.test", "me:early");
-    store(runner.state().secretNamed("b").orElseThrow().withSpec(stored));
-    assertThat(sentAfter(update(stored))).isEmpty();
+    runner.done(SecretCommands.create(stored));
+    Cluster cluster = runner.state().cluster().orElseThrow();
+    store(cluster.withBookkeeping(cluster.bookkeeping().withFormat(4)));
+
+    runner.done((draft, context) -> {
+      new StateUpgrade().decide(draft, context);
+      return Verdict.accepted(true);
+    });
+
+    assertThat(RegistrySecrets.byPrefix(runner.state())).isEmpty();
     assertThat(PolicyWarnings.of(runner.state(), Clusters.WALL_CLOCK))
         .singleElement()
         .asString()
-        .contains("Secret b", "no effect");
-    store(old);
+        .contains("Secret b", "inactive.dev.waggle.registry", "create the secret again");
     assertThat(sentAfter(SecretCommands.create(stored))).contains("early");
     assertThat(PolicyWarnings.of(runner.state(), Clusters.WALL_CLOCK)).isEmpty();
   }

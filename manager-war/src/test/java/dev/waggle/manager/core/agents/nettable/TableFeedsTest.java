@@ -14,11 +14,9 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.lookup.StandaloneAttachments;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Driver;
@@ -467,7 +465,7 @@ class TableFeedsTest {
   }
 
   @Test
-  void a_loopback_port_is_hidden_from_older_nodes_and_its_task_never_serves_a_public_one() {
+  void a_loopback_port_is_listed_apart_and_its_task_never_serves_a_public_one() {
     ServiceSpec open = publishing(on("web", 1), 8080, 80);
     PortConfig port =
         open.portsOrEmpty().getFirst().withName(Optional.of(PortConfig.HOST_IP + "127.0.0.1"));
@@ -475,7 +473,7 @@ class TableFeedsTest {
     swarm.work();
     swarm.sendHeartbeats();
     MemberRow first = table("n2").members().getFirst();
-    assertThat(Features.isEnabled(swarm.state(), Feature.LOOPBACK_PORTS)).isTrue();
+
     assertThat(table("n2").services().getFirst().ports()).isEmpty();
     assertThat(first.ports()).hasSize(1).isEqualTo(table("n2").services().getFirst().allPorts());
 

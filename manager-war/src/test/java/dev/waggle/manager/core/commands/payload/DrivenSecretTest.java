@@ -1,35 +1,28 @@
 package dev.waggle.manager.core.commands.payload;
 
 import static dev.waggle.manager.core.Clusters.clusterWith;
-import static dev.waggle.manager.core.Clusters.find;
 import static dev.waggle.manager.core.Clusters.node;
 import static dev.waggle.manager.core.Clusters.nodeId;
 import static dev.waggle.manager.core.Clusters.task;
-import static dev.waggle.manager.core.commands.session.Swarms.member;
-import static dev.waggle.manager.core.commands.session.Swarms.ofFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.TaskFixture;
-import dev.waggle.manager.core.agents.dispatch.AssignmentFeed;
 import dev.waggle.manager.core.agents.dispatch.DriverRequest;
-import dev.waggle.manager.core.deciders.schedule.PlacementReport;
-import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.Driver;
-import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.SecretValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class DrivenSecretTest {
@@ -55,16 +48,8 @@ class DrivenSecretTest {
   }
 
   @Test
-  void it_waits_for_all_managers() {
-    CommandRunner mixed =
-        new CommandRunner(ofFormat(4), member("m2", Role.MANAGER, OptionalLong.of(4)));
-    assertThat(mixed.refused(() -> SecretCommands.create(Driven.SPEC)))
-        .contains("a secret driver needs a version");
-  }
-
-  @Test
   void it_has_no_bytes_to_replace_or_to_pull_with() {
-    CommandRunner runner = new CommandRunner(ofFormat(5));
+    CommandRunner runner = new CommandRunner(Clusters.cluster());
     assertThat(
             runner.refused(() ->
                 SecretCommands.create(
@@ -84,34 +69,6 @@ class DrivenSecretTest {
   }
 
   @Test
-  void an_older_worker_gets_neither_the_task_nor_the_secret() {
-    for (long format : List.of(4L, 5L)) {
-      ClusterState state =
-          clusterWith(
-              ofFormat(5),
-              member("n1", Role.WORKER, OptionalLong.of(format)),
-              Driven.secret("echo"),
-              Driven.web("echo"),
-              Driven.starting(1),
-              task("web", 2).named("new").observed(TaskState.PENDING));
-      assertThat(
-              new AssignmentFeed(nodeId("n1"), 1, new EarlyCheckRule())
-                  .completeSet(state)
-                  .set()
-                  .secrets())
-          .hasSize(format == 5 ? 1 : 0);
-      assertThat(
-              PlacementReport.of(state, find(state, "new"), _ -> true)
-                  .nodes()
-                  .getFirst()
-                  .refusal()
-                  .map(PlacementReport.Refusal::reason)
-                  .orElse(""))
-          .isEqualTo(format == 5 ? "" : "secret drivers need a newer Waggle on 1 node");
-    }
-  }
-
-  @Test
   void a_question_needs_both_ids() {
     for (String json : List.of("", "null", "{}", "{\"Task\":\"a b\",\"Secret\":1}")) {
       assertThatThrownBy(() -> EngineJson.log().fromJson(json, SecretValue.Wanted.class))
@@ -121,7 +78,7 @@ class DrivenSecretTest {
 
   @Test
   void an_update_with_the_label_moves_a_secret_to_a_driver_and_back() {
-    CommandRunner runner = new CommandRunner(ofFormat(5));
+    CommandRunner runner = new CommandRunner(Clusters.cluster());
     SecretSpec driven = Driven.SPEC.withLabels(Map.of("dev.waggle.on-change", "replace"));
     SecretSpec stored =
         driven.withDriver(Optional.empty()).withData(Optional.of(Payloads.bytes("old")));

@@ -27,15 +27,12 @@ import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Config;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
-import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -45,9 +42,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -57,13 +52,6 @@ class PayloadReplacerTest {
   private static final Map<String, String> LABEL = Map.of("dev.waggle.on-change", "replace");
 
   private final CommandRunner runner = new CommandRunner(Clusters.cluster());
-
-  @BeforeEach
-  void a_swarm_of_the_format_before() {
-    Cluster cluster = runner.state().cluster().orElseThrow();
-    Cluster before = cluster.withBookkeeping(cluster.bookkeeping().withFormat(2));
-    decide((draft, _) -> draft.put(before));
-  }
 
   private SecretId created(String name) {
     return runner.done(SecretCommands.create(secret(name, "old").withLabels(LABEL)));
@@ -145,25 +133,6 @@ class PayloadReplacerTest {
         .extracting(Config::key)
         .containsExactly(replaced.id());
     assertThat(ids(service("web").spec())).containsExactly(replaced.id());
-  }
-
-  @Test
-  void nothing_is_replaced_while_a_manager_would_drop_the_mark() {
-    created("pw");
-    Node node = Clusters.node("old").build();
-    Node older = node.withSpec(node.spec().withRole(Role.MANAGER));
-    decide((draft, _) -> draft.put(older));
-
-    assertThat(runner.refused(() -> replace("pw", "new")))
-        .contains("replacing a secret needs", "old");
-    assertThat(runner.refused(() -> deploy(secret("pw", "new").withLabels(LABEL))))
-        .contains("upgrade");
-
-    Node.Bookkeeping reported =
-        older.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT));
-    decide((draft, _) -> draft.put(older.withBookkeeping(reported)));
-    runner.done(replace("pw", "new"));
-    assertThat(runner.state().cluster().orElseThrow().bookkeeping().format()).isEqualTo(3);
   }
 
   @ParameterizedTest

@@ -1,8 +1,5 @@
 package dev.waggle.manager.core.commands.session;
 
-import static dev.waggle.manager.core.commands.session.Swarms.OLDER;
-import static dev.waggle.manager.core.commands.session.Swarms.member;
-import static dev.waggle.manager.core.commands.session.Swarms.ofFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,7 +19,6 @@ import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.model.object.ConsoleSession;
-import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.Epoch;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +33,7 @@ class SessionCommandsTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
   private final TestContext context = Clusters.at(0);
-  private ClusterState state = Clusters.clusterWith(ofFormat(2));
+  private ClusterState state = Clusters.clusterWith(Clusters.cluster());
 
   private static ConsoleSessionId id(String name) {
     return new ConsoleSessionId(Clusters.id(name));
@@ -85,13 +81,6 @@ class SessionCommandsTest {
     assertThatThrownBy(() -> open("anna", "second")).hasMessageContaining("has been used");
     assertThat(open("anna", "first").changes()).isEmpty();
     assertThat(link("anna", ConsoleRole.VIEWER, HOUR, ROOT).changes()).isEmpty();
-  }
-
-  @Test
-  void nothing_is_stored_while_a_manager_is_older() {
-    state = Clusters.clusterWith(ofFormat(2), member("m2", Role.MANAGER, OLDER));
-    assertThatThrownBy(() -> link("anna", ConsoleRole.VIEWER, HOUR, ROOT))
-        .hasMessageContaining("such a version: m2");
   }
 
   @Test

@@ -7,7 +7,6 @@ import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.Sources;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.image.StoredImageName;
@@ -57,7 +56,6 @@ public final class Checkout {
   String machine = "laptop";
 
   public Checkout() {
-    Disks.upgrade(world);
     Node first = world.node("n1");
     world.change(draft ->
         draft.put(

@@ -9,7 +9,6 @@ import dev.waggle.manager.core.commands.data.move.MoveChange;
 import dev.waggle.manager.core.commands.data.move.MovePlan;
 import dev.waggle.manager.core.commands.data.reset.DataReset;
 import dev.waggle.manager.core.commands.node.NodeCommands;
-import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Command;
@@ -56,7 +55,6 @@ class ClusteredStackTest {
   private final PolicyWorld world = shop.world;
 
   private StackPlan deploy(String file) {
-    Disks.upgrade(world);
     StackPlan plan = shop.deploy(file);
     shop.disks.settle(world);
     world.pass(30);
@@ -458,7 +456,6 @@ class ClusteredStackTest {
     var network = world.node(nodeOf(2)).bookkeeping().network();
     world.change(
         draft -> draft.put(fresh.withBookkeeping(fresh.bookkeeping().withNetwork(network))));
-    Disks.upgrade(world);
     shop.disks.settle(world);
     world.pass(60);
     assertThat(nodeOf(1)).isEqualTo("n4");

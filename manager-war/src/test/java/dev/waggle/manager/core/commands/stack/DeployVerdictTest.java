@@ -2,7 +2,6 @@ package dev.waggle.manager.core.commands.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.manager.core.state.Draft;
@@ -61,7 +60,6 @@ class DeployVerdictTest {
   }
 
   private void begin(String file) {
-    Disks.upgrade(world);
     shop.deploy(file);
     shop.disks.settle(world);
     pass();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.commands.network.NetworkCommands;
-import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.reading.forecast.Outage;
@@ -52,7 +51,6 @@ class OutageTest {
       Node.Bookkeeping voter = node.bookkeeping().withRaft(Optional.of(name), Optional.empty());
       world.change(draft -> draft.put(node.withBookkeeping(voter)));
     }
-    Disks.upgrade(world);
     String ingress = "{\"Name\":\"ingress\",\"Ingress\":true}";
     world.submit(NetworkCommands.create(EngineJson.api().fromJson(ingress, NetworkSpec.class)));
   }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.adapter.raft.EntryCodec;
-import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.manager.core.state.Draft;
@@ -80,6 +79,7 @@ class ReleasedStacksTest {
         stored.objects().forEach(draft::put);
         draft.requestFullCheck();
       });
+      shop.world.upgrade();
       shop.world.pass(SETTLE_SECONDS);
       UPGRADED.put(snapshot, shop);
     }
@@ -127,7 +127,9 @@ class ReleasedStacksTest {
     IntStream.range(0, 10_000).forEach(_ -> shop.world.now().freshId());
     for (Project project : PROJECTS) {
       DeployRequest first =
-          request(shop, name, project).withDialect(Optional.of(project.dialect()));
+          request(shop, name, project)
+              .withDialect(Optional.of(project.dialect()))
+              .withRules(name.endsWith("-rules-2") ? Optional.empty() : Optional.of(1));
       shop.submit(shop.command(project.name(), first));
     }
     shop.world.pass(SETTLE_SECONDS);
@@ -143,11 +145,10 @@ class ReleasedStacksTest {
     Files.write(target.resolve(name + ".warnings"), warnings);
   }
 
-  /** The rules 2 need nodes of 0.4, and refuse some binds whose files these lack. */
+  /** The rules 2 refuse some binds whose files the nodes lack. */
   private static Shop swarm(String snapshot) {
     Shop shop = new Shop();
     if (snapshot.endsWith("-rules-2")) {
-      Disks.upgrade(shop.world);
       String project = "/home/anna/relative-compose/";
       shop.disks.fill(project + "empty.json", "n1");
       Stream.of(project + "html", "/srv/uploads", "/etc/localtime")

@@ -3,7 +3,6 @@ package dev.waggle.manager.core.commands.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
@@ -54,7 +53,6 @@ class RolloutScopeTest {
 
   @BeforeEach
   void deploy() {
-    Disks.upgrade(world);
     shop.deploy(FILE);
     shop.disks.settle(world);
     shop.converge();

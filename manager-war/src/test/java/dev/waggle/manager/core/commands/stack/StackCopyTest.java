@@ -9,7 +9,6 @@ import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.manager.core.agents.nettable.WholeTables;
 import dev.waggle.manager.core.commands.service.OneOffCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
-import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.data.NodePins;
@@ -38,9 +37,7 @@ class StackCopyTest {
   private final Shop shop = new Shop();
   private final PolicyWorld world = shop.world;
 
-  StackCopyTest() {
-    Disks.upgrade(world);
-  }
+  StackCopyTest() {}
 
   private static String file(String rest, String... services) {
     return "services:\n  " + String.join("\n  ", services) + "\n" + rest;

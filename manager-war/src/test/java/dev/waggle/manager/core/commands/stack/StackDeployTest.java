@@ -13,9 +13,7 @@ import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.lookup.PredefinedNetworks;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.spec.network.NetworkSpec;
@@ -319,20 +317,6 @@ class StackDeployTest {
                 shop.plan("services: {web: {image: x, environment: ['KEY:c2VjcmV0==']}}")
                     .changes()))
         .containsExactly("update shop_web Env.KEY…");
-  }
-
-  @Test
-  void the_first_revision_waits_for_all_managers_and_raises_the_format() {
-
-    Node worker = world.state().nodes().iterator().next();
-    world.change(
-        draft -> draft.put(worker.withSpec(worker.spec().withRole(Optional.of("manager")))));
-    assertThatThrownBy(() -> shop.deploy(FILE))
-        .hasMessageContaining("needs a version that supports it on every manager");
-
-    world.change(draft -> draft.put(worker));
-    shop.deploy(FILE);
-    assertThat(Features.format(world.state())).isEqualTo(5);
   }
 
   @Test

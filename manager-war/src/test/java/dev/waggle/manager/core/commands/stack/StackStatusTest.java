@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
-import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.Drift;
 import dev.waggle.manager.core.state.slot.DesiredState;
@@ -402,7 +401,6 @@ class StackStatusTest {
           db: {image: db, deploy: {placement: {constraints: [node.labels.a==b]}}}
           web: {image: web, depends_on: {db: {%s}}}
         """;
-    Disks.upgrade(shop.world);
     shop.deploy(file.formatted("", ""));
     for (int run = 0; run < 3; run++) {
       shop.world.pass(1);

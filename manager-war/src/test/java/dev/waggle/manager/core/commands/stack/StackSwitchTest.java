@@ -70,7 +70,6 @@ class StackSwitchTest {
         "volumes: [/data]"
       })
   void a_start_undoes_a_stop(String more) {
-    Disks.upgrade(world);
     shop.rollOut(web(more));
     shop.disks.settle(world);
     ServiceSpec spec = world.stored(WEB).spec();
@@ -283,7 +282,6 @@ class StackSwitchTest {
 
   @Test
   void the_volumes_of_all_slots_stay_in_use() {
-    Disks.upgrade(world);
     shop.deploy(
         web("scale: 3, volumes: ['slot:/d']") + "\nvolumes: {slot: {name: 'm{{.Task.Slot}}'}}");
     shop.disks.settle(world);
@@ -298,7 +296,6 @@ class StackSwitchTest {
   @ParameterizedTest
   @ValueSource(strings = {"restart: always", "restart: 'no'"})
   void an_anonymous_volume_is_found_again(String restart) {
-    Disks.upgrade(world);
     shop.deploy(web(restart + ", volumes: [/data]"));
     shop.disks.settle(world);
     String volume = AnonymousVolumes.name(WEB, 1, "/data");

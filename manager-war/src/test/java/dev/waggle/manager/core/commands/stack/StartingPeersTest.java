@@ -3,7 +3,6 @@ package dev.waggle.manager.core.commands.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.agents.nettable.WholeTables;
-import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Task;
@@ -33,7 +32,6 @@ class StartingPeersTest {
 
   @BeforeEach
   void hang() {
-    Disks.upgrade(world);
     world.hang(_ -> true);
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.commands.service.ServiceAdjustment;
-import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.model.stack.ServiceNames;
 import java.util.List;
@@ -19,7 +18,6 @@ class StoppedWriterTest {
   private final PolicyWorld world = shop.world;
 
   StoppedWriterTest() {
-    Disks.upgrade(world);
     shop.rollOut(
         """
         services: {db: {image: 'db:1', volumes: ['data:/d']}}

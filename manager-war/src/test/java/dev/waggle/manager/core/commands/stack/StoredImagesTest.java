@@ -21,7 +21,6 @@ import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.reading.lists.ImageList;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.ImageContent;
 import dev.waggle.model.image.ImageSummary;
@@ -57,18 +56,12 @@ class StoredImagesTest {
   private final ImagePulls pulls = new ImagePulls(_ -> true, _ -> true);
 
   StoredImagesTest() {
-    List.of("n1", "n2", "n3").forEach(node -> readsFormat(node, 6));
+
     promote("n1");
   }
 
   private void change(String name, UnaryOperator<Node> change) {
     world.change(draft -> draft.put(change.apply(world.node(name))));
-  }
-
-  private void readsFormat(String name, long format) {
-    change(
-        name,
-        node -> node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.of(format))));
   }
 
   private void promote(String name) {
@@ -203,21 +196,9 @@ class StoredImagesTest {
   }
 
   @Test
-  void the_first_image_raises_the_format_and_waits_for_all_managers() {
-    promote("n2");
-    readsFormat("n2", 5);
-    assertThatThrownBy(() -> add(1)).hasMessageContainingAll("storing an image needs", "n2");
-    assertThat(Features.format(world.state())).isLessThan(6);
-
-    readsFormat("n2", 6);
-    add(1);
-    assertThat(Features.format(world.state())).isEqualTo(6);
-  }
-
-  @Test
   void bad_names_other_content_and_too_many_images_are_refused() {
     for (String bad : List.of("", "Web", "a:b", "../a", "a".repeat(129))) {
-      assertThat(ImageCommands.refusal(world.state(), bad, nodeId("n1"))).as(bad).isPresent();
+      assertThat(ImageCommands.refusal(bad)).as(bad).isPresent();
     }
     world.change(draft ->
         LongStream.range(0, 1_000)
@@ -316,8 +297,7 @@ class StoredImagesTest {
   }
 
   @Test
-  void tasks_avoid_older_agents_and_nodes_without_an_engine() {
-    readsFormat("n2", 5);
+  void tasks_avoid_nodes_without_an_engine() {
     change(
         "n3",
         node ->
@@ -331,15 +311,14 @@ class StoredImagesTest {
     add(1);
 
     assertThat(shop.deploy(file(1, "mode: global")).notes().toString())
-        .contains(
-            "on n2: a stored image needs a newer Waggle",
-            "on n3: a stored image needs a Docker Engine");
+        .contains("on n3: a stored image needs a Docker Engine");
     world.pass(5);
-    assertThat(world.nodesOf("shop_web")).containsExactly("n1");
+    assertThat(world.nodesOf("shop_web")).containsExactly("n1", "n2");
     assertThat(world.waits("shop_web"))
-        .hasSize(2)
-        .allMatch(why -> why.startsWith("a stored image needs"));
-    assertThat(readers(1)).containsExactly("n1");
+        .singleElement()
+        .asString()
+        .startsWith("a stored image needs");
+    assertThat(readers(1)).containsExactly("n1", "n2");
   }
 
   @Test
@@ -358,16 +337,10 @@ class StoredImagesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "arm64, 6, replicated, is for linux/arm64",
-    "amd64, 5, replicated, newer Waggle",
-    "amd64, 5, global, newer Waggle"
-  })
-  void an_update_to_an_image_that_the_node_cannot_run_stops_nothing(
-      String architecture, long format, String mode, String why) {
+  @CsvSource({"replicated", "global"})
+  void an_update_to_an_image_that_the_node_cannot_run_stops_nothing(String mode) {
     String deploy = "mode: " + mode + ", " + on("n2");
-    readsFormat("n2", format);
-    add(content(1, architecture));
+    add(content(1, "arm64"));
     shop.rollOut(file(1, deploy).replace(image(1), "web:1"));
     world.pullAhead(pulls);
 
@@ -375,7 +348,7 @@ class StoredImagesTest {
     assertThat(orders()).isEmpty();
     world.pass(20);
 
-    assertThat(world.status("shop_web")).contains(why);
+    assertThat(world.status("shop_web")).contains("is for linux/arm64");
     assertThat(world.running("shop_web")).hasSize(1);
     assertThat(world.starts()).containsExactly("web:1");
   }

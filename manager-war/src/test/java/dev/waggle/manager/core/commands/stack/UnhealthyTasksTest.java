@@ -3,7 +3,6 @@ package dev.waggle.manager.core.commands.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.agents.nettable.WholeTables;
-import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.policy.RunningMove;
 import dev.waggle.manager.core.reading.lists.ServiceStatusCounts;
@@ -60,7 +59,6 @@ class UnhealthyTasksTest {
   private List<Task> sick = List.of();
 
   private void deploy(String file) {
-    Disks.upgrade(world);
     shop.deploy(file);
     world.pass(20);
     world.end(world.running("shop_migrate"), TaskState.COMPLETE);
@@ -215,7 +213,6 @@ class UnhealthyTasksTest {
 
   @Test
   void a_cron_job_that_it_depends_on_does_not_keep_it_for_ever() {
-    Disks.upgrade(world);
     shop.deploy(
         """
         services:

@@ -2,7 +2,6 @@ package dev.waggle.manager.core.commands.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.update.ImagePulls;
 import dev.waggle.manager.core.reading.console.ServiceReport;
@@ -23,7 +22,6 @@ class WaitAnswersTest {
   private final PolicyWorld world = shop.world;
 
   private void deploy(String file) {
-    Disks.upgrade(world);
     shop.deploy(file);
     shop.disks.settle(world);
     world.pass(30);

@@ -22,7 +22,6 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.api.VolumeCreateRequest;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.Volume;
@@ -45,7 +44,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -230,15 +228,10 @@ class ClusterVolumesTest {
   }
 
   @Test
-  void bad_requests_and_older_managers_are_refused() {
+  void bad_requests_are_refused() {
     assertThatThrownBy(() -> create("a", "many", "none"))
         .hasMessageContaining("Scope must be one of single, multi");
     assertThatThrownBy(() -> create("a".repeat(129), "", "")).hasMessageContaining("128 bytes");
-    change(
-        Clusters.nodeId("n2"),
-        node -> node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.of(4))));
-    assertThatThrownBy(() -> create("a", "", ""))
-        .hasMessageContaining("a cluster volume needs a version");
   }
 
   @Test
@@ -265,10 +258,7 @@ class ClusterVolumesTest {
             node.withSpec(node.spec().withRole(role))
                 .withDescription(
                     node.description().withEngine(said.engine()).withCsiInfo(said.csiInfo()))
-                .withBookkeeping(
-                    node.bookkeeping()
-                        .withObservedRole(role)
-                        .withReadsFormat(OptionalLong.of(Cluster.FORMAT))));
+                .withBookkeeping(node.bookkeeping().withObservedRole(role)));
   }
 
   private void down(NodeId id) {

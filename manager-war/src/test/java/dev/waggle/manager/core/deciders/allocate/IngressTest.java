@@ -12,14 +12,12 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.rules.network.IngressExtensions;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NetworkTable;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** An ingress network that is full. */
@@ -107,15 +105,9 @@ class IngressTest {
   }
 
   @Test
-  void a_bad_subnet_and_an_older_node_are_refused() {
+  void a_bad_subnet_is_refused() {
     assertThatThrownBy(() -> enlarge(Optional.of("x"))).hasMessageContaining("Invalid subnet");
     assertThatThrownBy(() -> enlarge(Optional.of("10.0.0.0/16"))).hasMessageContaining("overlaps");
-
-    Node node = swarm.state().nodes().get(Clusters.nodeId("n2")).orElseThrow();
-    swarm.write(draft ->
-        draft.put(node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.empty()))));
-    assertThatThrownBy(() -> enlarge(Optional.empty()))
-        .hasMessageEndingWith("upgrade or remove n2");
   }
 
   @Test

@@ -10,18 +10,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.commands.node.NodeCommands;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.net.LeaseClaims.Request;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.NetworkRow;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -79,11 +75,11 @@ class LeasesTest {
   @Test
   void one_node_gets_the_whole_subnet_once_the_others_have_returned_their_slices() {
     begin("10.5.0.0/24", 3);
-    assertThat(Features.isEnabled(swarm.state(), Feature.LEASES)).isFalse();
+
     for (int round = 0; round < 4; round++) {
       claims("n1", leased("n1"), any("r" + round, 64));
     }
-    assertThat(Features.isEnabled(swarm.state(), Feature.LEASES)).isTrue();
+
     assertThat(leased("n1")).hasSize(253 - 3 * 8);
     assertThat(row().leasing().orElseThrow().recalled()).hasSize(3);
     swarm.pass(5);
@@ -230,21 +226,6 @@ class LeasesTest {
     claims("n1", List.of(), any("r", 4));
     swarm.create(on("web", 1, "ov"));
     assertThat(swarm.tasks("web").getFirst().status().err().orElse("")).contains("container prune");
-  }
-
-  @Test
-  void nothing_is_leased_while_a_manager_would_drop_it() {
-    begin("10.5.0.0/24", 2);
-    swarm.write(draft -> {
-      Node node = draft.state().nodes().get(Clusters.nodeId("n2")).orElseThrow();
-      draft.put(
-          node.withSpec(node.spec().withRole(Role.MANAGER))
-              .withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.empty())));
-    });
-    claims("n1", List.of(), any("r", 1));
-    assertThat(row().leasing()).isEmpty();
-    assertThat(row().slices()).hasSize(2);
-    assertThat(leased("n1")).isEmpty();
   }
 
   @Test

@@ -2,9 +2,7 @@ package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.update.Successors;
-import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
@@ -24,7 +22,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -131,19 +128,6 @@ public final class Disks implements NodeDisks {
                         name,
                         texts.getOrDefault(List.of(node, directory, name), FileDigests.NO_FILE))));
     return all;
-  }
-
-  /** Marks all nodes as running this version, so that the leader queries their data. */
-  public static void upgrade(PolicyWorld world) {
-    world.change(Disks::upgradeNodes);
-  }
-
-  public static void upgradeNodes(Draft draft) {
-    for (Node node : draft.state().nodes()) {
-      draft.put(
-          node.withBookkeeping(
-              node.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT))));
-    }
   }
 
   /** Advances ten seconds, in which the leader runs its data searches. */

@@ -6,7 +6,6 @@ import static dev.waggle.manager.core.deciders.policy.Specs.startingFirst;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.ServiceFixture;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.spec.Availability;
 import java.time.Duration;
@@ -23,7 +22,7 @@ class DrainTest {
   }
 
   @Test
-  void start_first_keeps_the_old_task_until_the_new_one_runs_and_needs_no_format() {
+  void start_first_keeps_the_old_task_until_the_new_one_runs_and_needs_no_label() {
     drainOnlyTaskOf(startingFirst(service("web")));
     world.pass(30);
     assertThat(world.nodesOf("web")).containsExactly("n1");
@@ -31,7 +30,7 @@ class DrainTest {
     world.hang(_ -> false);
     world.pass(1);
     assertThat(world.nodesOf("web")).containsExactly("n2");
-    assertThat(Features.format(world.state())).isEqualTo(Features.BASE_FORMAT);
+
     assertThat(world.state().servicesWithPolicies()).isEmpty();
   }
 

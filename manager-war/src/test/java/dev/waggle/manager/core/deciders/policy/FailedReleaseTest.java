@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a service goes back to, and what serves, when releases fail. Images "bad…" never start. */
 class FailedReleaseTest {
-  private final PolicyWorld world = new PolicyWorld();
+  private final PolicyWorld world = new PolicyWorld().withEmptyDisks();
 
   @BeforeEach
   void hangBadImages() {

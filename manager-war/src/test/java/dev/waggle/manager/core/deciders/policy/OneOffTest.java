@@ -37,7 +37,7 @@ class OneOffTest {
           .build();
   private static final RunRequest DUMP = BARE.withCommand(List.of("dump"));
 
-  private final PolicyWorld world = new PolicyWorld();
+  private final PolicyWorld world = new PolicyWorld().withEmptyDisks();
 
   @BeforeEach
   void deploy() {

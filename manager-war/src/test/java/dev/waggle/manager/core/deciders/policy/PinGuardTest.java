@@ -40,9 +40,7 @@ class PinGuardTest {
   private final PolicyWorld world = new PolicyWorld();
   private final Disks disks = new Disks();
 
-  PinGuardTest() {
-    Disks.upgrade(world);
-  }
+  PinGuardTest() {}
 
   private void run(ServiceSpec... specs) {
     world.deploy(specs);

@@ -6,20 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.meta.Version;
-import dev.waggle.model.object.Node;
-import dev.waggle.model.spec.Role;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PolicyAdmissionTest {
-  private static Clusters.Part olderManager() {
-    Node node = Clusters.node("old").build();
-    return () -> Stream.of(node.withBookkeeping(node.bookkeeping().withObservedRole(Role.MANAGER)));
-  }
 
   /** Returns a service with unvalidated labels, as an older version may have stored it. */
   private static Clusters.Part stored(String... labels) {
@@ -32,36 +25,22 @@ class PolicyAdmissionTest {
   }
 
   @Test
-  void the_first_policy_raises_the_format_and_an_unknown_label_does_not() {
+  void an_unknown_label_is_stored_with_a_warning() {
     PolicyWorld world = new PolicyWorld();
     world.deploy(spec(service("web"), "team=shop", "import.stopped=3"));
-    assertThat(Features.format(world.state())).isEqualTo(Features.BASE_FORMAT);
+
     assertThat(world.warnings())
         .containsExactly(
             "WARNING: Service web: the label dev.waggle.team has no effect in this version of Waggle");
-
-    world.deploy(spec(service("web"), "rebalance=never"));
-    assertThat(Features.format(world.state())).isEqualTo(5);
-  }
-
-  @Test
-  void labels_and_settings_are_refused_beside_an_older_manager() {
-    PolicyWorld world = new PolicyWorld(olderManager());
-    assertThatThrownBy(() -> world.deploy(spec(service("web"), "rebalance=auto")))
-        .hasMessageContaining("such a version: old");
-    assertThatThrownBy(() -> world.label("n1", Map.of("dev.waggle.cleanup", "auto")))
-        .hasMessageContaining("such a version: old");
-    assertThatThrownBy(world::rebalanceAll).hasMessageContaining("such a version: old");
   }
 
   @Test
   void a_stored_label_sleeps_until_a_write_after_the_upgrade() {
-    PolicyWorld world = new PolicyWorld(olderManager(), stored("rebalance=auto"));
-    world.scale("web", 2);
+    PolicyWorld world = new PolicyWorld(stored("rebalance=auto"));
+    world.upgrade();
     assertThat(world.stored("web").policies().isEmpty()).isTrue();
     assertThat(world.warnings()).singleElement().asString().contains("an older version has stored");
 
-    world.change(draft -> draft.remove(world.node("old")));
     world.scale("web", 3);
     assertThat(world.stored("web").policies().rebalance()).contains(true);
     assertThat(world.warnings()).isEmpty();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how policy states appear in views, in the history and in historical views. */
 class PolicyViewsTest {
-  private final PolicyWorld world = new PolicyWorld();
+  private final PolicyWorld world = new PolicyWorld().withEmptyDisks();
   private final List<Seen> seen = new ArrayList<>();
 
   private record Seen(long index, String service, String line) {}

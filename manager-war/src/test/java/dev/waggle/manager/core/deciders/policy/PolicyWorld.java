@@ -12,6 +12,7 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.commands.service.ServiceRollback;
 import dev.waggle.manager.core.commands.service.ServiceUpdate;
 import dev.waggle.manager.core.deciders.allocate.Allocator;
+import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.image.ImageReaper;
 import dev.waggle.manager.core.deciders.oneoff.Verifier;
 import dev.waggle.manager.core.deciders.reap.OneOffReaper;
@@ -23,6 +24,7 @@ import dev.waggle.manager.core.leader.ControlLimits;
 import dev.waggle.manager.core.leader.Deadlines;
 import dev.waggle.manager.core.leader.Deciders;
 import dev.waggle.manager.core.leader.Forecast;
+import dev.waggle.manager.core.leader.StateUpgrade;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.reading.history.HistoryRow;
@@ -42,7 +44,6 @@ import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeConditions;
@@ -50,7 +51,6 @@ import dev.waggle.manager.core.state.usage.UsageCollector;
 import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -95,15 +95,15 @@ public final class PolicyWorld {
   private List<Decider> deciders = newDeciders(usage);
   private Predicate<Task> hangs = _ -> false;
   private Consumer<Runnable> around = Runnable::run;
+  private Decider search = (_, _) -> {};
   private Duration skew = Duration.ZERO;
   private long lastRoundMillis;
   private ClusterState state;
 
   public PolicyWorld(Clusters.Part... more) {
-    Cluster cluster = Clusters.cluster().build();
+
     List<Clusters.Part> parts = new ArrayList<>(List.of(more));
-    parts.add(() ->
-        Stream.of(cluster.withBookkeeping(cluster.bookkeeping().withFormat(Features.BASE_FORMAT))));
+    parts.add(Clusters.cluster());
     Stream.of("n1", "n2", "n3").map(Clusters::node).forEach(parts::add);
     state = Clusters.clusterWith(parts);
   }
@@ -169,6 +169,20 @@ public final class PolicyWorld {
     change(Draft::requestFullCheck);
   }
 
+  /** From now on each node that answers says at once that it has none of the data searched for. */
+  public PolicyWorld withEmptyDisks() {
+    search = DataSearch.simulated(this::answers);
+    return this;
+  }
+
+  /** Converts the state as a new leader does first. */
+  public void upgrade() {
+    change(draft -> {
+      new StateUpgrade().decide(draft, now());
+      draft.requestFullCheck();
+    });
+  }
+
   /** Sets a wrapper around the deciders of each round. */
   void aroundDeciders(Consumer<Runnable> runner) {
     around = runner;
@@ -210,6 +224,7 @@ public final class PolicyWorld {
   private void round(Consumer<Draft> incoming) {
     Draft draft = new Draft(state);
     incoming.accept(draft);
+    search.decide(draft, now());
     unseen.forEach(draft::markDirty);
     unseen.clear();
     deadlines.markDue(draft, lastRoundMillis, context.clusterMillis());

@@ -16,7 +16,6 @@ import dev.waggle.manager.core.deciders.update.ImagePulls;
 import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.DiskShortage;
 import dev.waggle.model.object.node.Impairment;
@@ -31,7 +30,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -45,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PullAheadTest {
   private PolicyWorld world = new PolicyWorld();
   private boolean settled = true;
-  private Set<String> older = Set.of();
+
   private Set<NodeId> silent = Set.of();
   private final ImagePulls pulls =
       new ImagePulls(node -> world.answers(node) && !silent.contains(node), _ -> settled);
@@ -53,12 +51,7 @@ class PullAheadTest {
   /** Runs the first spec, and begins the update to the second. */
   private void update(ServiceSpec from, ServiceSpec to) {
     world.pullAhead(pulls);
-    for (Node node : world.state().nodes()) {
-      OptionalLong format =
-          OptionalLong.of(older.contains(node.displayName()) ? 5 : Feature.newestFormat());
-      world.change(
-          draft -> draft.put(node.withBookkeeping(node.bookkeeping().withReadsFormat(format))));
-    }
+
     world.deploy(from);
     world.pass(20);
     world.deploy(to);
@@ -271,15 +264,6 @@ class PullAheadTest {
   }
 
   @Test
-  void an_older_node_is_not_waited_for() {
-    older = Set.of("n1");
-
-    update(web(1, "pause"));
-
-    assertThat(running()).isEqualTo("n1=web:2");
-  }
-
-  @Test
   void a_task_that_crashes_meanwhile_restarts_as_the_old_release() {
     update(web(1, "continue").constraints("node.hostname==n1"));
     report(MISSING, "n1");
@@ -331,17 +315,6 @@ class PullAheadTest {
         draft -> StackService.renewLogin(draft, world.stored("web"), Optional.of("fresh")));
 
     assertThat(orders().get("n1").logins()).containsExactly("fresh");
-  }
-
-  @Test
-  void another_node_shows_whether_an_older_one_will_find_the_image() {
-    older = Set.of("n1");
-    update(service("web").global());
-
-    report(MISSING, "n2");
-
-    assertThat(world.status("web")).startsWith("paused");
-    assertThat(running()).isEqualTo("n1=web:1 n2=web:1 n3=web:1");
   }
 
   @Test

@@ -32,7 +32,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +46,6 @@ class RejoinedMachineTest {
 
   @BeforeEach
   void deploy() {
-    Disks.upgrade(world);
     world.deploy(spec(mounting(service("db").replicas(1), "data"), "volumes=pinned"));
     disks.settle(world);
     assertThat(world.nodesOf("db")).containsExactly("n1");
@@ -73,10 +71,7 @@ class RejoinedMachineTest {
     disks.formerNodes.put(
         "n4", List.of(new FormerNode(nodeId("n1"), List.of(), servedUntil, had, marked)));
     Node node = Clusters.node("n4").build().withCreatedAt(now());
-    world.change(draft ->
-        draft.put(
-            node.withBookkeeping(
-                node.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT)))));
+    world.change(draft -> draft.put(node));
     disks.settle(world);
   }
 
@@ -402,14 +397,12 @@ class RejoinedMachineTest {
   }
 
   @Test
-  void only_the_latest_removed_nodes_are_remembered_and_no_format_is_needed() {
-    long format = world.state().cluster().orElseThrow().bookkeeping().format();
+  void only_the_latest_removed_nodes_are_remembered() {
     IntStream.range(0, 60)
         .mapToObj(n -> Clusters.node("m" + n).label(PIN + n, "here").build())
         .forEach(node -> world.change(draft -> LostData.keep(draft, node)));
 
     assertThat(LostData.all(world.state())).hasSize(50);
     assertThat(LostData.all(world.state()).getFirst().name()).isEqualTo("m59");
-    assertThat(world.state().cluster().orElseThrow().bookkeeping().format()).isEqualTo(format);
   }
 }

@@ -37,7 +37,6 @@ class RestoredPinsTest {
 
   @BeforeEach
   void deploy() {
-    Disks.upgrade(world);
     world.deploy(spec(mounting(service("db").replicas(1), "data"), "volumes=pinned"));
     disks.settle(world);
     assertThat(world.nodesOf("db")).containsExactly("n1");
@@ -102,7 +101,6 @@ class RestoredPinsTest {
     disks.formerNodes.put(
         "n4", List.of(new FormerNode(nodeId("n1"), List.of(), now(), List.of("data"), List.of())));
     world.change(draft -> draft.put(Clusters.node("n4").build().withCreatedAt(now())));
-    Disks.upgrade(world);
     disks.settle(world);
 
     assertThat(NodePins.has(world.node("n4"), "data")).isTrue();

@@ -10,7 +10,6 @@ import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.agents.dispatch.AssignmentFeed;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.update.EarlyCheckRule;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -22,9 +21,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,18 +32,6 @@ class RunOptionsTest {
   private static final String ROOT = "run=--privileged";
 
   private final PolicyWorld world = new PolicyWorld();
-
-  @BeforeEach
-  void new_agents() {
-    Stream.of("n1", "n2", "n3")
-        .forEach(name -> reports(world.node(name), Feature.POLICIES.format()));
-  }
-
-  private void reports(Node node, long format) {
-    world.change(draft ->
-        draft.put(
-            node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.of(format)))));
-  }
 
   private void deploy(ServiceSpec... specs) {
     world.deploy(specs);
@@ -71,6 +56,10 @@ class RunOptionsTest {
     assertThat(nodes()).containsExactly("n2", "n2");
     world.label("n2", Map.of());
     assertThat(nodes()).isEmpty();
+  }
+
+  private void store(Node node) {
+    world.change(draft -> draft.put(node));
   }
 
   @Test
@@ -120,24 +109,16 @@ class RunOptionsTest {
   }
 
   @Test
-  void older_agents_and_processes_get_no_task_with_options() {
-    reports(world.node("n1"), 4);
+  void processes_get_no_task_with_options() {
     Node n2 = world.node("n2");
-    reports(
-        n2.withDescription(
-            n2.description()
-                .withEngine(
-                    new EngineDescription(
-                        Optional.of("process"), Optional.empty(), Optional.empty()))),
-        5);
+    EngineDescription processes =
+        new EngineDescription(Optional.of("process"), Optional.empty(), Optional.empty());
+    world.change(draft -> draft.put(n2.withDescription(n2.description().withEngine(processes))));
     deploy(spec(service("each").global(), "run=--shm-size 1g"));
-    assertThat(world.nodesOf("each")).containsExactly("n3");
+    assertThat(world.nodesOf("each")).containsExactly("n1", "n3");
     assertThat(world.waits("each"))
-        .containsExactlyInAnyOrder(
-            "needs a newer Waggle on the node (n1): dev.waggle.run not supported on 1 node",
+        .containsExactly(
             "needs a Docker Engine on the node (n2): dev.waggle.run not supported on 1 node");
-    reports(world.node("n3"), 4);
-    assertThat(world.nodesOf("each")).isEmpty();
   }
 
   @Test
@@ -146,18 +127,17 @@ class RunOptionsTest {
         new GenericResource.DiscreteResourceSpec(Optional.of("gpu"), Optional.of(1L));
     NodeFixture n1 = Clusters.node("n1").label(Label.PRIVILEGED.key(), "allow");
     Node counted = n1.resources(0, 0, count).build();
-    reports(counted, 5);
+    store(counted);
     deploy(
         spec(service("one").reserve(counted.description().resources()), "run=--device /dev/{gpu}"));
     assertThat(world.waits("one").getFirst())
         .startsWith("needs the generic resource gpu with names");
-    reports(
+    store(
         n1.resources(
                 1, 1, new GenericResource.NamedResourceSpec(Optional.of("gpu"), Optional.of("a")))
-            .build(),
-        5);
+            .build());
     world.pass(30);
-    reports(n1.withoutResources().build(), 5);
+    store(n1.withoutResources().build());
     assertThat(world.nodesOf("one")).containsExactly("n1");
   }
 

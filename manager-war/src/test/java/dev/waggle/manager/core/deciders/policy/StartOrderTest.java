@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StartOrderTest {
   private static final ServiceSpec DB = inShop(spec(service("db").replicas(1).image("db")));
 
-  private final PolicyWorld world = new PolicyWorld();
+  private final PolicyWorld world = new PolicyWorld().withEmptyDisks();
 
   private static ServiceSpec app(int release) {
     return app(service("app"), release);

@@ -30,7 +30,7 @@ class VolumePinnerTest {
   private static final Map<String, String> PIN = Map.of("dev.waggle.volume.data", "here");
   private static final ServiceSpec DB = pinned(service("db").replicas(1), "data");
 
-  private final PolicyWorld world = new PolicyWorld();
+  private final PolicyWorld world = new PolicyWorld().withEmptyDisks();
 
   private static ServiceSpec pinned(ServiceFixture service, String... volumes) {
     return spec(mounting(service, volumes), "volumes=pinned");

@@ -122,10 +122,6 @@ class RefusalMemoryTest {
             List.of(),
             requirements().placement(),
             Optional.empty(),
-            false,
-            false,
-            false,
-            false,
             false);
     assertThat(memory.of(SPEC, less).isRefusedBy(nodeId("n1"))).isFalse();
   }

@@ -13,7 +13,6 @@ import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.agents.dispatch.LiveStatus;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.deciders.data.DataSearch;
-import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.membership.cluster.Autolock;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
@@ -180,7 +179,6 @@ class RestoredSwarmTest {
   @Test
   void with_pins_the_swarm_waits_a_minute_for_the_search_for_newer_data() {
     swarm.done((draft, context) -> {
-      Disks.upgradeNodes(draft);
       NodePins.change(
           draft,
           context.wallClock(),
@@ -197,7 +195,6 @@ class RestoredSwarmTest {
 
   @Test
   void data_that_was_new_for_a_pending_task_is_searched_for_again() {
-    swarm.write(Disks::upgradeNodes);
     swarm.create(
         spec(
             mounting(service("db").replicas(1).constraints("node.labels.db==yes"), "data"),

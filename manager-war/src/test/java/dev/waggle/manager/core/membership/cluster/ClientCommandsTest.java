@@ -9,14 +9,12 @@ import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RemoteClient;
-import dev.waggle.model.spec.Role;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,11 +43,6 @@ class ClientCommandsTest {
     });
   }
 
-  @BeforeEach
-  void upgraded() {
-    managerReports(Optional.of("trust"));
-  }
-
   private Node managerReports(Optional<String> trust) {
     Node was = runner.state().nodes().stream().findFirst().orElseThrow();
     Node now = was.withBookkeeping(was.bookkeeping().withTrust(trust));
@@ -57,18 +50,6 @@ class ClientCommandsTest {
       draft.put(now);
       return Verdict.accepted(now);
     });
-  }
-
-  @Test
-  void clients_and_older_managers_never_meet() {
-    runner.done(add("anna", "k"));
-    Node older = managerReports(Optional.empty());
-    assertThat(runner.refused(() -> add("bob", "k")))
-        .contains("have not reported such a version: " + older.hostname());
-    Node worker = older.withSpec(older.spec().withRole(Role.WORKER));
-    assertThat(OlderNodes.refusal(runner.state(), worker, Role.MANAGER)).isPresent();
-    runner.done(ClientCommands.revoke("anna"));
-    assertThat(OlderNodes.refusal(runner.state(), worker, Role.MANAGER)).isEmpty();
   }
 
   @Test

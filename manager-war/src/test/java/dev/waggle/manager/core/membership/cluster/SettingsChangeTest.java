@@ -7,9 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.agents.logs.LogSettings;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.protocol.logs.LogRules;
@@ -41,15 +39,6 @@ class SettingsChangeTest {
     assertThat(EngineJson.api().toJson(answer))
         .isEqualTo(
             "{\"Grace\":90000000000,\"Rebalance\":false,\"Cleanup\":false,\"CleanupAfter\":604800000000000,\"IPv6\":true,\"Encrypt\":false,\"KeepLogs\":true,\"LogsMaxAge\":604800000000000,\"LogsMaxSize\":1073741824}");
-    assertThat(Features.isEnabled(runner.state(), Feature.POLICIES)).isFalse();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"\"Cleanup\":true", "\"CleanupAfter\":60000000000"})
-  void a_setting_of_cleanup_waits_for_all_managers(String field) {
-    assertThatThrownBy(() -> runner.done(of("{" + field + "}").command()))
-        .hasMessageContaining("needs a version that supports it on every manager");
-    assertThat(settings()).isEqualTo(Cluster.Settings.DEFAULT);
   }
 
   @Test
@@ -60,19 +49,16 @@ class SettingsChangeTest {
   }
 
   @Test
-  void ipv6_is_closed_at_any_time_and_opened_only_with_all_managers() {
+  void ipv6_is_closed_and_opened() {
     assertThat(runner.done(of("{\"IPv6\":false}").command()).ipv6()).isFalse();
-    assertThatThrownBy(() -> runner.done(of("{\"IPv6\":true}").command()))
-        .hasMessageContaining("needs a version that supports it on every manager");
+    assertThat(runner.done(of("{\"IPv6\":true}").command()).ipv6()).isTrue();
   }
 
   @Test
-  void encryption_is_a_label_that_older_leaders_keep_and_only_the_setting_removes() {
-    long format = Features.format(runner.state());
+  void encryption_is_a_label_that_only_the_setting_removes() {
     assertThat(runner.done(of("{\"Encrypt\":true}").command()).encrypt()).isTrue();
     Cluster cluster = runner.state().cluster().orElseThrow();
     assertThat(cluster.spec().labelsOrEmpty()).containsEntry("dev.waggle.encrypt", "on");
-    assertThat(Features.format(runner.state())).isEqualTo(format);
 
     runner.done(
         ClusterCommands.update(cluster.version().index(), ClusterSpec.DEFAULT, TokenRotation.NONE));

@@ -127,13 +127,7 @@ class StackViewsTest {
   @Test
   void a_replaced_secret_is_one_row_with_its_users() {
     deploy();
-    swarm.write(draft ->
-        draft.put(
-            swarm
-                .state()
-                .cluster()
-                .map(one -> one.withBookkeeping(one.bookkeeping().withFormat(Cluster.FORMAT)))
-                .orElseThrow()));
+
     swarm.done(
         SecretCommands.replace("shop_password", Payload.of(new byte[] {1}), Optional.empty()));
 
@@ -147,7 +141,7 @@ class StackViewsTest {
   void a_secret_shows_its_driver_so_that_no_page_offers_to_replace_it() {
     String spec =
         "{\"Name\":\"db\",\"Driver\":{\"Name\":\"vault\",\"Options\":{\"key\":\"hush\"}}}";
-    CommandRunner runner = new CommandRunner(Clusters.cluster().format(Cluster.FORMAT));
+    CommandRunner runner = new CommandRunner(Clusters.cluster());
     runner.done(SecretCommands.create(EngineJson.api().fromJson(spec, SecretSpec.class)));
 
     assertThat(EngineJson.api().toJson(view(runner.state(), "secrets", PayloadsView.class)))

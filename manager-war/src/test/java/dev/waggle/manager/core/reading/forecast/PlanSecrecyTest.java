@@ -12,7 +12,6 @@ import dev.waggle.manager.core.commands.service.ServiceUpdate;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -84,15 +83,7 @@ class PlanSecrecyTest {
             Optional.empty(),
             Optional.empty(),
             Extra.NONE);
-    ClusterState upgraded =
-        after(
-            swarm(),
-            (draft, _) -> {
-              Cluster cluster = draft.state().cluster().orElseThrow();
-              draft.put(cluster.withBookkeeping(cluster.bookkeeping().withFormat(Cluster.FORMAT)));
-              return Verdict.accepted(true);
-            });
-    ClusterState stored = after(upgraded, SecretCommands.create(secret));
+    ClusterState stored = after(swarm(), SecretCommands.create(secret));
     ServiceSpec user =
         spec(
             """

@@ -27,7 +27,6 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.AllOrNone;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -241,7 +240,7 @@ class PlanTest {
   void a_task_that_waits_for_its_data_does_not_make_room_scarce() {
     ClusterState state =
         swarm(
-            Clusters.cluster().format(Feature.POLICIES.format()),
+            Clusters.cluster(),
             node("n1").label("dev.waggle.volume.data", "here"),
             running(database(Optional.of("data")), 1),
             running(service("web"), 5));
@@ -262,8 +261,7 @@ class PlanTest {
             .withLabels(Optional.of(Map.of("dev.waggle.volumes", "pinned")));
     Plan plan =
         plan(
-            swarm(
-                Clusters.cluster().format(Feature.LOCAL_DATA.format()), running(service("web"), 1)),
+            swarm(Clusters.cluster(), running(service("web"), 1)),
             AllOrNone.of(List.of(ServiceCommands.create(db, Optional.empty()), scale("web", 3))));
 
     assertThat(plan.start()).isEqualTo(3);

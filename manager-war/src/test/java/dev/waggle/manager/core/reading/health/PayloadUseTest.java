@@ -16,7 +16,7 @@ class PayloadUseTest {
   void a_registry_secret_is_used_by_the_services_that_pull_with_it() {
     CommandRunner runner =
         new CommandRunner(
-            Clusters.cluster().format(4),
+            Clusters.cluster(),
             Clusters.service("web").image("r.test/web"),
             Clusters.service("db"));
     runner.done(

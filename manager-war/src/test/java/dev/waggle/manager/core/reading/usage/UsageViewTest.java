@@ -127,7 +127,7 @@ class UsageViewTest {
     world.pass(30);
     assertThat(web().cpu().used()).isEmpty();
     assertThat(ask("node=n1").nodes().getFirst().missing())
-        .contains("its version of Waggle does not measure: upgrade it");
+        .contains("this leader has no recent figures from it");
     assertThat(metrics())
         .doesNotContain("used_cores{", "used_bytes{")
         .contains("unmeasured{service=\"web\"} 2");

@@ -15,11 +15,8 @@ import dev.waggle.manager.core.state.data.DataGroup;
 import dev.waggle.manager.core.state.data.DataOwners;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
-import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
@@ -48,12 +45,7 @@ public record DeployPinner(
 
   /** Unpins deleted data. Must run before services are written, as pins in use are kept. */
   public void prepare() {
-    if (wanted.memory().keepsData()) {
-      Features.require(draft, context, Feature.LOCAL_DATA)
-          .ifPresent(refusal -> {
-            throw new RejectedException(refusal);
-          });
-    }
+
     new UnusedPins(draft.state())
         .release(
             draft, context.wallClock(), wanted.dataScan().query(), wanted.dataScan().inventory());

@@ -5,9 +5,6 @@ import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.data.DataClaims;
-import dev.waggle.model.meta.Feature;
-import dev.waggle.model.meta.Words;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.DataPolicy;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -20,7 +17,6 @@ import dev.waggle.model.stack.WrittenBind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -65,7 +61,6 @@ public record StackData(
     specs.replaceAll(spec -> compose.adopt(spec, adopted, notes));
     if (!pinsData && loaded.dialect() == Dialect.COMPOSE) {
       specs.forEach(spec -> compose.warnNotAdopted(spec, notes));
-      upgradeNote().ifPresent(notes::add);
     }
     if (!stack.memory().volumes().values().containsAll(adopted.values())) {
       notes.add(
@@ -110,21 +105,5 @@ public record StackData(
         .memory(memory)
         .dataScan(dataScan)
         .build();
-  }
-
-  /** Says why a new stack gets the rules 1. An older node cannot report what Compose has left. */
-  private Optional<Note> upgradeNote() {
-    List<String> older =
-        stack.state().nodes().stream()
-            .filter(node -> !node.supports(Feature.LOCAL_DATA))
-            .map(Node::displayName)
-            .toList();
-    if (!stack.isNew() || older.isEmpty() || older.size() == stack.state().nodes().size()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        Note.info(
-            "the stack gets the rules 1, which take over no data of Compose. For the rules 2, upgrade %s before the first deploy"
-                .formatted(Words.names(older))));
   }
 }

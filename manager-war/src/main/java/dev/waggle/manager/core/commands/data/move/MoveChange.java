@@ -10,11 +10,9 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.DataMove;
 import dev.waggle.model.object.node.PinNote;
@@ -84,8 +82,7 @@ public sealed interface MoveChange {
           ? Verdict.refused(
               Rejection.conflict(
                   "the swarm was restored, and starts no task yet: see \"docker info\""))
-          : Verdict.of(
-              "", Features.refusal(draft.state(), Feature.VOLUME_MOVES, context.leaderNode()));
+          : Verdict.accepted("");
     }
   }
 
@@ -108,7 +105,7 @@ public sealed interface MoveChange {
             }
             DataMove move = plan.moving(context.freshId()).move();
             draft.put(plan.from().withMove(Optional.of(move)));
-            return Verdict.of(move.id(), Features.require(draft, context, Feature.VOLUME_MOVES));
+            return Verdict.accepted(move.id());
           });
     }
   }

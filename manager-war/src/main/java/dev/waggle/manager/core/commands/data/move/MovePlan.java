@@ -17,7 +17,6 @@ import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
@@ -190,12 +189,9 @@ public record MovePlan(ClusterState state, Node from, Node to, MoveGroup group) 
   }
 
   private Optional<String> unable(Node node) {
-    if (NodeConditions.isLost(state, node.id())) {
-      return Optional.of(node.displayName() + " is Down: a move needs both nodes");
-    }
-    return node.supports(Feature.VOLUME_MOVES)
-        ? Optional.empty()
-        : Optional.of(node.displayName() + " cannot move data: upgrade Waggle there");
+    return NodeConditions.isLost(state, node.id())
+        ? Optional.of(node.displayName() + " is Down: a move needs both nodes")
+        : Optional.empty();
   }
 
   private Optional<String> unknownPath() {

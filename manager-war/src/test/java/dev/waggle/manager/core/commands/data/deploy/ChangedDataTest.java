@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,16 +133,5 @@ class ChangedDataTest extends MovedProject {
     disks.of("n3").clear();
     assertThat(warnings(deploy(BARE))).contains(OF_COMPOSE, "starts empty");
     assertThat(nodesOf("db")).hasSize(1);
-  }
-
-  @Test
-  void a_first_deploy_during_an_upgrade_says_what_it_leaves_out() {
-    Node old = world.node("n1");
-    world.change(draft ->
-        draft.put(old.withBookkeeping(old.bookkeeping().withReadsFormat(OptionalLong.of(5)))));
-    compose("n3", false, OF_COMPOSE);
-    StackPlan plan = deploy(BARE);
-    assertThat(warnings(plan)).contains(OF_COMPOSE, "starts empty");
-    assertThat(plan.notes().toString()).contains("upgrade n1");
   }
 }

@@ -31,9 +31,7 @@ public abstract class MovedProject {
   protected List<String> useData = List.of();
   protected Optional<Map<String, String>> images = Optional.empty();
 
-  protected MovedProject() {
-    Disks.upgrade(world);
-  }
+  protected MovedProject() {}
 
   protected StackPlan deploy(String... services) {
     String file =

@@ -95,6 +95,7 @@ class OldDataTest extends MovedProject {
                                 memory
                                     .withDataHistory(Optional.empty())
                                     .withDropped(Optional.empty()))))));
+    world.upgrade();
   }
 
   @Test

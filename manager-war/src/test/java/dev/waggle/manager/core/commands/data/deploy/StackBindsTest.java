@@ -66,6 +66,7 @@ class StackBindsTest extends MovedProject {
     deploy(db(written + ":/db"));
     world.change(
         draft -> draft.put(shop.stack().newest().orElseThrow().withMemory(Optional.empty())));
+    world.upgrade();
     directory = "/builds/7/shop";
     assertThat(deploy(db(written + ":/db")).changes()).isEmpty();
   }

@@ -12,9 +12,7 @@ import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.Command;
-import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.AnonymousVolumes;
@@ -28,7 +26,6 @@ import dev.waggle.protocol.data.DataGuard;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class StackVolumesTest extends MovedProject {
@@ -242,7 +239,7 @@ class StackVolumesTest extends MovedProject {
     shop.rules = Optional.empty();
     disks.fill("shop_data", "n3");
     assertThat(deploy(DB).notes()).singleElement().asString().contains("shop_data", "--rules 2");
-    assertThat(Features.format(world.state())).isEqualTo(5);
+
     List<Task> running = world.running("shop_db");
     shop.rules = Optional.of(2);
     deploy(DB);
@@ -328,17 +325,6 @@ class StackVolumesTest extends MovedProject {
     world.label("n3", Map.of("dev.waggle.privileged", "allow"));
     deploy(DB, "worker: {image: w, volumes: ['data:/d'], privileged: true, depends_on: [db]}");
     assertThat(nodesOf("db")).containsExactly("n3");
-  }
-
-  @Test
-  void an_older_worker_keeps_the_old_rules_the_default_and_gets_no_task_of_the_new() {
-    Node old = world.node("n1");
-    world.change(draft ->
-        draft.put(old.withBookkeeping(old.bookkeeping().withReadsFormat(OptionalLong.of(5)))));
-    assertThat(shop.stack().rules(Dialect.COMPOSE)).isEqualTo(1);
-    shop.rules = Optional.of(2);
-    deploy("web: {image: w, scale: 3}");
-    assertThat(nodesOf("web")).hasSize(3).doesNotContain("n1");
   }
 
   @Test
