@@ -13,7 +13,6 @@ final class ConsentChecks {
   /** Reads the labels themselves, so that it shares no mistake with the deciders. */
   static void check(Invariants invariants, Node node) {
     ClusterState state = invariants.newest();
-
     for (Task task : state.tasksOn(node.id())) {
       if (Invariants.wanted(task)
           && !task.state().isBefore(TaskState.ASSIGNED)

@@ -66,7 +66,6 @@ class ImageCopiesIT {
       nodes.add(node);
       if (i == 0) {
         node.init(false);
-
         key = RemoteClientsIT.add(node, "ci", "127.0.0.1", Optional.of("shop"));
       } else {
         node.join(nodes.get(0), Role.MANAGER);

@@ -144,7 +144,7 @@ public sealed interface ManagerMessage {
 
   /**
    * All orders for cluster volumes, replacing the previous ones. Sent only to a node with a CSI
-   * plugin or an order, so older versions never get it.
+   * plugin or an order.
    *
    * @param secrets the secrets that the orders use, by name
    */
@@ -156,7 +156,7 @@ public sealed interface ManagerMessage {
     }
   }
 
-  /** All orders to pull ahead, replacing the previous ones. Older versions never get it. */
+  /** All orders to pull ahead, replacing the previous ones. */
   record Pulls(Fence fence, List<PullOrder> orders) implements ManagerMessage {
     public Pulls {
       orders = Copies.of(orders);

@@ -32,7 +32,6 @@ public class ImagesResource {
   @GET
   public List<ImageSummary> list() {
     ClusterState state = proposals.read();
-
     return KeyScope.of(proposals)
         .stack()
         .map(stack -> ImageList.ofStack(state, stack, name -> OwnImages.has(state, stack, name)))

@@ -96,7 +96,6 @@ public final class LeaderAdmission implements Admission {
         .ifPresent(why -> {
           throw new RejectedException(Rejection.failedPrecondition(why));
         });
-
     Predicate<X509Certificate> sameKey = SameKey.as(request.certificateRequest());
     NodeId id = alreadyAdmitted(state, sameKey, role).orElseGet(LeaderAdmission::newNodeId);
     String certificate = certificates.sign(cluster, request.certificateRequest(), id, role);

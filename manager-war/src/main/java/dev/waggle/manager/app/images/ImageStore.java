@@ -102,7 +102,6 @@ public final class ImageStore implements Images, AutoCloseable {
   public UploadTerms terms(Optional<String> stack, boolean withLayers) {
     try {
       ClusterState state = manager.stale();
-
       Node node =
           state
               .nodes()

@@ -87,7 +87,6 @@ public final class LeaderCalls {
     if (status >= 500) {
       return LeaderErrors.DEADLINE;
     }
-
     String message;
     try {
       message = EngineJson.api().fromJson(body, Failure.class).message();

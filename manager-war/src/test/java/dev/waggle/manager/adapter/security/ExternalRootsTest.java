@@ -89,7 +89,6 @@ class ExternalRootsTest {
   void a_swarm_rotates_to_an_external_ca_and_back() throws Exception {
     rotate(to(ca));
     assertThat(swarm.cluster().bookkeeping().caKeyPem()).isEmpty();
-
     rotate(with(swarm.forced(), ca.url(), ""));
     assertThat(ExternalRoot.ofNodes(swarm.cluster())).isEmpty();
   }

@@ -27,8 +27,7 @@ public final class OverlayLabels {
   public static final String EXTENSION = "dev.waggle.ingress.extension";
 
   /**
-   * On the swarm, {@code on} is the setting. It is a label because an older leader keeps labels,
-   * but would drop a field without a word. On a network, {@code off} opts out: Docker's option
+   * On the swarm, {@code on} is the setting. On a network, {@code off} opts out: Docker's option
    * cannot, since it counts whatever its value is.
    */
   public static final String ENCRYPT = "dev.waggle.encrypt";

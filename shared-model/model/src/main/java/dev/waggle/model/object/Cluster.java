@@ -63,8 +63,7 @@ public record Cluster(
   }
 
   /**
-   * The managers' internal state of the cluster. {@code toString} shows no secret. An "older
-   * leader" runs an earlier version, and drops the fields that it does not know.
+   * The managers' internal state of the cluster. {@code toString} shows no secret.
    *
    * @param caKeyPem key of the certificate authority; empty with an external one
    * @param caCertPem certificates of the authority
@@ -80,14 +79,13 @@ public record Cluster(
    * @param settings the settings that Docker does not have
    * @param clients the remote clients with an API certificate, oldest first
    * @param unlockHandover tracks whether the operator has fetched the newest unlock key
-   * @param backedUpAt when the last backup was requested. An older leader drops it, which is
-   *     harmless
+   * @param backedUpAt when the last backup was requested
    * @param earlierBackupAt present until the client of that request reports its file as written:
-   *     the time of the last completed backup, or 1970. An older leader drops it
+   *     the time of the last completed backup, or 1970
    * @param restoration present if the swarm was restored from a backup
-   * @param removedStacks the newest first. An older leader drops them, so they redeploy as new
-   * @param leftData the data of removed nodes, the latest first. An older leader drops it
-   * @param deletedLogs the newest first. An older leader drops them, which only absent nodes miss
+   * @param removedStacks the newest first
+   * @param leftData the data of removed nodes, the latest first
+   * @param deletedLogs the newest first
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -188,8 +186,7 @@ public record Cluster(
   }
 
   /**
-   * Keeps old unlock keys valid until the operator has fetched the new one. An older leader drops
-   * this record, and then only the new key is valid, as is usual in that version.
+   * Keeps old unlock keys valid until the operator has fetched the new one.
    *
    * @param heldKeys the keys that the operator may still hold, oldest first; none after the fetch.
    *     The empty string means that autolock was off
@@ -208,7 +205,7 @@ public record Cluster(
   }
 
   /**
-   * The last restore from a backup. Meanwhile an older version can lead only after a promotion.
+   * The last restore from a backup.
    *
    * @param takenAt when the backup was taken
    * @param restoredAt empty until the restored manager first leads; a later {@code
@@ -217,8 +214,7 @@ public record Cluster(
    * @param originalManager host and port of a manager of the original swarm that was seen with a
    *     leader
    * @param rehearsal whether this swarm is only a copy for inspection
-   * @param searched the nodes that were searched for data that is newer than the backup. Older
-   *     versions have no such search, and drop this
+   * @param searched the nodes that were searched for data that is newer than the backup
    */
   @RecordBuilder
   public record Restoration(
@@ -241,7 +237,7 @@ public record Cluster(
    * @param rebalance whether tasks move to nodes that come back
    * @param cleanup whether nodes remove unused images that they have pulled
    * @param cleanupAfter how long such an image must have been unused
-   * @param ipv6 whether published ports answer on IPv6. An older leader drops it, which closes them
+   * @param ipv6 whether published ports answer on IPv6
    */
   public record Settings(
       Duration grace, boolean rebalance, boolean cleanup, Duration cleanupAfter, boolean ipv6) {

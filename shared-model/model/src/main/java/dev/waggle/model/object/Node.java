@@ -82,18 +82,15 @@ public record Node(
    * @param certificateEndedMillis cluster time at which the certificate last issued was found
    *     expired; empty while it is valid
    * @param network empty until the node has reported on networks
-   * @param trust the {@link TrustMark} last reported; older versions report none
-   * @param readsFormat the newest state format that the node reads; older versions report none
-   * @param certifiedEpoch the epoch in which the last certificate was issued; older versions drop
-   *     it, which only makes the check of keys more lenient
+   * @param trust the {@link TrustMark} last reported
+   * @param readsFormat the format that the node has reported. Only a leader of 0.6 reads it
+   * @param certifiedEpoch the epoch in which the last certificate was issued
    * @param impairment empty while the node's networking works
-   * @param demotedEpoch the epoch in which the node was last demoted; older versions drop it, and
-   *     then an old manager keeps its log until it leaves
+   * @param demotedEpoch the epoch in which the node was last demoted
    * @param removedImages empty until the node's clean-up has removed an image
    * @param pins details of the data pinned to the node, by the suffix of each pin's label
    * @param move present while pinned data moves away from the node
-   * @param specSince a version since which the spec is unchanged, if one is known; older versions
-   *     drop it, and then an update needs the newest version
+   * @param specSince a version since which the spec is unchanged, if one is known
    * @param downAt when the node was last marked down; older versions store none
    * @param release see {@link Node#release}
    */

@@ -10,7 +10,7 @@ import java.util.Optional;
  * record, so a manager refuses clients that it does not know.
  *
  * @param key the digest of the client's public key. For one stack it is followed by a slash and the
- *     stack's name: so an older manager knows no such key, and cannot drop the stack
+ *     stack's name
  * @param root the {@link #digest} of the root CA that it trusts; empty once that was replaced
  * @param hosts extra names and addresses by which the client reaches managers
  */

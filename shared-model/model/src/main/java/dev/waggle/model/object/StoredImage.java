@@ -17,7 +17,7 @@ import java.util.OptionalLong;
  * @param pullingAhead nodes that an update has asked to pull it, and that no task entitles to
  * @param expiresMillis cluster time of its removal; empty while something names it
  * @param reservedUntilMillis cluster time until which it awaits the deploy that has added it; 0
- *     once a service has run it. An older manager drops it
+ *     once a service has run it
  */
 @RecordBuilder
 public record StoredImage(

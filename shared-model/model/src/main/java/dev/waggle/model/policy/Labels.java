@@ -53,7 +53,7 @@ public final class Labels {
         : Optional.empty();
   }
 
-  /** When a cron job is verified. Not stored either, so no older manager can drop it. */
+  /** When a cron job is verified. Not stored either. */
   public static Optional<Schedule> verifySchedule(ServiceSpec spec) {
     return spec.labelsOrEmpty().containsKey(Label.CRON_VERIFY.key())
         ? new ServiceLabels(spec).verifySchedule()

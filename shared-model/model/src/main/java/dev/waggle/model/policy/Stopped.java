@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The spec of a stopped service. It asks for no task in a way that older managers and Docker's
- * clients understand: 0 replicas, a manual schedule, or a constraint that no node meets. A label
- * keeps what a start restores.
+ * The spec of a stopped service. It asks for no task in a way that Docker's clients understand: 0
+ * replicas, a manual schedule, or a constraint that no node meets. A label keeps what a start
+ * restores.
  */
 public final class Stopped {
   public static final String LABEL = Label.PREFIX + "stopped";

@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param volumes the anonymous volumes that were taken over from Compose, by {@code SERVICE:TARGET}
  * @param replaced the relative binds that became something else, by their sources
  * @param dataHistory as it was before the revision or the removal; empty from older versions
- * @param dropped the services that still run, but have left the file; empty from older versions
+ * @param dropped the services that still run, but have left the file; empty in one of 0.5 or older
+ *     that no leader has upgraded yet
  */
 @RecordBuilder
 public record StackMemory(

@@ -4,7 +4,7 @@ import java.time.Instant;
 
 /**
  * The consecutive failures that preceded a task. Each task passes them to its successor, because
- * failed tasks may be reaped at once. They are hints, so an older manager may drop them.
+ * failed tasks may be reaped at once.
  *
  * @param since the leader's wall clock at the first failure, for display
  * @param error the last failure's error, redacted for viewers

@@ -78,7 +78,6 @@ final class DataRound {
   private void add(Node node) {
     if (node.status().state() == NodeState.DOWN) {
       failures.put(node.id(), "is Down");
-
     } else if (queryFrame.length > DataFrame.MAX_BYTES) {
       failures.put(node.id(), TOO_LARGE);
     } else {

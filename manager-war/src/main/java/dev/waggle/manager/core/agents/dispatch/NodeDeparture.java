@@ -17,7 +17,6 @@ public final class NodeDeparture {
 
   /**
    * Handles a stop notice. A node that only stops keeps its tasks and becomes {@code Disconnected}.
-   * Older managers know that state too, and treat the node like any silent one.
    */
   static void onStopNotice(
       Draft draft, NodeId node, AgentMessage.Statuses report, DecisionContext context) {

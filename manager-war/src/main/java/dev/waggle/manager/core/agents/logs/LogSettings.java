@@ -11,10 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * The settings for kept logs. They are labels of the cluster's spec, which an older leader passes
- * on: it would drop a new field, and so turn them on again or delete most of them.
- */
+/** The settings for kept logs. They are labels of the cluster's spec. */
 public final class LogSettings {
   public static final Duration MIN_AGE = Duration.ofMinutes(1);
   public static final Duration MAX_AGE = Duration.ofDays(365);
@@ -56,7 +53,7 @@ public final class LogSettings {
     labels.compute(key, (_, _) -> value.equals(usual) ? null : value.toString());
   }
 
-  /** {@code swarm init} and an older leader store any label. */
+  /** {@code swarm init} stores any label. */
   private static Optional<Long> number(Map<String, String> labels, String key, long min, long max) {
     return Optional.ofNullable(labels.get(key))
         .filter(text -> text.matches("\\d{1,18}"))

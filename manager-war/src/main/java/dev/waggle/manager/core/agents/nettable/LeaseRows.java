@@ -30,6 +30,7 @@ final class LeaseRows {
         .map(lease -> MemberRow.of(node.id(), lease));
   }
 
+  /** Returns the network's lease status. */
   static NetworkRow.Leasing leasing(ClusterState state, NetworkId network) {
     List<NodeId> recalled = new ArrayList<>();
     List<LeaseClaims.Request> refused = new ArrayList<>();

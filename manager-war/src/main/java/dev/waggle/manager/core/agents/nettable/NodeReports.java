@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * needs whenever it changes. Confined to the control thread.
  */
 public final class NodeReports {
-  /** After this many heartbeats without a report, the agent counts as an older version. */
+  /** After this many heartbeats without a report, the node's overlays count as not ready. */
   private static final int HEARTBEATS_TO_REPORT = 10;
 
   private final Map<NodeId, Integer> heartbeatsWithoutReport = new HashMap<>();
@@ -113,7 +113,7 @@ public final class NodeReports {
       } else {
         checked(id)
             .map(CheckedReport::storable)
-            .or(() -> disabledIfDowngraded(node.get()))
+            .or(() -> disabledIfSilent(node.get()))
             .map(current -> withLeases(node.get(), current))
             .ifPresent(current -> write(draft, node.get(), current, trySpend));
       }
@@ -150,7 +150,7 @@ public final class NodeReports {
             .or(() -> node.bookkeeping().network().flatMap(part -> part.reported().leases())));
   }
 
-  private Optional<NodeNetwork.Reported> disabledIfDowngraded(Node node) {
+  private Optional<NodeNetwork.Reported> disabledIfSilent(Node node) {
     return heartbeatsWithoutReport.getOrDefault(node.id(), 0) >= HEARTBEATS_TO_REPORT
         ? node.bookkeeping().network().map(part -> part.reported().withOverlayReady(false))
         : Optional.empty();

@@ -27,7 +27,6 @@ public sealed interface ImageChange {
     }
   }
 
-  /** A leader of 0.5 refuses it. */
   record MakeRoom(NodeId manager) implements ImageChange {
     @Override
     public Command<String> command() {

@@ -151,7 +151,6 @@ record PayloadReplacer<I, T extends StoredObject & PayloadObject<T>>(PayloadKind
 
   /** Replaces the object and touches no service. */
   Verdict<I> supersede(Draft draft, T stored, T next, DecisionContext context) {
-
     Optional<Rejection> refusal =
         PayloadRules.overSizeLimit(
                 draft.state(),

@@ -92,7 +92,6 @@ public final class StackPayloads {
       PayloadKind<I, T> kind, String name, Draft trial, Draft draft, DecisionContext context) {
     T wanted = kind.named().apply(trial.state(), name).orElseThrow();
     if (draft.state().find(ObjectRef.of(wanted)).isEmpty()) {
-
       T current = kind.named().apply(draft.state(), name).orElse(wanted);
       draft.put(wanted.supersededBy(current.key(), context.wallClock()));
     }

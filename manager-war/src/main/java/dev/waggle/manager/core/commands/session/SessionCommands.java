@@ -115,7 +115,6 @@ public final class SessionCommands {
         terms = terms.atMost(Duration.between(now, caller.get().expiresAt()));
       }
     }
-
     draft.state().consoleSessions().stream()
         .filter(one -> !isValid(one, context))
         .toList()

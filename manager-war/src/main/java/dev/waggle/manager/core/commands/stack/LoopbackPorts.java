@@ -32,7 +32,6 @@ public final class LoopbackPorts {
                   text -> notes.add(place.withMessage(Note.Level.WARNING, text)))
               : spec);
     }
-
     return wanted.withServices(services).withNotes(notes);
   }
 

@@ -153,7 +153,6 @@ public final class StackCommand implements Command<StackCommand.Done> {
         .isPresent()) {
       return new Done(before.newestNumber(), true, Optional.empty());
     }
-
     for (Service service : before.services()) {
       if (draft.hasChanged(service)) {
         throw conflict("service " + service.name() + " has just been changed: try again");

@@ -83,7 +83,6 @@ public final class Allocator implements Decider {
     Pools pools = new Pools(draft, quarantine);
     Map<NetworkId, String> reasons = Map.copyOf(waitingNetworks);
     TaskAllocation tasks = new TaskAllocation(draft, context, pools, waitingNetworks);
-
     allocateNetworks(draft, context, pools, !freedSpaces.isEmpty());
     leases.grant(draft, pools, !freedSpaces.isEmpty());
     allocateReplacements(draft, freedSpaces, tasks, pools);
@@ -92,7 +91,7 @@ public final class Allocator implements Decider {
         servicesToCheckFully(draft, freedSpaces, !reasons.equals(waitingNetworks));
     allocateServices(draft, toCheckFully, tasks, pools);
     growIngress(draft, context, ingress);
-    leases.recall(draft, context, waitingServices.values());
+    leases.recall(draft, waitingServices.values());
   }
 
   private static List<String> ingressSpaces(ClusterState state) {

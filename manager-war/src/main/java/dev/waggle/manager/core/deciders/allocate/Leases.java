@@ -4,7 +4,6 @@ import dev.waggle.manager.core.deciders.allocate.LeaseAllocation.Claim;
 import dev.waggle.manager.core.state.AllocatedNumber;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
-import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.Ipv4;
@@ -52,7 +51,7 @@ final class Leases {
    *
    * @param awaited the number spaces that services wait for
    */
-  void recall(Draft draft, DecisionContext context, Collection<Set<String>> awaited) {
+  void recall(Draft draft, Collection<Set<String>> awaited) {
     if (unmetClaims.isEmpty() && awaited.isEmpty()) {
       return;
     }

@@ -7,8 +7,8 @@ import java.util.Collection;
 /** Queries nodes for their local data. A call blocks for a few seconds at most. */
 public interface NodeDisks {
   /**
-   * Queries the nodes in parallel. Down or older nodes are listed as silent without waiting. A
-   * report has only those former nodes whose proofs hold.
+   * Queries the nodes in parallel. Down nodes are listed as silent without waiting. A report has
+   * only those former nodes whose proofs hold.
    */
   Inventory ask(Collection<Node> nodes, DataQuery query);
 }

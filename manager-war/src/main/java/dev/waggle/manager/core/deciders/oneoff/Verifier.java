@@ -135,7 +135,6 @@ public final class Verifier implements Decider {
         throw new RejectedException(Rejection.conflict("remove the service " + job.verifierName()));
       }
       ServiceSpec spec = specOfRun(draft.state(), TaskFactory.effective(job));
-
       SpecWrite.ofNew(Cause.CREATE, draft, context, spec, job.bookkeeping().registryAuth())
           .store()
           .orThrow();

@@ -28,7 +28,6 @@ public final class VolumePinner implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
     ClusterState state = draft.state();
-
     resetUnusedPins(draft, context);
     boolean nodesChanged = !draft.changedNodes().isEmpty();
     List<TaskData> started =

@@ -35,7 +35,6 @@ final class NetworkFilter implements PlacementFilter {
     if (all.stream().map(Overlay::id).anyMatch(Impairment.of(node).broken()::contains)) {
       return Optional.of(subject + " does not work on this node, whose status says why");
     }
-
     return node.bookkeeping()
         .network()
         .filter(nodeNet -> isIngress && view.allocations().ingressShare(nodeNet).isEmpty())

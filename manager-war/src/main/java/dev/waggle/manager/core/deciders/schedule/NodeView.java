@@ -53,7 +53,7 @@ final class NodeView {
     return node;
   }
 
-  /** Returns the node's network report; empty if it runs an older version. */
+  /** Returns the node's network report; empty until it has sent one. */
   Optional<NodeNetwork.Reported> reported() {
     return node.bookkeeping().network().map(NodeNetwork::reported);
   }

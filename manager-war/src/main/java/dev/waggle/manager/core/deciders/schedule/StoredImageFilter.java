@@ -23,7 +23,6 @@ public final class StoredImageFilter implements PlacementFilter {
   }
 
   private static Optional<String> whyUnsupported(Node node) {
-
     return node.description().engine().runsProcesses()
         ? Optional.of("a stored image needs a Docker Engine on the node")
         : Optional.empty();

@@ -86,7 +86,6 @@ public record SettingsChange(
                       cleanup.orElse(before.cleanup()),
                       cleanupAfter.orElse(before.cleanupAfter()),
                       ipv6.orElse(before.ipv6()));
-
               boolean wasOn = DefaultEncryption.isOn(draft.state());
               boolean isOn = encrypt.orElse(wasOn);
               LogRules oldLogs = LogSettings.of(draft.state());
@@ -96,7 +95,6 @@ public record SettingsChange(
                       logsMaxAge.orElse(oldLogs.maxAge()),
                       logsMaxSize.orElse(oldLogs.maxSize()),
                       oldLogs.deleted());
-
               if (!after.equals(before) || isOn != wasOn || !logs.equals(oldLogs)) {
 
                 draft.put(

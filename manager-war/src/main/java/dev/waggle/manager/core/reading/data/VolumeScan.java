@@ -75,7 +75,7 @@ public final class VolumeScan {
     dataByKey.merge(data.key(), data, (first, next) -> first.path().isPresent() ? first : next);
   }
 
-  /** Returns the nodes to query, including older versions, which the listing shows as silent. */
+  /** Returns the nodes to query. */
   public List<Node> nodes() {
     return state.nodes().stream()
         .filter(node ->

@@ -69,7 +69,6 @@ public final class IngressExtensions {
       NetworkSpec spec = spec(draft.state(), primary.get(), request.subnet());
       NetworkSpecs.check(spec);
       Optional<Rejection> refusal = refusal(draft.state());
-
       return refusal.isPresent()
           ? Verdict.refused(refusal.get())
           : NewNetworks.add(draft, spec, context)
@@ -95,7 +94,6 @@ public final class IngressExtensions {
   }
 
   private static Optional<Rejection> refusal(ClusterState state) {
-
     return state.allocations().ingressNetworks().count() > MAX_EXTENSIONS
         ? Optional.of(
             Rejection.failedPrecondition(

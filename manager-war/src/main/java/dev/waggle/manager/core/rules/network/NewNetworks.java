@@ -33,7 +33,6 @@ public final class NewNetworks {
                     : PoolSpecs.ipv6Holder(draft.state(), spec).map(NewNetworks::overlap))
             .or(() -> vxlanIdTaken(others, spec))
             .or(() -> overLimit(others));
-
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }

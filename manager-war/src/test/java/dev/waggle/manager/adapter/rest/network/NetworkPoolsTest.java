@@ -64,7 +64,6 @@ class NetworkPoolsTest {
             "10.10.0.6/29",
             "10.11.0.2/28",
             "10.11.0.3/28");
-
     assertThatThrownBy(() -> create("b", "", subnets("10.10.7.0/24")))
         .hasMessageContaining("has 10.10.0.0/15");
   }

@@ -96,7 +96,6 @@ class ImageCleanupTest {
 
   @Test
   void a_node_that_is_short_of_space_cleans_up_unless_its_label_forbids_it() {
-
     put(service("app").image("used").build());
     Node node = world.stored("w1");
     put(
@@ -115,7 +114,6 @@ class ImageCleanupTest {
     StoredImageName kept = StoredImageName.of("kept", HEX);
     String dropped = StoredImageName.of("dropped", HEX).toString();
     String used = StoredImageName.of("used", HEX).toString();
-
     put(
         new StoredImage(
             kept,

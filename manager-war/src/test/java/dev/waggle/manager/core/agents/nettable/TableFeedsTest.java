@@ -473,7 +473,6 @@ class TableFeedsTest {
     swarm.work();
     swarm.sendHeartbeats();
     MemberRow first = table("n2").members().getFirst();
-
     assertThat(table("n2").services().getFirst().ports()).isEmpty();
     assertThat(first.ports()).hasSize(1).isEqualTo(table("n2").services().getFirst().allPorts());
 

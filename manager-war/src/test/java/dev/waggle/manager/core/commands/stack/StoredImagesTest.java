@@ -56,7 +56,6 @@ class StoredImagesTest {
   private final ImagePulls pulls = new ImagePulls(_ -> true, _ -> true);
 
   StoredImagesTest() {
-
     promote("n1");
   }
 

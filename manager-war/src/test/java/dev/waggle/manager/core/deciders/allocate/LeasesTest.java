@@ -75,11 +75,9 @@ class LeasesTest {
   @Test
   void one_node_gets_the_whole_subnet_once_the_others_have_returned_their_slices() {
     begin("10.5.0.0/24", 3);
-
     for (int round = 0; round < 4; round++) {
       claims("n1", leased("n1"), any("r" + round, 64));
     }
-
     assertThat(leased("n1")).hasSize(253 - 3 * 8);
     assertThat(row().leasing().orElseThrow().recalled()).hasSize(3);
     swarm.pass(5);

@@ -30,7 +30,6 @@ class DrainTest {
     world.hang(_ -> false);
     world.pass(1);
     assertThat(world.nodesOf("web")).containsExactly("n2");
-
     assertThat(world.state().servicesWithPolicies()).isEmpty();
   }
 

@@ -28,7 +28,6 @@ class PolicyAdmissionTest {
   void an_unknown_label_is_stored_with_a_warning() {
     PolicyWorld world = new PolicyWorld();
     world.deploy(spec(service("web"), "team=shop", "import.stopped=3"));
-
     assertThat(world.warnings())
         .containsExactly(
             "WARNING: Service web: the label dev.waggle.team has no effect in this version of Waggle");

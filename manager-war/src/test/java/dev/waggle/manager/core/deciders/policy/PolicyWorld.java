@@ -101,7 +101,6 @@ public final class PolicyWorld {
   private ClusterState state;
 
   public PolicyWorld(Clusters.Part... more) {
-
     List<Clusters.Part> parts = new ArrayList<>(List.of(more));
     parts.add(Clusters.cluster());
     Stream.of("n1", "n2", "n3").map(Clusters::node).forEach(parts::add);

@@ -43,7 +43,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PullAheadTest {
   private PolicyWorld world = new PolicyWorld();
   private boolean settled = true;
-
   private Set<NodeId> silent = Set.of();
   private final ImagePulls pulls =
       new ImagePulls(node -> world.answers(node) && !silent.contains(node), _ -> settled);
@@ -51,7 +50,6 @@ class PullAheadTest {
   /** Runs the first spec, and begins the update to the second. */
   private void update(ServiceSpec from, ServiceSpec to) {
     world.pullAhead(pulls);
-
     world.deploy(from);
     world.pass(20);
     world.deploy(to);

@@ -127,7 +127,6 @@ class StackViewsTest {
   @Test
   void a_replaced_secret_is_one_row_with_its_users() {
     deploy();
-
     swarm.done(
         SecretCommands.replace("shop_password", Payload.of(new byte[] {1}), Optional.empty()));
 

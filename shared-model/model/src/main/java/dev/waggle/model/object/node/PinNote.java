@@ -4,14 +4,13 @@ import dev.waggle.model.id.NodeId;
 import java.util.Optional;
 
 /**
- * Details of a label that pins data to a node. Most pins have none, and an older leader drops them.
+ * Details of a label that pins data to a node. Most pins have none.
  *
  * @param path the data's path on the node, if it is a directory or a file
  * @param unwritten whether the data may not exist yet, so that a task may create it
  * @param manual whether an operator set the pin for future data, so that it stays while unused
  * @param movedAway whether the label has left, so that the node has only an old copy
- * @param givenUp whether a person has given that copy up, so that tasks start without it. A leader
- *     of 0.4 drops this, and then they wait
+ * @param givenUp whether a person has given that copy up, so that tasks start without it
  * @param forced whether it was given up by removing its node by force
  * @param newerOn the node on which a restore has found a copy that is newer than its backup
  */

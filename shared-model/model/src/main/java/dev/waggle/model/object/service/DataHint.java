@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * The scheduler's hints about a task's local data. A pin ties data to a node; for unpinned data the
- * nodes are queried. A leader of an older version drops the hints, so the query is repeated.
+ * nodes are queried.
  *
  * @param lastNode where the slot last ran; tried first if nothing is pinned
  * @param searched whether the nodes were queried for the task's unpinned data

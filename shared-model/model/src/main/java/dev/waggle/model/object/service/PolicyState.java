@@ -17,8 +17,7 @@ import java.util.OptionalLong;
  * @param scaleSteps the autoscaler's steps, newest first
  * @param beyondMax whether the service has long needed more replicas than its autoscale maximum
  * @param runStartMillis the cluster time from which a job's timeout counts
- * @param runFailure why a job without a schedule has given up its run. An older manager ignores it,
- *     and tries on as it always did
+ * @param runFailure why a job without a schedule has given up its run
  */
 @RecordBuilder
 public record PolicyState(

@@ -5,8 +5,7 @@ import dev.waggle.model.id.TaskId;
 /**
  * Marks a task that moves a replica to another node. The old task {@code from} runs meanwhile.
  *
- * @param drain whether the old task's node was drained. An older leader drops the move and stops
- *     the old task at once, so drains need no new state format
+ * @param drain whether the old task's node was drained
  * @param open whether the move is in progress
  */
 public record TaskMove(TaskId from, boolean drain, boolean open) {

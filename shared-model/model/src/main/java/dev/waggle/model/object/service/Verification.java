@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What is known of a cron job's verifications. A manager of 0.5 drops it, and it begins anew.
+ * What is known of a cron job's verifications.
  *
  * @param since when the job first had both the label and a success
  * @param countedTo the last verdict. A later scheduled time stays due until the next

@@ -45,7 +45,6 @@ public record DeployPinner(
 
   /** Unpins deleted data. Must run before services are written, as pins in use are kept. */
   public void prepare() {
-
     new UnusedPins(draft.state())
         .release(
             draft, context.wallClock(), wanted.dataScan().query(), wanted.dataScan().inventory());

@@ -42,7 +42,7 @@ public sealed interface MoveChange {
 
   /**
    * @param index a log index at which the state has the change
-   * @param pull the state of the pull that a {@link Check} asks for; never from a leader of 0.4
+   * @param pull the state of the pull that a {@link Check} asks for
    */
   record Committed(String id, long index, Optional<PullReport> pull) {}
 

@@ -31,8 +31,6 @@ public abstract class MovedProject {
   protected List<String> useData = List.of();
   protected Optional<Map<String, String>> images = Optional.empty();
 
-  protected MovedProject() {}
-
   protected StackPlan deploy(String... services) {
     String file =
         "services:\n  "

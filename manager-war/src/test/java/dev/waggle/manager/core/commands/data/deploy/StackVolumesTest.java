@@ -239,7 +239,6 @@ class StackVolumesTest extends MovedProject {
     shop.rules = Optional.empty();
     disks.fill("shop_data", "n3");
     assertThat(deploy(DB).notes()).singleElement().asString().contains("shop_data", "--rules 2");
-
     List<Task> running = world.running("shop_db");
     shop.rules = Optional.of(2);
     deploy(DB);
