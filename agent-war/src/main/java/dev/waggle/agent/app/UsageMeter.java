@@ -25,7 +25,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -49,9 +48,9 @@ final class UsageMeter implements AutoCloseable {
   private final long periodNanos;
   private final UsageRates rates = new UsageRates();
   private final Thread thread = Threads.daemon("waggle-usage", this::run);
-  private final ThreadPoolExecutor kernel = pool("waggle-usage-kernel", 1);
-  private final ThreadPoolExecutor disk = pool("waggle-usage-disk", 1);
-  private final ThreadPoolExecutor engine = pool("waggle-usage-engine", MAX_ENGINE_CALLS);
+  private final ThreadPoolExecutor kernel = Threads.pool("waggle-usage-kernel", 1);
+  private final ThreadPoolExecutor disk = Threads.pool("waggle-usage-disk", 1);
+  private final ThreadPoolExecutor engine = Threads.pool("waggle-usage-engine", MAX_ENGINE_CALLS);
 
   /** When each task's stats were last requested. The oldest go first, in case time runs out. */
   private final Map<TaskId, Long> queriedAt = new ConcurrentHashMap<>();
@@ -174,18 +173,5 @@ final class UsageMeter implements AutoCloseable {
       LOG.log(Level.DEBUG, "a figure of usage is missing: {0}", e.toString());
       return Optional.empty();
     }
-  }
-
-  private static ThreadPoolExecutor pool(String name, int threads) {
-    ThreadPoolExecutor pool =
-        new ThreadPoolExecutor(
-            threads,
-            threads,
-            30,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            work -> Threads.daemon(name, work));
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
   }
 }

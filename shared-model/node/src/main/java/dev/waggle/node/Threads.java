@@ -3,9 +3,14 @@ package dev.waggle.node;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /** Helpers to create and stop threads. */
 public final class Threads {
+  private static final long IDLE_SECONDS = 30;
+
   private Threads() {}
 
   /** A thread that does not keep the JVM alive; it is not started yet. */
@@ -18,6 +23,24 @@ public final class Threads {
   /** Starts a daemon thread for each task. */
   public static Executor perTask(String name) {
     return work -> daemon(name, work).start();
+  }
+
+  /**
+   * A pool of up to {@code max} daemon threads, which end when idle. More tasks wait in order.
+   * After its shutdown it drops tasks.
+   */
+  public static ThreadPoolExecutor pool(String name, int max) {
+    ThreadPoolExecutor pool =
+        new ThreadPoolExecutor(
+            max,
+            max,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            work -> daemon(name, work),
+            new ThreadPoolExecutor.DiscardPolicy());
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
   }
 
   /**

@@ -16,8 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
@@ -45,14 +43,7 @@ final class LeaderStatusCache {
   private final LongSupplier nanos;
 
   /** The thread exits when idle. */
-  private final Executor thread =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          5,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          task -> Threads.daemon("waggle-remarks", task));
+  private final Executor thread = Threads.pool("waggle-remarks", 1);
 
   private volatile Optional<Cached> cached = Optional.empty();
   private CompletableFuture<?> lastFetch = CompletableFuture.completedFuture(null);

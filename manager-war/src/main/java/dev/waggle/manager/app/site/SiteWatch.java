@@ -13,7 +13,6 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -34,31 +33,19 @@ public final class SiteWatch implements SiteSource, AutoCloseable {
   private final SiteTracker tracker = new SiteTracker();
   private final Thread thread = Threads.daemon("waggle-site-watch", this::run);
 
-  /** Two pools, so that no deploy waits behind the regular requests to sites that hang. */
-  private final ThreadPoolExecutor regular = pool();
+  /**
+   * Two pools, so that no deploy waits behind the regular requests to sites that hang. Each queues
+   * at most one request for each site.
+   */
+  private final ThreadPoolExecutor regular = Threads.pool("waggle-site-request", THREADS);
 
-  private final ThreadPoolExecutor urgent = pool();
+  private final ThreadPoolExecutor urgent = Threads.pool("waggle-site-request", THREADS);
 
   /**
    * @param state empty on a worker
    */
   public SiteWatch(Supplier<Optional<ClusterState>> state) {
     this.state = state;
-  }
-
-  /** Its queue holds at most one request for each site. */
-  private static ThreadPoolExecutor pool() {
-    ThreadPoolExecutor pool =
-        new ThreadPoolExecutor(
-            THREADS,
-            THREADS,
-            5,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            work -> Threads.daemon("waggle-site-request", work),
-            new ThreadPoolExecutor.DiscardPolicy());
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
   }
 
   public void start() {

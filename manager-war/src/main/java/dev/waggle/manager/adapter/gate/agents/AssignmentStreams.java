@@ -12,9 +12,7 @@ import dev.waggle.protocol.compact.TableBase;
 import java.lang.ref.WeakReference;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutorService;
 
 /**
  * The agents' assignment streams, which the gate writes itself: through the server each stream
@@ -24,22 +22,13 @@ public final class AssignmentStreams implements Handler, AutoCloseable {
   private static final int ENCODERS = 4;
 
   private final Assignments source;
-  private final ThreadPoolExecutor encoders =
-      new ThreadPoolExecutor(
-          ENCODERS,
-          ENCODERS,
-          30,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          work -> Threads.daemon("waggle-assignments", work),
-          new ThreadPoolExecutor.DiscardPolicy());
+  private final ExecutorService encoders = Threads.pool("waggle-assignments", ENCODERS);
 
   /** One cached event is enough: the leader offers a message to all streams before the next. */
   private WeakReference<AssignmentEvent> lastEvent = new WeakReference<>(null);
 
   public AssignmentStreams(Assignments source) {
     this.source = source;
-    encoders.allowCoreThreadTimeOut(true);
   }
 
   @Override

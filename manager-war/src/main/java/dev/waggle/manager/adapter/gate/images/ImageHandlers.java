@@ -17,14 +17,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** The handlers of stored images. Their threads keep disk and engine I/O off the event loops. */
 public final class ImageHandlers implements AutoCloseable {
-  private final ExecutorService adders = pool("gate-image-add", 8);
-  private final ExecutorService readers = pool("gate-image-read", 4);
+  private final ExecutorService adders = Threads.pool("gate-image-add", 8);
+  private final ExecutorService readers = Threads.pool("gate-image-read", 4);
   private final ExecutorService uploaders =
       Executors.newCachedThreadPool(work -> Threads.daemon("gate-image-upload", work));
   private final UploadHandler uploads = new UploadHandler(this::images, uploaders);
@@ -32,20 +30,6 @@ public final class ImageHandlers implements AutoCloseable {
 
   private final BuildWatch builds =
       new BuildWatch(() -> source.map(Images::freeBytes).orElse(OptionalLong.empty()));
-
-  private static ExecutorService pool(String name, int threads) {
-    ThreadPoolExecutor pool =
-        new ThreadPoolExecutor(
-            threads,
-            threads,
-            10,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            work -> Threads.daemon(name, work),
-            new ThreadPoolExecutor.DiscardPolicy());
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
-  }
 
   public void setSource(Images images) {
     source = Optional.of(images);
