@@ -35,7 +35,7 @@ public final class IdleConnections {
   private static final long FIRST_PAUSE_MILLIS = 50;
   private static final long UNREACHED_PAUSE_MILLIS = 1_000;
 
-  /** Long, because a manager of an older version always refuses, after a costly handshake. */
+  /** Long, because a manager that refuses does so again, after a costly handshake. */
   private static final long REFUSED_PAUSE_MILLIS = 10_000;
 
   /** The limit per manager. A manager's own limit is well below it. */

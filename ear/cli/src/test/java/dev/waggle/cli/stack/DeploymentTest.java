@@ -11,6 +11,7 @@ import static dev.waggle.cli.stack.Session.status;
 import static dev.waggle.cli.stack.Session.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.model.stack.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,7 +88,8 @@ class DeploymentTest {
   @Test
   void a_service_that_runs_again_is_named_and_not_awaited() {
     String text = "1 of 1 task keeps failing (3 times); it runs again";
-    user.answer("status", NO_STACK, status(2, "progressing", text), status(2, "failed"));
+    user.answer(
+        "status", NO_STACK, status(2, "progressing", text, Reason.RUNS_AGAIN), status(2, "failed"));
 
     assertThat(user.type("deploy")).isZero();
     assertThat(user.out).contains(text);
@@ -210,7 +212,7 @@ class DeploymentTest {
     Map.of(
             status(3, "failed"),
             "overtaken by revision 3",
-            status(2, "failed", "it was removed before the rollout ended"),
+            status(2, "failed", "it was removed before the rollout ended", Reason.OVERTAKEN),
             "a change of shop_web",
             NO_STACK,
             "removed",

@@ -8,6 +8,9 @@ import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.Reason;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackStatus.Part;
 import dev.waggle.testing.FakeNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -20,6 +23,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -147,13 +151,17 @@ final class Session {
     return status(revision, state, state.equals("failed") ? "exit 7" : "");
   }
 
-  static String status(int revision, String state, String text) {
+  static String status(int revision, String state, String text, Reason... known) {
+    Part derived = Part.of("", "", Rollout.FAILED, 0, 0, text, Optional.empty(), known);
+    String reasons =
+        EngineJson.api().toJson(derived.reasons()).strip()
+            + derived.awaited().map(",'Awaited':'%s'"::formatted).orElse("");
     return json(
         200,
         """
         {'Stack':'shop','Revision':%s,'Dialect':'docker','State':'%s','Services':[
-         {'Name':'shop_web','State':'%s','Ready':1,'Wanted':1,'Text':'%s','FailedTask':'t1'}]}
+         {'Name':'shop_web','State':'%s','Ready':1,'Wanted':1,'Reasons':%s,'Text':'%s','FailedTask':'t1'}]}
         """
-            .formatted(revision, state, state, text));
+            .formatted(revision, state, state, reasons, text));
   }
 }

@@ -32,12 +32,12 @@ public enum Reason implements OpenEnum {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether the text of a stored status, or of a manager up to 0.4, gives this reason. */
+  /** Whether the text of a stored status gives this reason. */
   boolean isIn(String text) {
     return switch (this) {
-      case OTHER, STOPPED, NODE_DOWN, RUN_FAILED, NODE_AWAY, EXCUSED -> false;
-      case OVERTAKEN -> FrozenText.OVERTAKEN.ends(text);
-      case RUNS_AGAIN -> FrozenText.RUNS_AGAIN.ends(text);
+      case OTHER, OVERTAKEN, RUNS_AGAIN, STOPPED, NODE_DOWN, RUN_FAILED, NODE_AWAY, EXCUSED ->
+          false;
+
       case WAITING -> FrozenText.WAITS.isIn(text);
       case EXITED -> FrozenText.EXITED.isIn(text) && !FrozenText.EXITED_IN_PLACE.isIn(text);
       case UNHEALTHY -> FrozenText.CHECK_FAILED.isIn(text);

@@ -41,7 +41,6 @@ public record StackStatus(
    * @param ready tasks of the current spec that run, or have completed for a job
    * @param text what it waits for or why it has failed; it holds no time, so it changes rarely
    * @param failedTask id of the task whose error and log best explain the failure
-   * @param reasons absent from managers up to 0.4, and then read from the text
    * @param awaited the dependency that it waits for, if that does not run or is not healthy
    */
   public record Part(
@@ -52,13 +51,10 @@ public record StackStatus(
       long wanted,
       String text,
       Optional<String> failedTask,
-      Optional<List<Reason>> reasons,
+      List<Reason> reasons,
       Optional<String> awaited) {
     public Part {
-      if (reasons.isEmpty()) {
-        reasons = Optional.of(Stream.of(Reason.values()).filter(one -> one.isIn(text)).toList());
-        awaited = FrozenText.HEALTH_WAIT.find(text, 1);
-      }
+      reasons = List.copyOf(reasons);
     }
 
     /** Adds the reasons of the stored statuses that the text quotes to the {@code known} ones. */
@@ -71,16 +67,15 @@ public record StackStatus(
         String text,
         Optional<String> failedTask,
         Reason... known) {
-      Stream<Reason> quoted =
-          Stream.of(Reason.WAITING, Reason.EXITED, Reason.UNHEALTHY).filter(one -> one.isIn(text));
-      var reasons = Optional.of(Stream.concat(Stream.of(known), quoted).toList());
+      Stream<Reason> quoted = Stream.of(Reason.values()).filter(one -> one.isIn(text));
+      List<Reason> reasons = Stream.concat(Stream.of(known), quoted).toList();
       Optional<String> awaited = FrozenText.HEALTH_WAIT.find(text, 1);
       return new Part(id, name, state, ready, wanted, text, failedTask, reasons, awaited);
     }
 
     public Part with(Reason reason) {
-      List<Reason> all = Stream.concat(reasons.orElseThrow().stream(), Stream.of(reason)).toList();
-      return new Part(id, name, state, ready, wanted, text, failedTask, Optional.of(all), awaited);
+      List<Reason> all = Stream.concat(reasons.stream(), Stream.of(reason)).toList();
+      return new Part(id, name, state, ready, wanted, text, failedTask, all, awaited);
     }
 
     /** Names the trouble of a service that a command does not answer for. */
@@ -95,7 +90,7 @@ public record StackStatus(
     }
 
     public boolean has(Reason reason) {
-      return reasons.orElseThrow().contains(reason);
+      return reasons.contains(reason);
     }
   }
 }

@@ -25,9 +25,7 @@ class ReasonTest {
       textBlock =
           """
           no suitable node | [] |
-          it was removed before the rollout ended | [OVERTAKEN] |
-          another client changed it before the rollout ended | [OVERTAKEN] |
-          1 of 1 task keeps failing (3 times): it exited with 0; it runs again | [RUNS_AGAIN, EXITED] |
+          1 of 1 task keeps failing (3 times): it exited with 0; it runs again | [EXITED] |
           task a1: it exited with 0, but its restart condition is any | [EXITED] |
           task a1: it exited with 0 in place of a task that was running | [] |
           task a1: the health check failed: it exited with 1 | [UNHEALTHY] |
@@ -38,10 +36,10 @@ class ReasonTest {
           waits for db: its new task has yet to pass a regular health check | [WAITING] | db
           waits for db: update paused: the health check failed | [WAITING, UNHEALTHY] | db
           """)
-  void the_text_of_an_older_manager_gives_the_reasons(String text, String reasons, String awaited) {
-    Part part = read("{'Text':'" + text + "'}");
+  void a_quoted_status_gives_the_reasons(String text, String reasons, String awaited) {
+    Part part = written(text);
 
-    assertThat(part.reasons().orElseThrow()).hasToString(reasons);
+    assertThat(part.reasons()).hasToString(reasons);
     assertThat(part.awaited()).isEqualTo(Optional.ofNullable(awaited));
   }
 
@@ -55,7 +53,7 @@ class ReasonTest {
   @Test
   void a_reason_of_a_later_version_is_read_as_other() {
     assertThat(read("{'Reasons':['new_one','overtaken']}").reasons())
-        .contains(List.of(Reason.OTHER, Reason.OVERTAKEN));
+        .containsExactly(Reason.OTHER, Reason.OVERTAKEN);
   }
 
   @Test
@@ -65,23 +63,11 @@ class ReasonTest {
     assertThat(read(json).has(Reason.OVERTAKEN)).isFalse();
   }
 
-  /** The record of 0.3 and 0.4. */
-  record OlderPart(
-      String id,
-      String name,
-      Rollout state,
-      long ready,
-      long wanted,
-      String text,
-      Optional<String> failedTask) {}
-
   @Test
-  void an_older_client_ignores_the_reasons() {
+  void the_reasons_are_sent_beside_the_text() {
     String text = "waits for db: 0 of 1 tasks run";
     String json = EngineJson.api().toJson(written(text, Reason.RUNS_AGAIN));
 
     assertThat(json).contains("\"Reasons\":[\"runs_again\",\"waiting\"],\"Awaited\":\"db\"");
-    assertThat(EngineJson.api().fromJson(json, OlderPart.class))
-        .isEqualTo(new OlderPart("s1", "web", Rollout.FAILED, 0, 1, text, Optional.empty()));
   }
 }

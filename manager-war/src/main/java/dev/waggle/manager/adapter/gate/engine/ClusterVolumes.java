@@ -105,7 +105,7 @@ public final class ClusterVolumes {
     return nodes.isEmpty() ? otherwise : DockerAnswer.error(404, message);
   }
 
-  /** Asks the engine first, so that local volumes work without a leader or with an older one. */
+  /** Asks the engine first, so that local volumes work without a leader. */
   private static NextHop findOnHostOrSwarm(
       ApiRequest request, Function<DockerAnswer, NextHop> onAnswer) {
     if (!supportsClusterVolumes(request)

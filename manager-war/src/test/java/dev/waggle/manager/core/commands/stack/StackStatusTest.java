@@ -225,7 +225,7 @@ class StackStatusTest {
     shop.setImage("shop_web", "web:other");
     world.pass(30);
     hasFailed("another client changed it before the rollout ended");
-    assertThat(part("shop_web").reasons()).contains(List.of(Reason.OVERTAKEN));
+    assertThat(part("shop_web").reasons()).containsExactly(Reason.OVERTAKEN);
   }
 
   @Test
@@ -369,7 +369,7 @@ class StackStatusTest {
     assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
     assertThat(shop.deploy(ONE.formatted("")).changes()).isEmpty();
     assertThat(shop.status().services().getFirst().text()).endsWith("; it runs again");
-    assertThat(part("shop_web").reasons()).contains(List.of(Reason.RUNS_AGAIN, Reason.EXCUSED));
+    assertThat(part("shop_web").reasons()).containsExactly(Reason.RUNS_AGAIN, Reason.EXCUSED);
     world.pass(60);
     assertThat(shop.status().state()).isEqualTo(Rollout.CONVERGED);
   }
@@ -408,7 +408,7 @@ class StackStatusTest {
     }
     assertThat(shop.status().toString()).contains("it exited with 0", "waits for shop_db: 0 of ");
     assertThat(part("shop_seed").has(Reason.EXITED)).isTrue();
-    assertThat(part("shop_web").reasons()).contains(List.of(Reason.WAITING));
+    assertThat(part("shop_web").reasons()).containsExactly(Reason.WAITING);
     assertThat(part("shop_web").awaited()).contains("shop_db");
 
     shop.world.pass(8);
