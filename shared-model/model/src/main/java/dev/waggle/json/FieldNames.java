@@ -40,6 +40,7 @@ final class FieldNames {
           Map.entry("Restoration.originalManager", "Rival"),
           Map.entry("Bookkeeping.impairment", "Lapse"),
           Map.entry("Installed.dnsRedirect", "Detour"),
+          Map.entry("Client.hasUplink", "WayOut"),
           Map.entry("LogQuery.selection", "Wish"),
           Map.entry("MemberRow.trafficState", "Duty"),
           Map.entry("Shape.trafficState", "Duty"),
