@@ -24,30 +24,11 @@ import java.util.zip.InflaterInputStream;
  * is compressed only once, while stream compression would repeat the work for each node.
  */
 public final class Packing {
-  /** The query parameter by which an agent says which {@link Format} of tables it reads. */
-  public static final String PARAMETER = "packed";
-
-  /** Requests the compact (columnar) encoding. Older managers answer with {@link Format#PACKED}. */
-  public static final String QUERY = "?" + PARAMETER + "=2";
+  /** Makes a leader of 0.6 send the compact (columnar) encoding, as later ones always do. */
+  public static final String QUERY = "?packed=2";
 
   /** The size limit of a payload, so that its base64 fits the agent's JSON string limit. */
   public static final int MAX_BYTES = 8 << 20;
-
-  /** The table encodings. An agent that reads one also reads those listed before it. */
-  public enum Format {
-    PLAIN,
-    PACKED,
-    COMPACT;
-
-    /** Parses the query parameter, whose value later versions may raise. */
-    public static Format fromQuery(String value) {
-      return switch (value) {
-        case "" -> PLAIN;
-        case "1" -> PACKED;
-        default -> COMPACT;
-      };
-    }
-  }
 
   private Packing() {}
 

@@ -9,9 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +27,7 @@ final class AssignmentEvent {
   private final ManagerMessage message;
   private final TableBase base;
   private final Executor encoders;
-  private final Map<Packing.Format, Encoding> byFormat = new ConcurrentHashMap<>();
+  private final Encoding table = new Encoding();
   private byte @Nullable [] keepAlive;
 
   AssignmentEvent(ManagerMessage message, TableBase base, Executor encoders) {
@@ -46,15 +44,13 @@ final class AssignmentEvent {
   /**
    * Returns the encoded event, which must not be modified. A stream that ends cancels the future,
    * or reconnecting agents would fill the encoders' queue faster than it drains.
-   *
-   * @param format the encoding of network tables that the agent reads
    */
-  CompletableFuture<Iterator<byte[]>> parts(Packing.Format format) {
+  CompletableFuture<Iterator<byte[]>> parts() {
     if (message instanceof ManagerMessage.KeepAlive) {
       return CompletableFuture.completedFuture(List.of(keepAlive()).iterator());
     }
     if (message instanceof ManagerMessage.Networks) {
-      return byFormat.computeIfAbsent(format, Encoding::new).read();
+      return table.read();
     }
     return CompletableFuture.supplyAsync(this::withPayloads, encoders);
   }
@@ -66,15 +62,11 @@ final class AssignmentEvent {
     return keepAlive;
   }
 
-  /** One encoding of a network table, shared by all streams that wait for it. */
+  /** The encoding of a network table, shared by all streams that wait for it. */
   private final class Encoding {
-    private final Packing.Format format;
+
     private @Nullable CompletableFuture<byte[]> bytes;
     private int readers;
-
-    Encoding(Packing.Format format) {
-      this.format = format;
-    }
 
     @SuppressWarnings("FutureReturnValueIgnored")
     synchronized CompletableFuture<Iterator<byte[]>> read() {
@@ -96,14 +88,9 @@ final class AssignmentEvent {
 
     private byte[] encode() {
       return framed(
-          switch (format) {
-            case PLAIN -> json(message);
-            case PACKED -> packed(json(message));
-            case COMPACT ->
-                Packing.compact((ManagerMessage.Networks) message, base)
-                    .map(AssignmentEvent::json)
-                    .orElseGet(() -> packed(json(message)));
-          });
+          Packing.compact((ManagerMessage.Networks) message, base)
+              .map(AssignmentEvent::json)
+              .orElseGet(() -> packed(json(message))));
     }
   }
 

@@ -3,7 +3,6 @@ package dev.waggle.manager.adapter.gate.agents;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.adapter.gate.handler.Responder;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch;
-import dev.waggle.node.Packing;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.compact.TableBase;
 import io.netty.buffer.ByteBuf;
@@ -56,7 +55,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   private static final byte[] COMMENT = ":\n".getBytes(StandardCharsets.US_ASCII);
 
   private final ClientConnection client;
-  private final Packing.Format format;
+
   private final BiFunction<ManagerMessage, TableBase, AssignmentEvent> events;
   private final Consumer<AssignmentStream> register;
   private final Queue<AssignmentEvent> queue = new LinkedBlockingQueue<>(MAX_WAITING);
@@ -78,11 +77,10 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
    */
   AssignmentStream(
       ClientConnection client,
-      Packing.Format format,
       BiFunction<ManagerMessage, TableBase, AssignmentEvent> events,
       Consumer<AssignmentStream> register) {
     this.client = client;
-    this.format = format;
+
     this.events = events;
     this.register = register;
   }
@@ -197,7 +195,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
       if (event == null) {
         return false;
       }
-      next = event.parts(format);
+      next = event.parts();
       if (!next.isDone()) {
         encoding = next;
         next.whenComplete((_, _) -> onLoop(this::write));

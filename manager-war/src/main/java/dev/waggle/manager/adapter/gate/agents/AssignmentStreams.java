@@ -4,7 +4,6 @@ import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.node.Packing;
 import dev.waggle.node.Threads;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.SessionId;
@@ -37,12 +36,11 @@ public final class AssignmentStreams implements Handler, AutoCloseable {
     if (node.isEmpty()) {
       return NextHop.unchanged();
     }
-    Packing.Format format = Packing.Format.fromQuery(request.value(Packing.PARAMETER));
+
     SessionId session = new SessionId(request.name());
     return NextHop.takenOver(client ->
         new AssignmentStream(
             client,
-            format,
             this::event,
             stream -> source.stream(node.get(), session, stream, stream::onSessionChecked)));
   }

@@ -3,7 +3,6 @@ package dev.waggle.manager.adapter.gate.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.model.id.ClusterId;
-import dev.waggle.node.Packing;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerMessage.Networks;
 import dev.waggle.protocol.compact.TableBase;
@@ -29,21 +28,21 @@ class AssignmentEventTest {
 
   @Test
   void a_table_is_encoded_once_for_the_streams_that_stay() {
-    CompletableFuture<Iterator<byte[]>> leaving = table.parts(Packing.Format.COMPACT);
-    CompletableFuture<Iterator<byte[]>> staying = table.parts(Packing.Format.COMPACT);
+    CompletableFuture<Iterator<byte[]>> leaving = table.parts();
+    CompletableFuture<Iterator<byte[]>> staying = table.parts();
     leaving.cancel(false);
     encoder.remove().run();
 
     assertThat(encoder).isEmpty();
-    assertThat(staying.join().next()).isSameAs(table.parts(Packing.Format.COMPACT).join().next());
+    assertThat(staying.join().next()).isSameAs(table.parts().join().next());
   }
 
   @Test
   void a_table_whose_streams_have_ended_is_not_encoded_until_another_comes_to_it() {
-    table.parts(Packing.Format.COMPACT).cancel(false);
+    table.parts().cancel(false);
     encoder.remove().run();
 
-    CompletableFuture<Iterator<byte[]>> later = table.parts(Packing.Format.COMPACT);
+    CompletableFuture<Iterator<byte[]>> later = table.parts();
     assertThat(later).isNotDone();
     encoder.remove().run();
     assertThat(later).isCompleted();

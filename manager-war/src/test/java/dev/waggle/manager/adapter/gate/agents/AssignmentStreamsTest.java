@@ -108,41 +108,32 @@ class AssignmentStreamsTest {
   }
 
   @Test
-  void messages_keep_their_order_and_a_table_is_packed_only_for_who_asks() throws Exception {
-    try (Wire older = asking(PATH);
-        Wire newer = asking(PATH + "?packed=1")) {
-      List<Stream> both = List.of(streams.take(), streams.take());
+  void messages_keep_their_order_and_a_table_without_tasks_is_packed() throws Exception {
+    try (Wire wire = asking(PATH)) {
+      Stream stream = streams.take();
       ManagerMessage managers = new ManagerMessage.ManagersChanged(List.of());
       List<ManagerMessage> all = List.of(new KeepAlive(1), TABLE, new KeepAlive(2), managers);
-      all.forEach(message -> both.forEach(stream -> stream.offer(message)));
+      all.forEach(stream::offer);
 
-      assertThat(events(older, 4)).isEqualTo(all);
-      List<ManagerMessage> packed = events(newer, 4);
+      List<ManagerMessage> packed = events(wire, 4);
       assertThat(packed.get(1)).isInstanceOf(ManagerMessage.Packed.class);
       packed.set(1, Packing.unpack(packed.get(1)));
       assertThat(packed).isEqualTo(all);
 
-      both.forEach(Stream::close);
-      assertThat(line(older)).isEqualTo("0");
-      assertThat(both).noneMatch(stream -> stream.offer(new KeepAlive(3)));
+      stream.close();
+      assertThat(line(wire)).isEqualTo("0");
+      assertThat(stream.offer(new KeepAlive(3))).isFalse();
     }
   }
 
   @Test
-  void a_table_is_compact_only_for_who_asks() throws Exception {
+  void a_table_of_tasks_is_compact() throws Exception {
     Networks table = new Networks(TABLE.fence(), true, NetworkFixtures.tableOfOneTask(), List.of());
     TableBase base = new TableBase(List.of(table.put().nodes().getFirst().id()), Map.of());
-    try (Wire older = asking(PATH + "?packed=1");
-        Wire newer = asking(PATH + Packing.QUERY)) {
-      for (Stream stream : List.of(streams.take(), streams.take())) {
-        stream.offer(table, base);
-        stream.offer(TABLE, base);
-      }
+    try (Wire wire = asking(PATH + Packing.QUERY)) {
+      streams.take().offer(table, base);
 
-      List<ManagerMessage> packed = events(older, 2);
-      assertThat(packed.get(0)).isEqualTo(table);
-      assertThat(events(newer, 2))
-          .containsExactly(Packing.compact(table, base).orElseThrow(), packed.get(1));
+      assertThat(events(wire, 1)).containsExactly(Packing.compact(table, base).orElseThrow());
     }
   }
 
@@ -182,7 +173,7 @@ class AssignmentStreamsTest {
       InetSocketAddress clusterPort = follower.openCluster();
       String relay = Headers.RELAY + ": leader";
       try (Wire wire = Wire.tls(clusterPort, ca.worker(NODE.value()))) {
-        wire.request("GET", PATH + "?packed=1", relay);
+        wire.request("GET", PATH, relay);
         Stream stream = streams.take();
         stream.offer(TABLE);
         ManagerMessage packed = events(wire, 1).getFirst();
