@@ -12,9 +12,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
-/** Replays shell commands. Each line starts with the exit code that a released version gave. */
+/** Replays shell commands. Each line starts with the exit code that the previous release gave. */
 final class RecordedCommands {
-  private static final Path RECORDINGS = Path.of("src/test/resources/released");
+  private static final Path RECORDINGS = Path.of("src/test/resources/released/7423cb7");
 
   private RecordedCommands() {}
 

@@ -19,25 +19,11 @@ class ReleasedCommandsIT {
   }
 
   @TestFactory
-  Stream<DynamicTest> each_line_exits_as_with_0_3() throws IOException {
-    return replay("1ff6247");
-  }
-
-  @TestFactory
-  Stream<DynamicTest> each_line_exits_as_with_0_4() throws IOException {
-    return replay("2d70465");
-  }
-
-  @TestFactory
-  Stream<DynamicTest> each_line_exits_as_with_0_5() throws IOException {
-    return replay("e96d416");
-  }
-
-  private Stream<DynamicTest> replay(String version) throws IOException {
+  Stream<DynamicTest> each_line_exits_as_with_0_6() throws IOException {
     Hosts.assumePossible();
     hosts.up(1);
     return RecordedCommands.replay(
-        version + "/commands-swarm.txt",
+        "commands-swarm.txt",
         hosts.directory(1),
         line -> new Command(hosts.on(1, line), hosts.environment()));
   }

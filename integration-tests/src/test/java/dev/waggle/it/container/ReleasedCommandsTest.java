@@ -14,20 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class ReleasedCommandsTest {
   @TestFactory
-  Stream<DynamicTest> each_line_exits_as_with_0_3(@TempDir Path dir) throws IOException {
-    return RecordedCommands.replay(
-        "1ff6247/commands-alone.txt", dir, line -> new Command(line, Map.of()));
-  }
-
-  @TestFactory
-  Stream<DynamicTest> each_line_exits_as_with_0_4(@TempDir Path dir) throws IOException {
-    return RecordedCommands.replay(
-        "2d70465/commands-alone.txt", dir, line -> new Command(line, Map.of()));
-  }
-
-  @TestFactory
-  Stream<DynamicTest> each_line_exits_as_with_0_5(@TempDir Path dir) throws IOException {
-    return RecordedCommands.replay(
-        "e96d416/commands-alone.txt", dir, line -> new Command(line, Map.of()));
+  Stream<DynamicTest> each_line_exits_as_with_0_6(@TempDir Path dir) throws IOException {
+    return RecordedCommands.replay("commands-alone.txt", dir, line -> new Command(line, Map.of()));
   }
 }
