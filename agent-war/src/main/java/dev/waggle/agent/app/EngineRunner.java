@@ -37,9 +37,8 @@ import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
 
 /**
  * Runs actions on the engine and reports their outcomes. A task has one action under way, on a
- * thread of its own, as a rule a virtual one. Create and start wait for the {@link StartLimiter}
- * first. The loop's other jobs get platform threads: some touch mounts that may hang, which would
- * block a carrier.
+ * thread of its own. Create and start wait for the {@link StartLimiter} first. The loop's
+ * inspections and queries have a small pool each.
  */
 final class EngineRunner implements AutoCloseable {
   private static final Logger LOG = System.getLogger(EngineRunner.class.getName());
@@ -178,7 +177,7 @@ final class EngineRunner implements AutoCloseable {
 
   /** One action of one task, from its start until its outcome is reported. */
   private final class Operation {
-    private final Thread thread;
+    private final Thread thread = Threads.forWaiting("waggle-task").unstarted(this::run);
     private final TaskInputs inputs = taskInputs;
     private final LocalTask local;
     private final AssignedTask task;
@@ -194,10 +193,6 @@ final class EngineRunner implements AutoCloseable {
       this.action = action;
       this.waitReason = mounts.waitReason(task, action);
       this.whenDone = whenDone;
-      // Copying a log and marking data are file work, which would keep one of the few carriers.
-      boolean usesDisk = action instanceof TaskAction.Remove || task.data().isPresent();
-      Thread.Builder kind = usesDisk ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
-      this.thread = kind.name("waggle-task").unstarted(this::run);
     }
 
     private void run() {

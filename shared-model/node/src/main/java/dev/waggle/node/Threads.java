@@ -11,7 +11,19 @@ import java.util.concurrent.TimeUnit;
 public final class Threads {
   private static final long IDLE_SECONDS = 30;
 
+  private static final boolean HAS_SPARE_CARRIERS =
+      Integer.getInteger("jdk.virtualThreadScheduler.parallelism", 0) >= 256;
+
   private Threads() {}
+
+  /**
+   * Builds threads for work that mostly waits: virtual ones if the JVM has many carriers, as the
+   * launcher's has. Loading a class and reading a file keep a carrier. With one for each processor,
+   * a few threads that wait for a class would leave none to the thread that they wait for.
+   */
+  public static Thread.Builder forWaiting(String name) {
+    return (HAS_SPARE_CARRIERS ? Thread.ofVirtual() : Thread.ofPlatform().daemon()).name(name);
+  }
 
   /** A thread that does not keep the JVM alive; it is not started yet. */
   public static Thread daemon(String name, Runnable work) {

@@ -1,9 +1,13 @@
 package dev.waggle.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ThreadsTest {
@@ -76,5 +80,30 @@ class ThreadsTest {
     } finally {
       never.countDown();
     }
+  }
+
+  private static final CompletableFuture<String> LOADED = new CompletableFuture<>();
+
+  private static final class SlowClass {
+    static final String VALUE = LOADED.join();
+  }
+
+  @Test
+  void threads_that_wait_for_a_class_do_not_stop_the_thread_that_it_waits_for()
+      throws InterruptedException {
+    int count = Runtime.getRuntime().availableProcessors();
+    CountDownLatch begun = new CountDownLatch(count);
+    Runnable load =
+        () -> {
+          begun.countDown();
+          assertThat(SlowClass.VALUE).isNotEmpty();
+        };
+    List<Thread> loaders =
+        Stream.generate(() -> Threads.forWaiting("loader").start(load)).limit(count).toList();
+    begun.await();
+
+    Threads.forWaiting("holder").start(() -> LOADED.complete("loaded"));
+
+    await().atMost(Duration.ofMinutes(1)).until(() -> loaders.stream().noneMatch(Thread::isAlive));
   }
 }

@@ -5,6 +5,7 @@ import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.node.AgentSocket;
+import dev.waggle.node.Threads;
 import dev.waggle.protocol.Headers;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -148,7 +149,7 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
 
   @Override
   public <T> CompletableFuture<T> fork(Supplier<T> work) {
-    return CompletableFuture.supplyAsync(work, Thread.ofVirtual().name("gate-handler")::start)
+    return CompletableFuture.supplyAsync(work, Threads.forWaiting("gate-handler")::start)
         .whenCompleteAsync((_, _) -> {}, loop);
   }
 

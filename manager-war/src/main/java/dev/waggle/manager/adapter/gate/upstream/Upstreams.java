@@ -54,7 +54,7 @@ public interface Upstreams {
 
   void pause(Duration time);
 
-  /** Runs the work on a virtual thread. The result completes on the request's event loop. */
+  /** Runs the work on a thread of its own. The result completes on the request's event loop. */
   <T> CompletableFuture<T> fork(Supplier<T> work);
 
   /**
