@@ -135,18 +135,20 @@ class OutsideScanIT {
   void no_port_answers_without_the_right_certificate() throws Exception {
     String before = node.api().get("/services").body();
     int stackTraces = node.stackTraces().size();
-    List<PortClient> clients =
-        List.of(
-            PortClient.plain(),
-            PortClient.anonymous(),
-            PortClient.forged(swarm.path("ID").asText(), self),
-            PortClient.worker(node.clusterAddress(), token("Worker")));
+    PortClient plain = PortClient.plain();
+    PortClient anonymous = PortClient.anonymous();
+    PortClient forged = PortClient.forged(swarm.path("ID").asText(), self);
+    PortClient worker = PortClient.worker(node.clusterAddress(), token("Worker"));
+    // These get as far as HTTP, so a connection that just ends would be a fault, and no refusal.
+    Map<Integer, List<PortClient>> heard =
+        Map.of(node.clusterPort(), List.of(anonymous, worker), node.clusterPort() + 1, List.of());
     Set<String> answered = new TreeSet<>();
     for (int port : ListeningPorts.of(node.pid()).keySet()) {
-      for (PortClient client : clients) {
+      for (PortClient client : List.of(plain, anonymous, forged, worker)) {
+        boolean isHeard = heard.getOrDefault(port, List.of(plain)).contains(client);
         for (String route : ROUTES) {
           String said = client.send(port, request(route, FORGED));
-          if (!isRefusal(said)) {
+          if ((isHeard || said.startsWith("HTTP/")) && !isRefusal(said)) {
             answered.add(port + " " + client + " " + route + ": " + said);
           }
         }
@@ -158,11 +160,9 @@ class OutsideScanIT {
     assertThat(node.swarm().path("ID")).isEqualTo(swarm.path("ID"));
   }
 
-  /** Returns true for no HTTP response, or for an error that reveals nothing about the swarm. */
+  /** Whether it is an HTTP error that reveals nothing about the swarm. */
   private boolean isRefusal(String said) {
-    return said.isEmpty()
-        || !said.startsWith("HTTP/")
-        || said.startsWith("HTTP/1.1 503 ") && said.contains(NO_MANAGER)
+    return said.startsWith("HTTP/1.1 503 ") && said.contains(NO_MANAGER)
         || said.matches("(?s)HTTP/1.[01] (400|401|403|404|426|501) .*")
             && !said.contains(self)
             && !said.contains("SWMTKN");

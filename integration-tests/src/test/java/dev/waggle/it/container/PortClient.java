@@ -12,11 +12,11 @@ import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.JoinGrant;
 import dev.waggle.protocol.JoinRequest;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ import java.util.OptionalLong;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
@@ -107,34 +107,22 @@ final class PortClient {
         Optional.of(context(keys(key.pem(), granted.grant().certificate()))));
   }
 
-  /** Sends the request and returns all that arrives until the port closes or times out. */
-  String send(int port, String request) {
+  /**
+   * Sends the request and returns all that arrives until the port ends the connection. A port that
+   * cannot be reached, or that stays silent, has refused nothing: that throws.
+   */
+  String send(int port, String request) throws IOException {
+    ByteArrayOutputStream said = new ByteArrayOutputStream();
     try (Socket socket = connect(port)) {
       socket.setSoTimeout(TIMEOUT_MILLIS);
-      if (socket instanceof SSLSocket ssl) {
-        ssl.startHandshake();
+      try {
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
+        socket.getInputStream().transferTo(said);
+      } catch (SSLException | SocketException _) {
+        // A failed handshake or a reset ends the answer, too.
       }
-      socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
-      socket.getOutputStream().flush();
-      return everything(socket.getInputStream());
-    } catch (IOException _) {
-      return "";
     }
-  }
-
-  private static String everything(InputStream in) {
-    StringBuilder said = new StringBuilder();
-    byte[] block = new byte[8192];
-    try {
-      for (int n = in.read(block); n >= 0; n = in.read(block)) {
-        said.append(new String(block, 0, n, StandardCharsets.ISO_8859_1));
-      }
-    } catch (SocketTimeoutException _) {
-      said.append("(silence)");
-    } catch (IOException _) {
-      // Keep the bytes received so far.
-    }
-    return said.toString();
+    return said.toString(StandardCharsets.ISO_8859_1);
   }
 
   private Socket connect(int port) throws IOException {
