@@ -11,12 +11,10 @@ RELEASED ?= 7423cb7
 RELEASED_DIR = target/released/$(RELEASED)
 FROM =
 UPGRADE_FROM = $(abspath $(or $(FROM),$(RELEASED_DIR)))
-ALL_SERVERS = payara,wildfly,liberty
+ALL_SERVERS = payara,wildfly,wildfly-preview,liberty
 # Runs the ITs that -Dit.test names, and no other test.
 ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfailsafe.failIfNoSpecifiedTests=false
-# A JDK 21 or newer builds on Payara 7, and 25 adds the packages with a runtime. JAVA=17 does neither,
-# and JAVA=21 only the first.
-DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') $(if $(filter 17 21,$(JAVA)),'-P!runtime') -pl ear/dist -am
+DIST = $(MVN) -Pdist $(if $(filter system,$(JAVA)),'-P!runtime') -pl ear/dist -am
 DIST_ITS = $(DIST) verify -Dwaggle.skip.units \
   -Dfailsafe.failIfNoSpecifiedTests=false $(if $(SUITE),-Dwaggle.dist.suite=$(SUITE))
 
@@ -89,10 +87,10 @@ $(RELEASED_DIR)/built:
 	cd $(@D) && $(MVN) -Dfast -pl ear -am package -Dmaven.test.skip
 	touch $@
 
-app-servers: ## run waggle.ear on Payara Server, WildFly and Open Liberty, each alone and all in one swarm. SERVERS=wildfly takes only that one (needs dockerd and root; downloads 800 MB)
+app-servers: ## run waggle.ear on Payara Server, WildFly, WildFly Preview and Open Liberty, each alone and all in one swarm. SERVERS=wildfly takes only that one (needs dockerd and root; downloads 1.1 GB)
 	$(ITS) -P$(or $(SERVERS),$(ALL_SERVERS)) -Dit.test='*ServersIT' -Dwaggle.test.jvms=1
 
-dist: ## write the archive, the client archive, the Debian package and the SBOM to target/dist; with JDK 25 also those with their own Java. JAVA=17 or JAVA=21 builds only those for that Java, on a newer JDK
+dist: ## write the Debian package, the archive, both clients and the SBOM to target/dist. JAVA=system builds them without their own Java
 	$(DIST) package -DskipTests -Dmaven.test.skip
 
 image: dist ## import the container image waggle:VERSION into the engine that docker uses (needs root and mmdebstrap)
@@ -108,8 +106,8 @@ real-host: dist ## boot the package in an emulated Debian, and take it through f
 	$(ITS) '-Dit.test=RealHostIT$(SCENE:%=#%)' '-Dwaggle.vm.dir=$(abspath $(VM_DIR))' \
 	  "-Dwaggle.deb=$$(ls -t '$(CURDIR)'/target/dist/*_amd64.deb | head -n 1)"
 
-bench: dist ## measure the documented figures on Waggle and on a real Docker swarm, and on the newest archive with its own Java if target/dist has one (needs dockerd, docker-registry and root)
-	bench/run $$(ls -t target/dist/*+jre*.tar.gz 2>/dev/null | sed -n '1s/^/--beside package=/p')
+bench: dist ## measure the documented figures on Waggle and on a real Docker swarm (needs dockerd, docker-registry and root)
+	bench/run
 
 jmh: ## benchmark the scheduler and the reducer at 100,000 tasks. JMH='Scheduler -p tasks=1000' passes arguments
 	# What was compiled without the benchmarks' annotation processor would not be compiled again.

@@ -27,14 +27,15 @@
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
 
     <payara.version>7.2026.12</payara.version>
-    <!-- Ends the version of a distribution that needs more than Java 17. -->
-    <waggle.variant/>
     <!-- The servers that waggle.ear is tested on. -->
-    <payara-server.version>6.2025.10</payara-server.version>
+    <payara-server.version>7.2025.1</payara-server.version>
     <wildfly.version>39.0.1.Final</wildfly.version>
+    <wildfly-preview.version>38.0.1.Final</wildfly-preview.version>
     <liberty.version>26.0.0.3</liberty.version>
+    <!-- With EclipseLink 4, so that one EAR runs on servers of Jakarta EE 10 and 11. -->
     <jakartaee.version>10.0.0</jakartaee.version>
-    <microprofile.version>6.1</microprofile.version>
+    <microprofile.version>7.2</microprofile.version>
+    <microprofile-metrics.version>5.1.2</microprofile-metrics.version>
     <fault-tolerance.version>4.1.2</fault-tolerance.version>
     <jgroups.version>5.4.13.Final</jgroups.version>
     <jgroups-raft.version>1.1.6.Final</jgroups-raft.version>
@@ -44,7 +45,7 @@
     <jackson.version>2.23.1</jackson.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <picocli.version>4.7.7</picocli.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <docker-java.version>3.7.1</docker-java.version>
@@ -258,13 +259,33 @@
         <version>${microprofile.version}</version>
         <type>pom</type>
         <scope>provided</scope>
+        <exclusions>
+          <!-- Unused, and Selenium brings its own OpenTelemetry. -->
+          <exclusion>
+            <groupId>org.eclipse.microprofile.telemetry</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- No part of the platform. Payara Micro has it. -->
+      <dependency>
+        <groupId>org.eclipse.microprofile.metrics</groupId>
+        <artifactId>microprofile-metrics-api</artifactId>
+        <version>${microprofile-metrics.version}</version>
+        <scope>provided</scope>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>fish.payara.extras</groupId>
         <artifactId>payara-micro</artifactId>
         <version>${payara.version}</version>
       </dependency>
-      <!-- 5.4.13 only: with 5.5 a partition made by dropped packets blocks a sender for ever. -->
+      <!-- 5.4.13 only: 5.5 refuses peers of 5.4, and with it a partition made by dropped packets blocks a sender for ever. -->
       <dependency>
         <groupId>org.jgroups</groupId>
         <artifactId>jgroups</artifactId>
@@ -658,6 +679,7 @@
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[25,)</version>
+                  <message>The build needs JDK 25 or newer: install it, and set JAVA_HOME to it.</message>
                 </requireJavaVersion>
                 <banDuplicatePomDependencyVersions/>
                 <dependencyConvergence/>
@@ -693,23 +715,14 @@
   </build>
 
   <profiles>
-    <!-- The formatter and the linters use javac's internals, so they run on JDK 25 only. -->
-    <profile>
-      <id>other-jdk</id>
-      <activation>
-        <jdk>!25</jdk>
-      </activation>
-      <properties>
-        <spotless.check.skip>true</spotless.check.skip>
-      </properties>
-    </profile>
-    <!-- A new javac has new warnings. -->
+    <!-- The formatter uses javac's internals, and a new javac has new warnings. -->
     <profile>
       <id>newer-jdk</id>
       <activation>
         <jdk>[26,)</jdk>
       </activation>
       <properties>
+        <spotless.check.skip>true</spotless.check.skip>
         <waggle.warnings>-nowarn</waggle.warnings>
       </properties>
     </profile>

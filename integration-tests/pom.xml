@@ -192,6 +192,10 @@
           <type>pom</type>
         </dependency>
         <dependency>
+          <groupId>org.eclipse.microprofile.metrics</groupId>
+          <artifactId>microprofile-metrics-api</artifactId>
+        </dependency>
+        <dependency>
           <groupId>org.eclipse.persistence</groupId>
           <artifactId>org.eclipse.persistence.jpa</artifactId>
           <scope>test</scope>
@@ -251,7 +255,7 @@
         <waggle.test.jvms>3</waggle.test.jvms>
       </properties>
     </profile>
-    <!-- Each of these three downloads a server for AppServersIT, 170 to 350 MB. -->
+    <!-- Each of these downloads a server for AppServersIT, 170 to 350 MB. -->
     <profile>
       <id>payara</id>
       <build>
@@ -310,6 +314,38 @@
             <configuration>
               <systemPropertyVariables>
                 <waggle.server.wildfly>${project.build.directory}/dependency/wildfly-dist-${wildfly.version}.zip</waggle.server.wildfly>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>wildfly-preview</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>wildfly-preview</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifact>org.wildfly:wildfly-preview-dist:${wildfly-preview.version}:zip</artifact>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <waggle.server.wildfly-preview>${project.build.directory}/dependency/wildfly-preview-dist-${wildfly-preview.version}.zip</waggle.server.wildfly-preview>
               </systemPropertyVariables>
             </configuration>
           </plugin>

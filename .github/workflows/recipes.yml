@@ -31,23 +31,23 @@ jobs:
           apt-get update -qq
           apt-get install -qq -y --no-install-recommends ca-certificates git make python3
           git config --global --add safe.directory '*'
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # some scenes begin with a released recipe
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: JAVA25_HOME=$JAVA_HOME make release-check PARTS="$PART"
+      - run: make release-check PARTS="$PART"
         env:
           PART: ${{ matrix.part }}
           IMAGES_FROM: ${{ inputs.images_from }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.part }}
           path: target/release-check

@@ -1,4 +1,4 @@
-# A version's tag makes a draft release with the packages, the client and their checksums. A person publishes it.
+# A version's tag makes a draft release with the packages, the clients and their checksums. A person publishes it.
 name: release
 
 on:
@@ -16,16 +16,16 @@ jobs:
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm] # a package's own Java is that of the building machine
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       # No cache: a release takes nothing from an earlier run.
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
       - run: .ci/downloads build "$GITHUB_REF_NAME" downloads
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.runner }}
           path: downloads
@@ -38,10 +38,10 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           path: downloads
           merge-multiple: true

@@ -11,13 +11,8 @@ from machines import ROOT, CannotRun, eventually, say
 from report import Results
 from swarms import WaggleSwarm
 
-ARCHIVES = os.path.join(ROOT, "target", "dist", "*.tar.gz")
+ARCHIVES = os.path.join(ROOT, "target", "dist", "waggle-[0-9]*.tar.gz")
 EVENT = "start of a member → first answer to `docker node ls`, "
-
-
-def _archives() -> list[str]:
-    """Those for any Java: one with its own would not compare like with like."""
-    return [path for path in glob.glob(ARCHIVES) if "+jre" not in os.path.basename(path)]
 
 
 def _restart(swarm: WaggleSwarm, build: builds.Build) -> float:
@@ -31,7 +26,7 @@ def _restart(swarm: WaggleSwarm, build: builds.Build) -> float:
 
 
 def can_run() -> bool:
-    return bool(_archives()) and not os.environ.get("WAGGLE_HOME")
+    return bool(glob.glob(ARCHIVES)) and not os.environ.get("WAGGLE_HOME")
 
 
 def run(rounds: int) -> Results:
@@ -42,7 +37,8 @@ def run(rounds: int) -> Results:
     unpacked = builds.Build(os.path.join(directory, "lib"))
     classes = None
     try:
-        builds.run("tar", "-xf", max(_archives(), key=os.path.getmtime), "-C", directory, "--strip-components=1")
+        newest = max(glob.glob(ARCHIVES), key=os.path.getmtime)
+        builds.run("tar", "-xf", newest, "-C", directory, "--strip-components=1")
         classes = builds.run(unpacked.script, "prepare").split()[-1]
         with WaggleSwarm(1) as swarm:
             for number in range(rounds):

@@ -19,15 +19,16 @@
     <waggle.maintainer>Whoever built this package &lt;&gt;</waggle.maintainer>
     <waggle.homepage/>
     <dist.dir>${waggle.root}/target/dist</dist.dir>
-    <dist.version>${project.version}${waggle.variant}</dist.version>
+    <!-- Without the profile runtime, the package and the archive need the machine's Java. -->
+    <dist.version>${project.version}</dist.version>
+    <dist.arch>all</dist.arch>
+    <dist.name>waggle-${dist.version}</dist.name>
     <stage>${project.build.directory}/stage</stage>
     <runtime.arch>${os.arch}</runtime.arch>
     <runtime.programs>lib/runtime/bin/**,lib/runtime/lib/jspawnhelper</runtime.programs>
     <example.programs>waggle/examples/*/setup</example.programs>
     <example.cert>waggle/examples/https/cert</example.cert>
     <example.tunnel>waggle/examples/ci/tunnel</example.tunnel>
-    <tested.version>${dist.version}</tested.version>
-    <tested.arch>all</tested.arch>
     <untested.tag>runtime</untested.tag>
   </properties>
 
@@ -115,6 +116,9 @@
                 <copy todir="${stage}/client/lib" flatten="true">
                   <fileset dir="${stage}/tree/lib" includes="version lib/*.jar" excludes="lib/up.jar lib/http.jar"/>
                 </copy>
+                <copy todir="${stage}/linux-client">
+                  <fileset dir="${stage}/client"/>
+                </copy>
                 <java classname="dev.waggle.dist.Stage" fork="true" failonerror="true">
                   <classpath refid="maven.runtime.classpath"/>
                   <arg value="${waggle.root}"/>
@@ -124,10 +128,10 @@
                   <arg value="${waggle.maintainer}"/>
                   <arg value="${lit-html.version}"/>
                   <arg value="${waggle.homepage}"/>
-                  <arg value="all"/>
+                  <arg value="${dist.arch}"/>
                 </java>
                 <copy file="${stage}/tree/share/doc/waggle/sbom.cdx.json"
-                      tofile="${dist.dir}/waggle-${dist.version}.cdx.json" overwrite="true"/>
+                      tofile="${dist.dir}/${dist.name}.cdx.json" overwrite="true"/>
               </target>
             </configuration>
           </execution>
@@ -140,7 +144,8 @@
           <descriptors>
             <descriptor>src/assembly/archive.xml</descriptor>
           </descriptors>
-          <finalName>waggle-${dist.version}</finalName>
+          <archiveBaseDirectory>${stage}/tree</archiveBaseDirectory>
+          <finalName>${dist.name}</finalName>
           <outputDirectory>${dist.dir}</outputDirectory>
           <appendAssemblyId>false</appendAssemblyId>
           <attach>false</attach>
@@ -160,9 +165,7 @@
               <goal>single</goal>
             </goals>
             <configuration>
-              <descriptors>
-                <descriptor>src/assembly/client.xml</descriptor>
-              </descriptors>
+              <archiveBaseDirectory>${stage}/client</archiveBaseDirectory>
               <finalName>waggle-client-${project.version}</finalName>
             </configuration>
           </execution>
@@ -172,7 +175,7 @@
         <groupId>org.vafer</groupId>
         <artifactId>jdeb</artifactId>
         <configuration>
-          <deb>${dist.dir}/waggle_${dist.version}_all.deb</deb>
+          <deb>${dist.dir}/waggle_${dist.version}_${dist.arch}.deb</deb>
           <controlDir>${stage}/control</controlDir>
           <attach>false</attach>
           <dataSet>
@@ -273,9 +276,8 @@
           </includes>
           <excludedGroups>${untested.tag}</excludedGroups>
           <systemPropertyVariables>
-            <waggle.dist.version>${tested.version}</waggle.dist.version>
-            <waggle.dist.arch>${tested.arch}</waggle.dist.arch>
-            <waggle.dist.any>${dist.version}</waggle.dist.any>
+            <waggle.dist.version>${dist.version}</waggle.dist.version>
+            <waggle.dist.arch>${dist.arch}</waggle.dist.arch>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -283,83 +285,37 @@
   </build>
 
   <profiles>
-    <!-- One phase after the files for any Java are packed, the same tree gets a Java and is packed again. -->
+    <!-- The package, the archive and a second client get a part of the JDK that builds them. -->
     <profile>
       <id>runtime</id>
       <activation>
-        <jdk>[25,)</jdk>
         <os>
           <name>linux</name>
         </os>
       </activation>
       <properties>
-        <!-- For apt it is above +java21, and rises with each update of the JDK. -->
-        <runtime.version>${project.version}+jre${java.version}</runtime.version>
-        <runtime.name>waggle-${runtime.version}-${runtime.arch}</runtime.name>
-        <tested.version>${runtime.version}</tested.version>
-        <tested.arch>${runtime.arch}</tested.arch>
+        <!-- For apt it rises with each update of the JDK. -->
+        <dist.version>${project.version}+jre${java.version}</dist.version>
+        <dist.arch>${runtime.arch}</dist.arch>
+        <dist.name>waggle-${dist.version}-${dist.arch}</dist.name>
         <untested.tag>unused</untested.tag>
       </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>runtime</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <java classname="dev.waggle.dist.Stage" fork="true" failonerror="true">
-                      <classpath refid="maven.runtime.classpath"/>
-                      <arg value="${waggle.root}"/>
-                      <arg value="${stage}"/>
-                      <arg value="${runtime.version}"/>
-                      <arg value="${project.build.outputTimestamp}"/>
-                      <arg value="${waggle.maintainer}"/>
-                      <arg value="${lit-html.version}"/>
-                      <arg value="${waggle.homepage}"/>
-                      <arg value="${runtime.arch}"/>
-                    </java>
-                    <copy file="${stage}/tree/share/doc/waggle/sbom.cdx.json"
-                          tofile="${dist.dir}/${runtime.name}.cdx.json" overwrite="true"/>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-assembly-plugin</artifactId>
             <executions>
               <execution>
-                <id>runtime</id>
-                <phase>package</phase>
+                <id>linux-client</id>
+                <phase>prepare-package</phase>
                 <goals>
                   <goal>single</goal>
                 </goals>
                 <configuration>
-                  <finalName>${runtime.name}</finalName>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.vafer</groupId>
-            <artifactId>jdeb</artifactId>
-            <executions>
-              <execution>
-                <id>runtime</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>jdeb</goal>
-                </goals>
-                <configuration>
-                  <deb>${dist.dir}/waggle_${runtime.version}_${runtime.arch}.deb</deb>
+                  <archiveBaseDirectory>${stage}/linux-client</archiveBaseDirectory>
+                  <!-- The manual's waggle-client-* must match only the other client. -->
+                  <finalName>waggle-linux-client-${dist.version}-${dist.arch}</finalName>
                 </configuration>
               </execution>
             </executions>

@@ -22,7 +22,7 @@
     <dependency>
       <groupId>org.eclipse.microprofile.health</groupId>
       <artifactId>microprofile-health-api</artifactId>
-      <version>4.0.1</version>
+      <version>4.0.2</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -8,7 +8,7 @@
   </formats>
   <fileSets>
     <fileSet>
-      <directory>${stage}/tree</directory>
+      <directory>.</directory>
       <outputDirectory/>
       <includes>
         <include>bin/**</include>
@@ -22,7 +22,7 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${stage}/tree</directory>
+      <directory>.</directory>
       <outputDirectory/>
       <excludes>
         <exclude>bin/**</exclude>

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The Java runtime bundled with a package: some modules of the JDK that runs the build.
+ * The Java runtime bundled with a package or a client: some modules of the JDK that runs the build.
  *
  * @param version the full version, including the build number
  */
@@ -18,10 +18,13 @@ record JavaRuntime(String vendor, String version) {
   static final String LICENCE = "GPL-2.0-only WITH Classpath-exception-2.0";
 
   /** All of Java SE, because the server uses reflection. The last line has diagnostic tools. */
-  private static final String MODULES =
+  static final String FOR_NODE =
       "java.se,jdk.unsupported,jdk.net,jdk.zipfs,jdk.management,jdk.charsets,"
           + "jdk.naming.dns,jdk.naming.rmi,jdk.security.auth,jdk.security.jgss,"
           + "jdk.jcmd,jdk.jfr,jdk.management.agent";
+
+  /** What Waggle's own jars in the client need. Its libraries do without the rest. */
+  static final String FOR_CLIENT = "java.management,java.net.http,java.sql";
 
   /**
    * Excluded files. A JDK's cacerts often comes from the build machine, and a node uses Payara's
@@ -30,7 +33,7 @@ record JavaRuntime(String vendor, String version) {
   private static final String EXCLUDED =
       "**/cacerts,**/jexec,**/libawt_xawt.so,**/libjawt.so,**/libsplashscreen.so,**/libjsound.so";
 
-  static JavaRuntime linkInto(Path tree) throws IOException, InterruptedException {
+  static JavaRuntime linkInto(Path tree, String modules) throws IOException, InterruptedException {
     Path jdk = Path.of(System.getProperty("java.home"));
     Path home = tree.resolve(DIRECTORY);
     // No compression: the package is compressed anyway, and it would slow each start.
@@ -38,7 +41,7 @@ record JavaRuntime(String vendor, String version) {
         tree,
         List.of(
             jdk + "/bin/jlink",
-            "--add-modules=" + MODULES,
+            "--add-modules=" + modules,
             "--exclude-files=" + EXCLUDED,
             "--no-header-files",
             "--no-man-pages",

@@ -24,14 +24,18 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * The step of the build between copying and packing. It adds the derived files to {@code
- * STAGE/tree}, which is an installation, and to {@code STAGE/client}. It writes the package's
- * control files to {@code STAGE/control}.
+ * STAGE/tree}, which is an installation, to {@code STAGE/client}, and to its copy {@code
+ * STAGE/linux-client}. It writes the package's control files to {@code STAGE/control}.
  *
  * <p>Arguments: the checkout, STAGE, the version, the build's fixed time, the package's maintainer,
  * the version of lit-html, the package's homepage or an empty word, its architecture. Any
- * architecture but {@code all} gets a {@link JavaRuntime}.
+ * architecture but {@code all} adds a {@link JavaRuntime} to the installation and to that copy.
  */
 public final class Stage {
+  /** Debian names the version in the second way, and other vendors in the third. */
+  private static final String ANY_JAVA =
+      "openjdk-25-jre-headless | java-runtime-headless (>= 25) | java25-runtime-headless";
+
   private final Path checkout;
   private final Path tree;
   private final String version;
@@ -53,7 +57,9 @@ public final class Stage {
     Path tree = directory.resolve("tree");
     String architecture = arguments[7];
     Optional<JavaRuntime> runtime =
-        architecture.equals("all") ? Optional.empty() : Optional.of(JavaRuntime.linkInto(tree));
+        architecture.equals("all")
+            ? Optional.empty()
+            : Optional.of(JavaRuntime.linkInto(tree, JavaRuntime.FOR_NODE));
     Stage stage = new Stage(Path.of(arguments[0]), tree, arguments[2], time, runtime);
     stage.redate("lib/server/launch-micro.jar");
     stage.describeCommands();
@@ -62,8 +68,17 @@ public final class Stage {
     stage.writeControl(directory.resolve("control"), arguments[4], arguments[6], architecture);
     stage.writeChangelog(directory.resolve("changelog.gz"), arguments[4]);
     String release = arguments[2].replaceFirst("\\+.*", "");
-    Stage client =
-        new Stage(stage.checkout, directory.resolve("client"), release, time, Optional.empty());
+    stage.describeClient(directory.resolve("client"), release, Optional.empty());
+    if (runtime.isPresent()) {
+      Path client = directory.resolve("linux-client");
+      stage.describeClient(
+          client, stage.version, Optional.of(JavaRuntime.linkInto(client, JavaRuntime.FOR_CLIENT)));
+    }
+  }
+
+  private void describeClient(Path directory, String itsVersion, Optional<JavaRuntime> itsJava)
+      throws IOException {
+    Stage client = new Stage(checkout, directory, itsVersion, time, itsJava);
     client.describeCommands();
     client.describeLibraries(List.of());
   }
@@ -104,7 +119,6 @@ public final class Stage {
   /** Lets {@code bin/waggle} detect a half-finished upgrade. SHA-256 would slow each start. */
   private void writeChecksums() throws IOException, InterruptedException {
     Path lib = tree.resolve("lib");
-    Files.deleteIfExists(lib.resolve("checksums"));
     write(
         "lib/checksums",
         output(lib, Stream.concat(Stream.of("cksum"), files(lib).stream()).toList()));
@@ -114,13 +128,10 @@ public final class Stage {
       throws IOException {
     Path sources = checkout.resolve("ear/dist/src/deb");
     String payara = Files.readString(tree.resolve("lib/server/domain.ready")).strip();
-    String anyJava =
-        "default-jre-headless (>= 2:1.%1$d) | java%1$d-runtime-headless | java%1$d-runtime"
-            .formatted(payara.startsWith("6.") ? 17 : 21);
     Map<String, String> values =
         Map.of(
             "@VERSION@",
-            version,
+            debianVersion(),
             "@MAINTAINER@",
             maintainer,
             "Homepage: @HOMEPAGE@\n",
@@ -128,7 +139,7 @@ public final class Stage {
             "@PAYARA@",
             payara,
             "@JAVA@",
-            runtime.isPresent() ? "libc6, libstdc++6, zlib1g" : anyJava,
+            runtime.isPresent() ? "libc6, libstdc++6, zlib1g" : ANY_JAVA,
             "@ARCHITECTURE@",
             architecture,
             "@RUNTIME@",
@@ -164,7 +175,12 @@ public final class Stage {
 
          -- %s  %s
         """
-            .formatted(version, maintainer, date));
+            .formatted(debianVersion(), maintainer, date));
+  }
+
+  /** For apt a tilde sorts before the release, and a hyphen after it. */
+  private String debianVersion() {
+    return version.replace('-', '~');
   }
 
   private void write(String name, String text) throws IOException {

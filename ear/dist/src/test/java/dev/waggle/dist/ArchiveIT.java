@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,8 @@ class ArchiveIT {
 
   private static final String CLIENT_NAME = "waggle-client-" + Shell.version().split("\\+")[0];
   private static final Path CLIENT = Shell.built(CLIENT_NAME + ".tar.gz");
+  private static final Path LINUX_CLIENT =
+      Shell.built("waggle-linux-client-%s-" + Shell.ARCH + ".tar.gz");
 
   @TempDir static Path directory;
   private static Path tree;
@@ -42,6 +45,9 @@ class ArchiveIT {
     HERE.run(
         "cd %s; ln -s '../my tools'/%s/bin/waggle links; ln -s links/waggle",
         directory, CLIENT_NAME);
+    HERE.run(
+        "cd %s; mkdir linux; tar -C linux -xf '%s' --strip-components=1",
+        directory, Shell.OWN_JAVA ? LINUX_CLIENT : CLIENT);
   }
 
   @Test
@@ -88,7 +94,7 @@ class ArchiveIT {
         cd %s; ./waggle client add ci --data-dir %s >/dev/null
         export DOCKER_HOST=tcp://127.0.0.1:2377 DOCKER_TLS_VERIFY=1 DOCKER_CERT_PATH=$PWD/ci
         mount -t tmpfs none /var/lib # hides a node of this machine
-        ./waggle explain hello; ./waggle settings grace=77s
+        ./waggle explain hello; linux/bin/waggle settings grace=77s
         """;
     Shell laptop = HERE.then("nsenter", "--net", "-t", "" + node, "unshare", "--mount");
     assertThat(laptop.run(typed, directory, data))
@@ -102,7 +108,7 @@ class ArchiveIT {
     String typed =
         """
         cd %s; mkdir -p posix
-        for tool in busybox cat dirname env grep id readlink; do ln -sf $(type -p busybox) posix/$tool; done
+        for tool in busybox cat dirname env id readlink; do ln -sf $(type -p busybox) posix/$tool; done
         export JAVA_HOME='%s' PATH=$PWD/posix root=nginx
         waggle() { %s waggle "$@"; }
         waggle version; waggle top --help
@@ -116,9 +122,67 @@ class ArchiveIT {
   }
 
   @Test
+  void the_client_says_in_one_line_which_java_to_install() {
+    HERE.run(
+        """
+        cd %s; printf '#!/bin/sh\\necho openjdk full version \\\\"21.0.9+10\\\\" >&2' |
+          install -D /dev/stdin old/bin/java
+        """,
+        directory);
+    assertThat(HERE.refusal("JAVA_HOME=%1$s/old %1$s/waggle top", directory))
+        .contains("is too old: install Java 25");
+    assertThat(HERE.refusal("JAVA_HOME=/nowhere %s/waggle top", directory))
+        .contains("no java found: install Java 25");
+  }
+
+  @Test
+  @Tag("runtime")
+  void the_linux_client_needs_no_java_and_has_all_modules_that_its_code_names() {
+    String typed =
+        """
+        cd %s; echo 'services: {web: {image: nginx}}' |
+          JAVA_HOME=/nowhere linux/bin/waggle stack config -c - shop
+        """;
+    assertThat(HERE.run(typed, directory)).contains("nginx").doesNotContain("Exception", "WARN");
+    String needed =
+        HERE.run(
+            """
+            cd %s/linux/lib
+            '%s/bin/jdeps' --ignore-missing-deps --print-module-deps {cli,compose,model,node,protocol}.jar
+            """,
+            directory, System.getProperty("java.home"));
+    assertThat(directory.resolve("linux/lib/runtime/release"))
+        .content()
+        .contains(needed.split(","));
+    assertThat(directory.resolve("linux/share/doc/waggle/sbom.cdx.json"))
+        .content()
+        .contains("pkg:generic/openjdk@");
+    assertThat(LINUX_CLIENT.toFile().length()).as("GitHub warns at 50 MB").isLessThan(50_000_000);
+  }
+
+  @Test
+  @Tag("runtime")
+  void the_linux_client_names_the_other_one_where_its_java_does_not_run() {
+    HERE.run(
+        "cd %s; mkdir -p foreign/lib/runtime/bin; cp -r linux/bin foreign; echo '#!/no/glibc' | install /dev/stdin foreign/lib/runtime/bin/java",
+        directory);
+    assertThat(HERE.refusal("%s/foreign/bin/waggle top", directory)).contains("use waggle-client-");
+  }
+
+  @Test
+  void apt_takes_the_package_for_an_upgrade_and_a_snapshot_for_older_than_its_release() {
+    String version = HERE.run("dpkg-deb -f '%s' Version", PACKAGE);
+    for (String older : List.of("0.6.0", "0.6.0+java21", "0.6.0+jre25.0.3", "0.6.0+jre26")) {
+      HERE.run("dpkg --compare-versions %s lt %s", older, version);
+    }
+    String release = Shell.version().split("[-+]")[0];
+    String order = Shell.version().contains("-SNAPSHOT") ? "lt" : "ge";
+    HERE.run("dpkg --compare-versions %s %s %s", version, order, release);
+  }
+
+  @Test
   void the_client_creates_a_class_archive_at_its_first_use_and_loads_none_of_another_user() {
     Path cache = directory.resolve("my cache");
-    // From a path with a space, Java 17 archives only its own classes.
     HERE.run("mkdir '%s'; tar -C %s -xf '%s'", cache, directory, CLIENT);
     Shell shell =
         HERE.then("env", "XDG_CACHE_HOME=" + cache, "JAVA_HOME=" + System.getProperty("java.home"));
@@ -131,12 +195,9 @@ class ArchiveIT {
             .formatted(directory.resolve(CLIENT_NAME));
     assertThat(shell.run("%s", typed)).contains("cli.jar");
 
-    int java = Runtime.version().feature();
-    if (java == 17 || java >= 25) {
-      shell.until("cd \"$XDG_CACHE_HOME/waggle\"; ls *.jsa", "client-");
-      assertThat(shell.run("%s", typed)).contains("shared objects file");
-      HERE.run("chown -R nobody '%s'", cache);
-    }
+    shell.until("cd \"$XDG_CACHE_HOME/waggle\"; ls *.jsa", "client-");
+    assertThat(shell.run("%s", typed)).contains("shared objects file");
+    HERE.run("chown -R nobody '%s'", cache);
     assertThat(shell.run("%s", typed)).contains("cli.jar");
   }
 

@@ -27,9 +27,6 @@ class DebianIT extends Scenes {
 
   private static final String SUITE = System.getProperty("waggle.dist.suite", "bookworm");
 
-  /** Later suites have Java 21. */
-  private static final boolean HAS_CLASS_ARCHIVE = Shell.OWN_JAVA || SUITE.equals("bookworm");
-
   private Machine machine;
   private Shell root;
   private Shell anna;
@@ -74,11 +71,8 @@ class DebianIT extends Scenes {
     assertThat(root.attempt("type java").status() != 0).isEqualTo(Shell.OWN_JAVA);
     assertThat(root.run("stat -c %a /etc/default/waggle")).isEqualTo("600");
     assertThat(anna.run("man waggle")).contains("--data-dir=DIR");
-    assertThat(anna.run("waggle prepare"))
-        .as("shares root's")
-        .contains(HAS_CLASS_ARCHIVE ? "from /var/cache/waggle/" : "without a class archive");
-    assertThat(anna.attempt("test -r /var/cache/waggle/commands-*.jsa").status() == 0)
-        .isEqualTo(HAS_CLASS_ARCHIVE);
+    assertThat(anna.run("waggle prepare")).as("shares root's").contains("from /var/cache/waggle/");
+    anna.run("test -r /var/cache/waggle/commands-*.jsa");
   }
 
   @Test
@@ -184,10 +178,8 @@ class DebianIT extends Scenes {
     root.run("dpkg --configure -a");
 
     assertThat(root.run("systemctl show -P MainPID waggle")).isNotIn(pid, "0");
-    assertThat(
-            root.run("cat /proc/$(systemctl show -P MainPID waggle)/maps")
-                .contains("/var/cache/waggle/classes-"))
-        .isEqualTo(HAS_CLASS_ARCHIVE);
+    assertThat(root.run("cat /proc/$(systemctl show -P MainPID waggle)/maps"))
+        .contains("/var/cache/waggle/classes-");
     assertThat(root.run("waggle version; tail -n 1 /etc/default/waggle"))
         .isEqualTo("waggle 99\nWAGGLE_ADVERTISE=192.0.2.1");
     assertUndisturbed();
@@ -220,20 +212,20 @@ class DebianIT extends Scenes {
   @Tag("runtime")
   void the_two_packages_replace_each_other_and_stop_no_container() {
     String java = "readlink /proc/$(systemctl show -P MainPID waggle)/exe";
-    machine.upload(
-        Shell.built("waggle_" + System.getProperty("waggle.dist.any") + "_all.deb"), "any.deb");
 
-    // Not every suite has a Java 21, so a copy stands in.
+    // Debian 12 has no Java 25, so the package's own is moved out of it.
     root.run(
         """
-        cp -a /usr/share/waggle/lib/runtime /srv/jre; ln -s /srv/jre/bin/java /usr/local/bin
-        dpkg -i --force-depends /srv/any.deb; [ ! -e /usr/share/waggle/lib/runtime ]
+        cd /srv; mv next/usr/share/waggle/lib/runtime jre; ln -s /srv/jre/bin/java /usr/local/bin
+        sed -i '/ runtime\\//d' next/usr/share/waggle/lib/checksums; sed -i '/lib\\/runtime\\//d' next/DEBIAN/md5sums
+        sed -i 's/^Version: .*/Version: 0.6.0/; s/^Architecture: .*/Architecture: all/' next/DEBIAN/control
+        dpkg-deb -Znone -b next any.deb; dpkg -i any.deb; [ ! -e /usr/share/waggle/lib/runtime ]
         """);
     assertThat(root.run(java)).isEqualTo("/srv/jre/bin/java");
     assertUndisturbed();
 
-    // apt refuses to work while that dependency is unmet.
-    root.run("dpkg -i /srv/next.deb; rm /usr/local/bin/java");
+    root.run(
+        "apt-get install -qq -y --no-install-recommends /srv/next.deb; rm /usr/local/bin/java");
     assertThat(root.run(java)).isEqualTo("/usr/share/waggle/lib/runtime/bin/java");
     assertUndisturbed();
   }
@@ -296,8 +288,7 @@ class DebianIT extends Scenes {
     root.run("systemd-run -u up --uid=bob /opt/waggle/bin/waggle up --nodes 1");
     try {
       root.until("journalctl -o cat -u up", "the next waggle up resumes");
-      assertThat(root.attempt("ls /home/bob/.cache/waggle").output().contains("classes-"))
-          .isEqualTo(HAS_CLASS_ARCHIVE);
+      assertThat(root.run("ls /home/bob/.cache/waggle")).contains("classes-");
     } finally {
       root.run("systemctl stop up");
     }

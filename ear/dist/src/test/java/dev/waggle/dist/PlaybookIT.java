@@ -2,7 +2,6 @@ package dev.waggle.dist;
 
 import static dev.waggle.dist.Shell.HERE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,7 +24,6 @@ class PlaybookIT extends Scenes {
 
   @BeforeAll
   void boot() {
-    assumeTrue(Shell.OWN_JAVA, "needs JDK 25");
     machines("down");
     machines("up");
     machine(3).run("rm /etc/docker/daemon.json"); // the others keep the rig's

@@ -22,7 +22,7 @@ record Shell(List<String> enter) {
   static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
   private static final Duration LIMIT = Duration.ofMinutes(20);
 
-  /** Of the package that is tried: the one with its own Java, if the build makes one. */
+  /** Of the package. One for any architecture has no Java. */
   static final String ARCH = System.getProperty("waggle.dist.arch", "all");
 
   static final boolean OWN_JAVA = !ARCH.equals("all");

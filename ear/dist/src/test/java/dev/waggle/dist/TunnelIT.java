@@ -69,7 +69,7 @@ class TunnelIT extends Scenes {
         mv unpacked/client/bin/waggle{,.real}
         printf '%%s\\n' '#!/bin/sh' 'echo "typed: $* ${WAGGLE_KEY:-}"' 'exec waggle.real stack history shop' |
           install /dev/stdin unpacked/client/bin/waggle
-        tar -czf waggle-client-1.tar.gz -C unpacked client
+        tar -czf waggle-linux-client-1.tar.gz -C unpacked client
         issue() {
           mkdir -m 700 $1
           printf '%%s\\n' '-----BEGIN PRIVATE KEY-----' $(echo $3 | fold -w 64) '-----END PRIVATE KEY-----' |
@@ -86,7 +86,7 @@ class TunnelIT extends Scenes {
         echo '{"Doors": {"Listen": "0.0.0.0:2377"}}' >node/node.json
         scp -r node '%3$s/integration-tests/tools/cluster_port_mock.py' root@duct1:/srv
         """,
-        Shell.built("waggle-client-%s.tar.gz".formatted(System.getProperty("waggle.dist.any"))),
+        Shell.built("waggle-linux-client-%s-" + Shell.ARCH + ".tar.gz"),
         PLAYBOOK,
         Shell.ROOT,
         newKey(),
@@ -130,7 +130,7 @@ class TunnelIT extends Scenes {
 
     assertThat(play("-e tunnel=~/ci,other/cert.pem", true)).contains("admits ci, other.");
     type("cd ~/shop", "mkdir -p .waggle", "cp ~/.config/waggle/");
-    type("cd", "cp waggle-client-");
+    type("cd", "cp waggle-linux-client-");
 
     assertThat(laptop.attempt("timeout 3 bash -c ': </dev/tcp/duct1/2377'").status())
         .isEqualTo(124);

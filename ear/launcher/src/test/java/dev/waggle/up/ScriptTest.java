@@ -303,25 +303,6 @@ class ScriptTest {
   }
 
   @Test
-  void a_node_with_its_own_java_starts_from_an_aot_cache() throws Exception {
-    Path java =
-        jdk(
-            "25.0.3",
-            "echo \"$@\" >&2; for a; do case $a in archive=*) : >\"${a#*=}\" ;; esac; done");
-    Files.move(java, Files.createDirectories(directory.resolve("home")).resolve("runtime"));
-
-    waggle(List.of("prepare"));
-    Ended ended = waggle(List.of("node", "--data-dir", directory.resolve("d").toString()));
-
-    assertThat(directory.resolve("home/prepare.log")).content().contains("dump=-XX:AOTCacheOutput");
-    assertThat(ended.lines())
-        .last()
-        .asString()
-        .contains("-XX:AOTCache=", "-XX:ArchiveRelocationMode=0")
-        .doesNotContain("SharedArchiveFile");
-  }
-
-  @Test
   void the_archive_of_one_other_java_is_kept_beside_a_new_one() throws Exception {
     Path java = jdk("25.0.1", "for a; do case $a in archive=*) : >\"${a#*=}\" ;; esac; done");
     List<Path> archives = new ArrayList<>();

@@ -51,7 +51,7 @@ class RealHostIT {
   void form() throws IOException {
     Hosts.require("qemu-system-x86_64", "mmdebstrap", "mke2fs", "ssh", "python3");
     String deb = System.getProperty("waggle.deb", "");
-    assertThat(deb).as("the package: run make real-host with JDK 25").isNotEmpty();
+    assertThat(deb).as("the package: run make real-host").isNotEmpty();
     swarm = new GuestSwarm();
     guest = swarm.guest();
     try {

@@ -17,9 +17,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The three servers and a {@code bin/waggle node} as the four managers of one swarm. */
+/** The downloaded servers and a {@code bin/waggle node} as the managers of one swarm. */
 class MixedServersIT {
-  private static final int PLAIN = 4;
+  private static final int PLAIN = Product.downloaded().size() + 1;
 
   private final Hosts hosts = new Hosts(Machine.TOOL, "wam", "10.73.0", Path.of("/tmp/wam-hosts"));
   private final WaggleSwarm plain =
@@ -42,7 +42,7 @@ class MixedServersIT {
   void each_is_redeployed_while_a_client_writes_and_no_write_or_container_is_lost()
       throws IOException {
     Hosts.assumePossible();
-    assumeTrue(Product.downloaded().size() == 3, "needs all three servers: make app-servers");
+    assumeTrue(PLAIN >= 3, "needs two servers or more: make app-servers");
     Machine first = form();
     Web.create(first);
     servers.forEach(server -> Web.awaitAt(server.machine));
@@ -73,7 +73,7 @@ class MixedServersIT {
   private Machine form() {
     started = true;
     hosts.up(PLAIN);
-    for (Product product : Product.values()) {
+    for (Product product : Product.downloaded()) {
       AppServer server = product.installOn(new Machine(hosts, servers.size() + 1, 0));
       servers.add(server);
       server.start();
@@ -95,7 +95,7 @@ class MixedServersIT {
   }
 
   private static void awaitWhole(Machine at) {
-    eventually("four managers are ready and reachable")
+    eventually("all managers are ready and reachable")
         .ignoreExceptions()
         .untilAsserted(() ->
             assertThat(at.docker("node ls --format {{.Status}}{{.ManagerStatus}}").lines())

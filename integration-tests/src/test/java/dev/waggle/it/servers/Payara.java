@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 
 /** Payara Server with its default domain. */
 final class Payara extends AppServer {
-  private static final String DOMAIN = "payara6/glassfish/domains/domain1/";
-  private static final String ASADMIN = "payara6/bin/asadmin ";
+  private static final String DOMAIN = "payara7/glassfish/domains/domain1/";
+  private static final String ASADMIN = "payara7/bin/asadmin ";
 
   private boolean hasShop;
 

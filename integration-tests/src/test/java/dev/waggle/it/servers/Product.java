@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 enum Product {
   PAYARA(Payara::new),
   WILDFLY(WildFly::new),
+  WILDFLY_PREVIEW(WildFly::new),
   LIBERTY(Liberty::new);
 
   private final Function<Machine, AppServer> server;
@@ -40,6 +41,6 @@ enum Product {
 
   @Override
   public String toString() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
  * Creates the class archive (class data sharing) for one JDK and one build. It runs a service on a
  * temporary swarm of two nodes, and the first node's JVM writes its classes when it exits.
  *
- * <p>Settings: {@code script=PATH} of {@code bin/waggle}, the new {@code archive=FILE}, the JVM's
- * {@code dump=OPTION}, and a short {@code home=DIR} for the nodes' sockets. The commands' archive
- * is left there as {@code commands.jsa}.
+ * <p>Settings: {@code script=PATH} of {@code bin/waggle}, the new {@code archive=FILE}, and a short
+ * {@code home=DIR} for the nodes' sockets. The commands' archive is left there as {@code
+ * commands.jsa}.
  */
 public final class ClassArchive {
   private static final int FIRST_PORT = 20_000;
@@ -51,13 +51,11 @@ public final class ClassArchive {
   private final Path script;
   private final Path home;
   private final Path archive;
-  private final String dump;
   private final List<UpNode> nodes;
 
   private ClassArchive(Map<String, String> settings) {
     this.script = Path.of(settings.getOrDefault("script", "bin/waggle"));
     this.archive = Path.of(settings.getOrDefault("archive", "classes.jsa"));
-    this.dump = settings.getOrDefault("dump", "-XX:ArchiveClassesAtExit");
     this.home = Path.of(settings.getOrDefault("home", "."));
     PrimitiveIterator.OfInt ports = freePorts();
     this.nodes = List.of(new UpNode(1, home, ports.next()), new UpNode(2, home, ports.next()));
@@ -78,7 +76,7 @@ public final class ClassArchive {
     List<String> options = List.of("--runtime", "process");
     // The variable is split at spaces, and the path may have one. A node runs in its directory.
     String quoted = archive.toString().replace("\\", "\\\\").replace("\"", "\\\"");
-    Files.writeString(home.resolve("dump.options"), dump + "=\"" + quoted + "\"");
+    Files.writeString(home.resolve("dump.options"), "-XX:ArchiveClassesAtExit=\"" + quoted + "\"");
     nodes.get(0).start(script, options, Map.of(OPTIONS, "@../dump.options"));
     nodes.get(1).start(script, options, Map.of());
     SwarmSetup setup = new SwarmSetup(nodes, _ -> {});
