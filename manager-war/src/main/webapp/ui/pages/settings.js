@@ -5,7 +5,6 @@ import { read, view } from "../live.js";
 import { command } from "../parts/command.js";
 import { action, notice, pageHead } from "../parts/controls.js";
 import { formDialog } from "../parts/dialog.js";
-import { mark } from "../parts/mark.js";
 import { loaded } from "../parts/states.js";
 import { table } from "../parts/table.js";
 import { bytes, capital, count, number, titled } from "../parts/text.js";
