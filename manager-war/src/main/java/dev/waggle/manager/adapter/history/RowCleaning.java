@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Redacts the error texts that earlier versions stored in rows of tasks and services. Makes one
- * pass in time order, in small steps that hold no lock for long. Confined to one thread.
+ * Redacts the error texts that 0.0 and 0.1 stored in rows of tasks and services. Makes one pass in
+ * time order, in small steps that hold no lock for long. Confined to one thread.
  */
 final class RowCleaning {
 
@@ -22,6 +22,10 @@ final class RowCleaning {
 
   private static final String IN_STEP = " at_micros > ? and at_micros <= ? and object_type = ?";
 
+  private static final String FIND_MARK =
+      "select 1 where to_regclass('history_cleaned') is not null";
+  private static final String MARK = "create table if not exists history_cleaned ()";
+
   private long cursor = Long.MIN_VALUE;
   private boolean done;
 
@@ -33,6 +37,14 @@ final class RowCleaning {
       done = end.isEmpty();
     }
     return !done;
+  }
+
+  /** Takes a step in PostgreSQL. There an empty table tells all managers that the pass is done. */
+  void stepUnlessMarked(HistoryDatabase shared) {
+    done = done || shared.read(em -> !em.createNativeQuery(FIND_MARK).getResultList().isEmpty());
+    if (!done && !step(shared)) {
+      shared.update(em -> em.createNativeQuery(MARK).executeUpdate());
+    }
   }
 
   private Optional<Long> cleanNext(EntityManager em) {

@@ -44,7 +44,6 @@ final class SharedHistory implements AutoCloseable {
   private boolean failureLogged;
   private final PostgresTrust trust;
 
-  /** Redacts what 0.0 and 0.1 have stored. It runs after each start: the database has no mark. */
   private final RowCleaning cleaning = new RowCleaning();
 
   /**
@@ -132,7 +131,7 @@ final class SharedHistory implements AutoCloseable {
         pruning.pruneIfDue(to);
       } while (copy.copyBatch(clock.instant()));
     }
-    cleaning.step(to);
+    cleaning.stepUnlessMarked(to);
     if (failureLogged) {
       failureLogged = false;
       LOG.log(Level.INFO, "copying the history to " + address + " again");

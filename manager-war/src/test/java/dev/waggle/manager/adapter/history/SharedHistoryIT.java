@@ -258,26 +258,47 @@ class SharedHistoryIT {
   }
 
   @Test
-  void rows_that_an_earlier_version_has_copied_are_cleaned() throws IOException {
+  void rows_that_0_1_has_copied_are_cleaned_once() throws IOException {
     manager(100_000).onApplied(entry("a"));
     awaitShared("a");
+    awaitCleaningMark();
+    insertOldRows("old");
+
+    postgres.sql(database, "drop table history_cleaned");
+    manager(100_000).onApplied(entry("b"));
+    awaitCleaningMark();
+    assertThat(messagesOf("old")).containsExactly("starting: mount a:/v, data: …: no such device");
+
+    insertOldRows("later");
+    try (HistoryDatabase shared =
+        HistoryDatabase.open(new HistoryStore.Postgres(address(database).source()))) {
+      new RowCleaning().stepUnlessMarked(shared);
+    }
+    assertThat(messagesOf("later")).singleElement().asString().contains("hush");
+  }
+
+  private void awaitCleaningMark() {
+    eventually(() ->
+        assertThat(postgres.sql(database, "select tablename from pg_tables"))
+            .contains("history_cleaned"));
+  }
+
+  private void insertOldRows(String nonce) throws IOException {
     postgres.sql(
         database,
         """
         insert into history (swarm_id, epoch, epoch_nonce, entry_index, entry_position, at_micros,
           object_type, object_action, object_id, message)
-        select swarm_id, 0, 'old', n, 0, at_micros - n, 'task', 'update', 't',
+        select swarm_id, 0, '%s', n, 0, at_micros - n, 'task', 'update', 't',
           'starting: mount a:/v, data: password=hush: no such device'
-        from history, generate_series(1, 6000) n\
-        """);
+        from (select * from history order by at_micros limit 1) oldest, generate_series(1, 6000) n\
+        """
+            .formatted(nonce));
+  }
 
-    manager(100_000).onApplied(entry("b"));
-
-    eventually(() ->
-        assertThat(
-                postgres.sql(
-                    database, "select distinct message from history where epoch_nonce = 'old'"))
-            .containsExactly("starting: mount a:/v, data: …: no such device"));
+  private List<String> messagesOf(String nonce) throws IOException {
+    return postgres.sql(
+        database, "select distinct message from history where epoch_nonce = '" + nonce + "'");
   }
 
   @Test
