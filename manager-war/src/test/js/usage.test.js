@@ -45,7 +45,7 @@ test("an old answer is missing; a pause neither ages it nor brings it back", asy
 });
 
 test("an error is named as the reason", async () => {
-  status = 500;
+  status = 404;
   await answered();
   assert.match(draw().why, /^Usage is missing: /);
 });

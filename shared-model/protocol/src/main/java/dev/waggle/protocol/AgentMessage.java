@@ -71,7 +71,7 @@ public sealed interface AgentMessage {
   }
 
   /**
-   * Keeps a session alive. Older versions may omit {@code remark} and all later components.
+   * Keeps a session alive.
    *
    * @param sequence the number of the last assignment message that the agent accepted
    * @param refused the agent's fence, if it refused a message with a lower one
@@ -165,9 +165,8 @@ public sealed interface AgentMessage {
    * Reports task statuses. The first report of a session lists all of the agent's tasks.
    *
    * @param full whether all tasks are listed. Unused, but part of the released format
-   * @param stopNotice why the agent is about to go away, if it is. Older managers ignore it
-   * @param shutdown whether the agent stops because its machine shuts down. More reports follow.
-   *     Older managers see only the stop notice
+   * @param stopNotice why the agent is about to go away, if it is
+   * @param shutdown whether the agent stops because its machine shuts down. More reports follow
    */
   record Statuses(
       boolean full,

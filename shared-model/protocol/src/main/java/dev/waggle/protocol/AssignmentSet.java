@@ -12,7 +12,7 @@ import java.util.Optional;
  * task that is not listed.
  *
  * @param sequence the message's number, consecutive within its session
- * @param logs empty from older versions
+ * @param logs empty from a leader before 0.6
  */
 public record AssignmentSet(
     Fence fence,

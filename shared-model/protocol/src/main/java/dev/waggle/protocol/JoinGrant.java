@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param certificate PEM text: the node's certificate, followed by any intermediates
  * @param addr the node's advertised address as the leader knows it now
  * @param raftMember a new manager's raft id and the other voters; empty for a worker
- * @param lock a manager's autolock setting; empty for a worker, and from older versions
+ * @param lock a manager's autolock setting; empty for a worker
  */
 public record JoinGrant(
     NodeId nodeId,

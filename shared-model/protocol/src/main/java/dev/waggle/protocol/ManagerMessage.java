@@ -20,9 +20,8 @@ public sealed interface ManagerMessage {
    *
    * @param heartbeatPeriod time between two heartbeats of the agent
    * @param managers all managers of the swarm
-   * @param nodes the number of nodes in the swarm; empty from older versions
-   * @param heartbeatStream whether the leader takes heartbeats on a stream; false from older
-   *     versions
+   * @param nodes the number of nodes in the swarm
+   * @param heartbeatStream whether the leader takes heartbeats on a stream
    */
   record SessionStarted(
       int format,
@@ -51,7 +50,7 @@ public sealed interface ManagerMessage {
    * @param removed ids of rows
    * @param kept hash buckets of rows that a whole table omits, because the digest in the session's
    *     {@link AgentMessage.Hello} shows that the node has them; only in the session's first table
-   * @param unhurried whether the node may take a second to confirm; false from older versions
+   * @param unhurried whether the node may take a second to confirm
    */
   record Networks(
       Fence fence,

@@ -10,7 +10,7 @@ import java.util.List;
  * @param id names one attempt; a retry has another
  * @param run the number of the service's update run
  * @param logins registry credentials, in the order to try them
- * @param binds host paths that the task would be rejected without; agents up to 0.4 ignore them
+ * @param binds host paths that the task would be rejected without
  */
 public record PullOrder(
     String id, ServiceId service, long run, String image, List<String> logins, List<String> binds) {

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * @param managers the current managers
  * @param raftMember a manager's raft id and the current voters; empty for a worker, and for a
  *     manager of an earlier epoch
- * @param lock a manager's autolock setting; empty for a worker, and from older versions
+ * @param lock a manager's autolock setting; empty for a worker
  * @param demotedEpoch the epoch in which the node was last demoted, or 0; empty from older versions
  */
 public record RenewGrant(

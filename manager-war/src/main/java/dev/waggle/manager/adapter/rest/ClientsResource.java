@@ -48,7 +48,6 @@ public class ClientsResource {
     return clients.add(RequestBody.decode(body, ClientRequest.class), Optional.empty(), proposals);
   }
 
-  /** It has a route of its own, because an older leader would ignore the stack, and make root. */
   @POST
   @Path("key")
   public KeyGrant addKey(byte[] body) {

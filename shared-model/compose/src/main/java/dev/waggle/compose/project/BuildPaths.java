@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** Gives a {@code build} its long form, with paths from the project's directory, before merging. */
 record BuildPaths(Scope scope) {
-  /** The client replaces a tilde, because older clients do not send {@code HOME} for it. */
+  /** The client replaces a tilde. */
   private static final Pattern NOT_RELATIVE =
       Pattern.compile("[a-z-]+://|[\\w.-]+@[\\w.-]+:|github\\.com/|service:|~/|~$");
 

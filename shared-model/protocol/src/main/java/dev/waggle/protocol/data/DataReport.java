@@ -19,12 +19,11 @@ import java.util.Optional;
  *     plugin. A spec does not reveal this for an external volume
  * @param imagesFromRegistry whether each image was pulled from or pushed to its repository; no
  *     entry if the engine cannot tell
- * @param formerNodes the nodes that the machine was before; none from older versions
+ * @param formerNodes the nodes that the machine was before
  * @param digests of the queried files; no entry for one that the node cannot read in time
  * @param oldCopies the keys of the data that the node has marked as left by a move; empty from a
  *     version that neither tells nor removes them
- * @param sizes by volume name or path; none from an older version, or a node that cannot read all
- *     files
+ * @param sizes by volume name or path; none from a node that cannot read all files
  * @param created when each volume or path was created, if the node can tell
  */
 @RecordBuilder

@@ -13,7 +13,7 @@ public record LogQuestion(TaskId task, LogSelection selection, Order order) {
 
   /**
    * Whether the lines are merged by time with those of other requests. Encoded as the value of the
-   * stdout and stderr flags, which older agents only compare with zero.
+   * stdout and stderr flags.
    */
   public enum Order {
     ANY,

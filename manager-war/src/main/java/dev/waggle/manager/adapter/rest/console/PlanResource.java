@@ -13,10 +13,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 
-/**
- * A dry run of {@code apply}. It is a separate path rather than a flag, because an older leader
- * would ignore the flag, and carry the request out.
- */
+/** A dry run of {@code apply}. */
 @RestResource
 @Path(Paths.PLAN)
 public class PlanResource {

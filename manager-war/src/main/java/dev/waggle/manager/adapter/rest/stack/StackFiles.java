@@ -257,7 +257,7 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
         .applyTo(InterfaceNames.fit(stack, LoopbackPorts.fit(stack, wanted)));
   }
 
-  /** What the client has found. The console and older clients only send the files themselves. */
+  /** What the client has found. The console only sends the files themselves. */
   private Map<String, ClientDirectory> bindSources() {
     Map<String, ClientDirectory> found = new TreeMap<>(request.directories().orElse(Map.of()));
     KeptInputs.complete(stack, request, ComposeLoader::fileVariables)

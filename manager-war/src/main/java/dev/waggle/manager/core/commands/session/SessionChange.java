@@ -25,7 +25,7 @@ public sealed interface SessionChange {
    * The end of sessions and links.
    *
    * @param id empty for all
-   * @param keepMade whether to keep the links and sessions that it created; older managers omit it
+   * @param keepMade whether to keep the links and sessions that it created
    */
   record End(Optional<ConsoleSessionId> id, Requester requester, Optional<Boolean> keepMade)
       implements SessionChange {

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /**
  * None of the task's networks overlaps a subnet that the host uses. That means its engine's
- * networks or, in local mode or with an older version, all of its routes.
+ * networks or, in local mode, all of its routes.
  */
 final class SubnetFilter implements PlacementFilter {
   @Override
