@@ -1,8 +1,6 @@
 package dev.waggle.node;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -27,7 +25,6 @@ public record SharedSocket(Path data, Path engine) {
   public static final String REMOUNT_DIR = "/.waggle";
 
   private static final String NAME = "sock";
-  private static final int BLOCK = 512;
 
   /** The directory that is mounted into containers. It exists if the node offers the socket. */
   public Path directory() {
@@ -87,38 +84,11 @@ public record SharedSocket(Path data, Path engine) {
     }
   }
 
-  /**
-   * Returns a tar archive with the symlink, to unpack at the container's root. The link has the
-   * socket's group, because some images read that to grant their user access.
-   */
-  public byte[] linkTar(String target) {
-    ByteBuffer tar = ByteBuffer.allocate(3 * BLOCK);
-    put(tar, 0, Path.of("/").relativize(Path.of("/", target).normalize()).toString());
-    put(tar, 100, "0000777");
-    put(tar, 108, "0000000");
-    put(tar, 116, "%07o".formatted(intAttribute("unix:gid").orElse(0)));
-    put(tar, 124, "00000000000");
-    put(tar, 136, "00000000000");
-    put(tar, 148, "        2");
-    put(tar, 157, fileIn(LINK_DIR));
-    put(tar, 257, "ustar\00000");
-    int sum = 0;
-    for (int i = 0; i < BLOCK; i++) {
-      sum += tar.get(i) & 0xff;
-    }
-    put(tar, 148, "%06o\0 ".formatted(sum));
-    return tar.array();
-  }
-
-  private Optional<Integer> intAttribute(String attribute) {
+  Optional<Integer> intAttribute(String attribute) {
     try {
       return Optional.of((Integer) Files.getAttribute(file(), attribute));
     } catch (IOException | UnsupportedOperationException _) {
       return Optional.empty();
     }
-  }
-
-  private static void put(ByteBuffer tar, int at, String text) {
-    tar.put(at, text.getBytes(StandardCharsets.UTF_8));
   }
 }

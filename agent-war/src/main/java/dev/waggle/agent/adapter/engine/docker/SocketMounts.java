@@ -12,6 +12,7 @@ import dev.waggle.model.spec.volume.BindOptions;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountType;
 import dev.waggle.node.SharedSocket;
+import dev.waggle.node.SocketLink;
 import dev.waggle.node.SocketPlan;
 import dev.waggle.node.SocketPlan.Bind;
 import dev.waggle.protocol.AssignedTask;
@@ -90,7 +91,7 @@ final class SocketMounts implements AutoCloseable {
     for (String target : plan(task).links()) {
       client
           .copyArchiveToContainerCmd(container)
-          .withTarInputStream(new ByteArrayInputStream(socket.linkTar(target)))
+          .withTarInputStream(new ByteArrayInputStream(SocketLink.tar(socket, target)))
           .withRemotePath("/")
           .exec();
     }

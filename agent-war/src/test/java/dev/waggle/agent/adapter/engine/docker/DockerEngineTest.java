@@ -19,6 +19,7 @@ import dev.waggle.model.spec.volume.BindOptions;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.node.SharedSocket;
+import dev.waggle.node.SocketLink;
 import dev.waggle.protocol.AssignedTask;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -176,11 +177,11 @@ class DockerEngineTest {
     assertThat(answering.asked)
         .containsSubsequence("PUT /containers/c1/archive", "POST /containers/c1/start");
     try (TarArchiveInputStream tar =
-        new TarArchiveInputStream(new ByteArrayInputStream(socket.linkTar("/var/run/a")))) {
+        new TarArchiveInputStream(new ByteArrayInputStream(SocketLink.tar(socket, "/var/run/a")))) {
       TarArchiveEntry link = tar.getNextEntry();
       assertThat(link.getName()).isEqualTo("var/run/a");
       assertThat(link.isSymbolicLink()).isTrue();
-      assertThat(link.isCheckSumOK()).isTrue();
+      assertThat(link.getMode()).isEqualTo(0777);
       assertThat(link.getLinkName()).isEqualTo("/run/waggle/sock");
       assertThat(tar.getNextEntry()).isNull();
     }

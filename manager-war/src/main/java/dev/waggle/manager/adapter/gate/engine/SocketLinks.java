@@ -4,6 +4,7 @@ import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.node.SharedSocket;
+import dev.waggle.node.SocketLink;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +61,7 @@ record SocketLinks(Upstreams upstreams, SharedSocket socket) {
               HttpMethod.PUT,
               container + "/archive?path=/",
               "application/x-tar",
-              socket.linkTar(link));
+              SocketLink.tar(socket, link));
       if (linked.status() != 200) {
         upstreams.engine(HttpMethod.DELETE, container + "?force=1&v=1");
         return linked;
