@@ -97,7 +97,7 @@ final class Guards implements InvocationHandler {
 
   private static boolean pause(Duration delay) {
     try {
-      Thread.sleep(delay.toMillis());
+      Thread.sleep(delay);
       return true;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
