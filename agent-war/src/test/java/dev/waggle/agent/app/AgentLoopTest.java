@@ -439,7 +439,7 @@ class AgentLoopTest {
 
   private static ManagerMessage complete(Fence fence, AssignedTask... tasks) {
     return new ManagerMessage.Complete(
-        new AssignmentSet(fence, 1, List.of(tasks), List.of(), List.of()));
+        new AssignmentSet(fence, 1, List.of(tasks), List.of(), List.of(), Optional.empty()));
   }
 
   /** This error occurs when a class is loaded while the server closes its archive. */
@@ -742,7 +742,7 @@ class AgentLoopTest {
     awaitReport(id(1), TaskState.RUNNING);
     manager.send(
         new ManagerMessage.Complete(
-            new AssignmentSet(fence(0, 9), 2, List.of(), List.of(), List.of())));
+            new AssignmentSet(fence(0, 9), 2, List.of(), List.of(), List.of(), Optional.empty())));
     await()
         .atMost(BUDGET)
         .until(() ->
@@ -782,7 +782,8 @@ class AgentLoopTest {
     Secret secret = new Secret(id, Version.NONE, TestTasks.THEN, TestTasks.THEN, spec);
     manager.send(
         new ManagerMessage.Complete(
-            new AssignmentSet(fence(1, 5), 1, List.of(task), List.of(secret), List.of())));
+            new AssignmentSet(
+                fence(1, 5), 1, List.of(task), List.of(secret), List.of(), Optional.empty())));
     awaitReport(id(1), TaskState.RUNNING);
 
     assertThat(willing.given.get(id(1)).getFirst().bytes().bytes()).asString().isEqualTo("hunter2");

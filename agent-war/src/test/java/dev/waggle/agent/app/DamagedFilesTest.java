@@ -150,7 +150,8 @@ class DamagedFilesTest {
             1,
             List.of(assigned(1, TaskState.RUNNING), assigned(2, TaskState.RUNNING)),
             List.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
     effects.addAll(tasks.assign(wanted, now));
     done.addAll(carriedOut(tasks, effects, now));
     tasks.tasks().values().stream()

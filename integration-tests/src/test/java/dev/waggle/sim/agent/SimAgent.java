@@ -142,7 +142,9 @@ public final class SimAgent {
 
   private void takeDiskForCompleteSet(Fence fence) {
     List<AssignedTask> kept = host.disk().tasks().stream().map(LocalTask::assigned).toList();
-    run(tasks.assign(new AssignmentSet(fence, 0, kept, List.of(), List.of()), tick()));
+    run(
+        tasks.assign(
+            new AssignmentSet(fence, 0, kept, List.of(), List.of(), Optional.empty()), tick()));
   }
 
   /** Lists the engine's containers periodically, sooner if the engine does not answer. */

@@ -80,7 +80,8 @@ final class SimStreams {
     List<AssignedTask> tasks =
         set.tasks().stream().map(task -> task.withRegistryAuth(login)).toList();
     return new ManagerMessage.Complete(
-        new AssignmentSet(set.fence(), set.sequence(), tasks, set.secrets(), set.configs()));
+        new AssignmentSet(
+            set.fence(), set.sequence(), tasks, set.secrets(), set.configs(), Optional.empty()));
   }
 
   private final class Connection implements AgentDispatch.Stream {

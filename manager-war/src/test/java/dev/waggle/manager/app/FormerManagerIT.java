@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.json.ChecksummedJson;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.raft.RaftConfig;
+import dev.waggle.manager.adapter.raft.RaftConfigs;
 import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.adapter.raft.disk.LogCipher;
 import dev.waggle.manager.adapter.security.NodeKey;
@@ -305,14 +306,14 @@ class FormerManagerIT {
   private void entersLog(SSLContext shown) throws IOException {
     NodeIdentity led = leader.identity().orElseThrow();
     RaftConfig config =
-        RaftConfig.alone(
+        RaftConfigs.alone(
                 dir.resolve("copy"),
                 other.id() + ".9",
                 FreePorts.address(),
                 "waggle-" + led.clusterId() + "-" + led.epoch())
             .withVoters(leader.current().log().voters())
             .withManagers(List.of(Addressing.socketAddress(led.listeners().raft())))
-            .withTls(shown);
+            .withTls(Optional.of(shown));
     RaftGroup.open(config, LogCipher.of(Map.of(1, KEY)), new ReplicatedState(new Nobody())).close();
   }
 

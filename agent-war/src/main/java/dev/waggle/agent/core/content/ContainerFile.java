@@ -12,8 +12,4 @@ import java.util.Optional;
  * @param directory if present, the container sees this instead of the bytes
  */
 public record ContainerFile(
-    int index, int uid, int gid, int mode, Payload bytes, Optional<DirectoryArchive> directory) {
-  public ContainerFile(int index, int uid, int gid, int mode, Payload bytes) {
-    this(index, uid, gid, mode, bytes, Optional.empty());
-  }
-}
+    int index, int uid, int gid, int mode, Payload bytes, Optional<DirectoryArchive> directory) {}

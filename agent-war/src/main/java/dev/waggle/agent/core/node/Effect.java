@@ -12,9 +12,6 @@ import java.util.Optional;
  * any later effect starts. {@link PendingEffects} decides what may proceed while the disk fails.
  */
 public sealed interface Effect {
-  default boolean writesToDisk() {
-    return this instanceof Store || this instanceof Forget || this instanceof StoreFence;
-  }
 
   /** Keep a task on disk. */
   record Store(LocalTask task) implements Effect {}

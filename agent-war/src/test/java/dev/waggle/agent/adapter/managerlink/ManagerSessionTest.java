@@ -98,7 +98,12 @@ class ManagerSessionTest {
     eventually(() -> assertThat(events.opened).hasSize(1));
     AssignmentSet set =
         new AssignmentSet(
-            fence(1, 2), 1, List.of(assigned(1, TaskState.RUNNING)), List.of(), List.of());
+            fence(1, 2),
+            1,
+            List.of(assigned(1, TaskState.RUNNING)),
+            List.of(),
+            List.of(),
+            Optional.empty());
     manager.send(new ManagerMessage.Complete(set));
     eventually(() -> assertThat(events.told).contains(new ManagerMessage.Complete(set)));
     eventually(() -> assertThat(manager.heartbeats).hasSizeGreaterThan(2));

@@ -23,7 +23,7 @@ class AssignmentReducerTest {
   private static final AssignedWork NOTHING = AssignedWork.resumed(Optional.empty(), Map.of());
 
   private static AssignmentSet set(Fence fence, AssignedTask... tasks) {
-    return new AssignmentSet(fence, 1, List.of(tasks), List.of(), List.of());
+    return new AssignmentSet(fence, 1, List.of(tasks), List.of(), List.of(), Optional.empty());
   }
 
   private static AssignResult.Applied taken(AssignResult reduction) {

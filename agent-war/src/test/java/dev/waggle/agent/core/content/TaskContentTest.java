@@ -141,7 +141,8 @@ class TaskContentTest {
     List<ContainerFile> files = TaskContent.files(task, taskInputs(mine, other));
 
     assertThat(files).extracting(TaskContentTest::text).containsExactly("hunter2", "listen=80");
-    assertThat(files.get(0)).isEqualTo(new ContainerFile(0, 5, 7, 256, bytes("hunter2")));
+    assertThat(files.get(0))
+        .isEqualTo(new ContainerFile(0, 5, 7, 256, bytes("hunter2"), Optional.empty()));
     assertThat(FileTargets.of(task.task().spec().orElseThrow().containerOrEmpty()))
         .containsExactly("/run/secrets/db", "/etc/app.conf");
     assertThat(files.toString() + taskInputs(mine)).doesNotContain("hunter2", "104, 117");

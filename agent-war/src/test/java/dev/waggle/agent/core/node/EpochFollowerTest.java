@@ -79,7 +79,8 @@ class EpochFollowerTest {
   void a_refusal_that_comes_after_the_request_for_a_session_still_counts() {
     ManagerMessage first =
         new ManagerMessage.Complete(
-            new AssignmentSet(new Fence(SWARM, 9, 1, 1), 1, List.of(), List.of(), List.of()));
+            new AssignmentSet(
+                new Fence(SWARM, 9, 1, 1), 1, List.of(), List.of(), List.of(), Optional.empty()));
     assertThat(follower.rejects(first, () -> NONE)).isFalse();
     assertThat(
             follower.rejects(

@@ -53,7 +53,8 @@ class NodeTasksTest {
 
   private List<Effect> set(AssignedTask... tasks) {
     return node.assign(
-        new AssignmentSet(fence(1, 5), 1, List.of(tasks), List.of(), List.of()), now());
+        new AssignmentSet(fence(1, 5), 1, List.of(tasks), List.of(), List.of(), Optional.empty()),
+        now());
   }
 
   private List<Effect> finish(TaskAction action, StepOutcome outcome) {
@@ -130,7 +131,7 @@ class NodeTasksTest {
     finish(new TaskAction.Accept(), StepOutcome.done());
     AssignedTask guarded =
         assigned(1, TaskState.RUNNING)
-            .withData(Optional.of(new DataGuard(List.of(), List.of("db"), false)));
+            .withData(Optional.of(new DataGuard(List.of(), List.of("db"), false, false)));
     assertThat(set(guarded)).contains(new Effect.Cancel(id(1)));
     assertThat(finish(new TaskAction.Prepare(), StepOutcome.temporary("interrupted")))
         .contains(
@@ -369,7 +370,8 @@ class NodeTasksTest {
   void a_node_is_not_ready_while_it_stops_what_a_new_epoch_does_not_know() {
     run();
     Fence restored = new Fence(fence(1, 5).swarm(), 7, 1, 1);
-    node.assign(new AssignmentSet(restored, 1, List.of(), List.of(), List.of()), now());
+    node.assign(
+        new AssignmentSet(restored, 1, List.of(), List.of(), List.of(), Optional.empty()), now());
     assertThat(node.whyNotReady()).isPresent();
 
     finish(new TaskAction.Remove(), StepOutcome.done());
@@ -386,7 +388,8 @@ class NodeTasksTest {
     Fence restored = new Fence(fence(1, 5).swarm(), 7, 1, 1);
     List<AssignedTask> next =
         List.of(writing("rows", assigned(2, TaskState.RUNNING)), assigned(3, TaskState.RUNNING));
-    node.assign(new AssignmentSet(restored, 1, next, List.of(), List.of()), now());
+    node.assign(
+        new AssignmentSet(restored, 1, next, List.of(), List.of(), Optional.empty()), now());
 
     assertOnlyTask2WaitsForRemovalOfTask1();
   }
@@ -417,7 +420,7 @@ class NodeTasksTest {
   }
 
   private static AssignedTask writing(String data, AssignedTask task) {
-    return task.withData(Optional.of(new DataGuard(List.of(data), List.of(), false)));
+    return task.withData(Optional.of(new DataGuard(List.of(data), List.of(), false, false)));
   }
 
   @Test
@@ -476,7 +479,8 @@ class NodeTasksTest {
   @Test
   void a_message_from_an_old_leader_changes_nothing_and_is_told_in_the_heartbeat() {
     run();
-    AssignmentSet old = new AssignmentSet(fence(0, 9), 1, List.of(), List.of(), List.of());
+    AssignmentSet old =
+        new AssignmentSet(fence(0, 9), 1, List.of(), List.of(), List.of(), Optional.empty());
     assertThat(node.assign(old, now())).isEmpty();
     assertThat(node.refusingFence()).contains(fence(1, 5));
     set(assigned(1, TaskState.RUNNING));

@@ -168,13 +168,7 @@ public final class ResetCommand extends DataCommand {
   }
 
   private static List<String> startsForRestore(List<VolumeReset> done) {
-    if (done.stream().anyMatch(one -> one.stoppedServers().isEmpty())) {
-      return servers(done).isEmpty() && !stopped(done).isEmpty()
-          ? List.of(
-              "If the restore needs a stopped database, stop its clients in other stacks, and start only it: docker service scale NAME=1")
-          : List.of();
-    }
-    return all(done, one -> one.stoppedServers().orElseThrow()).stream()
+    return all(done, VolumeReset::stoppedServers).stream()
         .map(one ->
             "%1$s is stopped, too: it has a published port, a shared network or depends_on. If the restore goes through it, keep its other clients away, and start only it:\n  docker service scale %1$s=1"
                 .formatted(one.service()))

@@ -59,9 +59,6 @@ class DataCommandTest {
   void a_reset_asks_and_says_how_to_start_a_stopped_database() {
     assertThat(type("reset shop_data", 1, RESET)).contains("--yes");
     assertThat(type("reset shop_data -y", 0, RESET)).doesNotContain("service scale");
-    assertThat(
-            type("reset shop_data -y", 0, RESET.replaceFirst("Servers\":\\[.*?]", "Servers\":[]")))
-        .containsSubsequence("other stacks", "docker service scale NAME=1", "backup restore");
     String named =
         RESET.replace("{\"Name", "{\"StoppedServers\":[{\"Service\":\"shop_pg\"}],\"Name");
     assertThat(type("reset shop_data -y", 0, named))

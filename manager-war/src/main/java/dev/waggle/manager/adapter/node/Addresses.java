@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.node;
 
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.net.HostAndPort;
 import dev.waggle.model.net.IpVersion;
@@ -245,6 +244,6 @@ public final class Addresses {
   }
 
   static RejectedException refused(String message) {
-    return new RejectedException(Rejection.badParameter(message));
+    return RejectedException.badParameter(message);
   }
 }

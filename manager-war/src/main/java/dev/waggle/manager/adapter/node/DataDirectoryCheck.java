@@ -148,15 +148,6 @@ final class DataDirectoryCheck {
     }
   }
 
-  static boolean isEmpty(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      return true;
-    }
-    try (Stream<Path> entries = Files.list(directory)) {
-      return entries.findAny().isEmpty();
-    }
-  }
-
   /** Returns a readable reason, also for exceptions whose message is only a path. */
   static String reason(IOException e) {
     if (e instanceof AccessDeniedException) {

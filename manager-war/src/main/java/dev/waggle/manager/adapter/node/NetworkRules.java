@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.node;
 
-import dev.waggle.manager.core.state.Rejection;
+import static dev.waggle.manager.core.state.decision.RejectedException.system;
+
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.net.ReservedSubnets;
 import dev.waggle.model.net.Subnet;
@@ -28,12 +29,12 @@ public final class NetworkRules {
    */
   public static long subnetSize(List<String> pools, long requested) {
     if (requested < 0 || requested > LARGEST_SUBNET_SIZE) {
-      throw refused("subnet size is out of range: " + requested);
+      throw system("subnet size is out of range: " + requested);
     }
     long size = requested == 0 ? DEFAULT_SUBNET_SIZE : requested;
     for (String pool : pools) {
       if (size < prefix(pool)) {
-        throw refused("invalid CIDR: \"" + pool + "\". Subnet size is too small for pool: " + size);
+        throw system("invalid CIDR: \"" + pool + "\". Subnet size is too small for pool: " + size);
       }
       requireUsable(pool);
     }
@@ -51,7 +52,7 @@ public final class NetworkRules {
       return DEFAULT_DATA_PATH_PORT;
     }
     if (requested < 1024 || requested > 49151) {
-      throw refused("Datapath port number is not in valid range (1024-49151) : " + requested);
+      throw system("Datapath port number is not in valid range (1024-49151) : " + requested);
     }
     return requested;
   }
@@ -60,11 +61,11 @@ public final class NetworkRules {
     Subnet subnet =
         Subnet.parse(pool)
             .orElseThrow(
-                () -> refused("invalid address pool " + pool + ": a default pool must be IPv4"));
+                () -> system("invalid address pool " + pool + ": a default pool must be IPv4"));
     if (ReservedSubnets.overlapping(subnet)
         .filter(reserved -> reserved.length() <= subnet.length())
         .isPresent()) {
-      throw refused("invalid address pool " + pool + ": its addresses are reserved");
+      throw system("invalid address pool " + pool + ": its addresses are reserved");
     }
   }
 
@@ -76,12 +77,8 @@ public final class NetworkRules {
     if (!(longest == 32 || NetUtil.isValidIpV6Address(host))
         || !length.matches("[0-9]{1,3}")
         || Integer.parseInt(length) > longest) {
-      throw refused("invalid CIDR address: " + pool);
+      throw system("invalid CIDR address: " + pool);
     }
     return Integer.parseInt(length);
-  }
-
-  private static RejectedException refused(String message) {
-    return new RejectedException(Rejection.system(message));
   }
 }

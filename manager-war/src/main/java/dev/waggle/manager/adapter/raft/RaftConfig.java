@@ -61,25 +61,6 @@ public record RaftConfig(
     return "waggle-" + swarm + "-" + epoch;
   }
 
-  /** Returns the configuration of a sole voter, as after {@code swarm init}, without TLS. */
-  public static RaftConfig alone(Path dir, String raftId, InetSocketAddress bind, String group) {
-    return new RaftConfig(
-        dir,
-        raftId,
-        List.of(raftId),
-        bind,
-        List.of(bind),
-        group,
-        Optional.empty(),
-        RaftTuning.DEFAULT,
-        Optional.empty(),
-        true);
-  }
-
-  public RaftConfig withTls(SSLContext context) {
-    return withTls(Optional.of(context));
-  }
-
   boolean isLearner() {
     return !voters.contains(raftId);
   }

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.node.WorkLimiter;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -51,8 +50,8 @@ final class AnswerStream extends OutputStream {
     }
     if (!large) {
       if (!limiter.tryAcquire()) {
-        throw new RejectedException(
-            Rejection.unavailable("too many large responses in progress: try again in a moment"));
+        throw RejectedException.unavailable(
+            "too many large responses in progress: try again in a moment");
       }
       large = true;
     }

@@ -1,7 +1,6 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.json.FilterJson;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,6 @@ public final class FilterParameter {
    */
   public static Map<String, List<String>> parse(String text) {
     return FilterJson.parse(text)
-        .orElseThrow(() -> new RejectedException(Rejection.badParameter("invalid filter")));
+        .orElseThrow(() -> RejectedException.badParameter("invalid filter"));
   }
 }

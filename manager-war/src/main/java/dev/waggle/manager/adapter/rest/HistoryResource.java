@@ -8,7 +8,6 @@ import dev.waggle.manager.core.reading.history.HistoryReader;
 import dev.waggle.manager.core.reading.history.HistoryRow;
 import dev.waggle.manager.core.reading.history.timeline.Stories;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.object.Cluster;
@@ -178,6 +177,6 @@ public class HistoryResource {
   }
 
   private static RejectedException invalid(String name, String text) {
-    return new RejectedException(Rejection.badParameter("invalid value for " + name + ": " + text));
+    return RejectedException.badParameter("invalid value for " + name + ": " + text);
   }
 }

@@ -1,10 +1,11 @@
 package dev.waggle.manager.adapter.rest;
 
+import static dev.waggle.manager.core.state.decision.RejectedException.system;
+
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.agents.logs.LogQuery;
 import dev.waggle.manager.core.reading.lists.TaskAnswers;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.api.ApiVersion;
@@ -36,8 +37,7 @@ final class LogRequestCheck {
     this.query = query;
     this.version = version;
     if (!flag("stdout") && !flag("stderr")) {
-      throw new RejectedException(
-          Rejection.badParameter("must specify at least one of 'stdout' or 'stderr'"));
+      throw RejectedException.badParameter("must specify at least one of 'stdout' or 'stderr'");
     }
   }
 
@@ -96,11 +96,11 @@ final class LogRequestCheck {
     try {
       long lines = Long.parseLong(tail);
       if (lines < 0) {
-        throw failed("negative tail values not supported");
+        throw system("negative tail values not supported");
       }
       return lines;
     } catch (NumberFormatException _) {
-      throw failed("tail value must be a positive integer or \"all\"");
+      throw system("tail value must be a positive integer or \"all\"");
     }
   }
 
@@ -118,12 +118,11 @@ final class LogRequestCheck {
     try {
       return Long.parseLong(text);
     } catch (NumberFormatException _) {
-      throw new RejectedException(
-          Rejection.badParameter(
-              "could not parse since timestamp: strconv.ParseInt: parsing \""
-                  + text
-                  + "\": "
-                  + (text.matches("[+-]?[0-9]+") ? "value out of range" : "invalid syntax")));
+      throw RejectedException.badParameter(
+          "could not parse since timestamp: strconv.ParseInt: parsing \""
+              + text
+              + "\": "
+              + (text.matches("[+-]?[0-9]+") ? "value out of range" : "invalid syntax"));
     }
   }
 
@@ -136,10 +135,6 @@ final class LogRequestCheck {
   }
 
   private static RejectedException noContainer() {
-    return failed("logs only supported on container tasks");
-  }
-
-  private static RejectedException failed(String message) {
-    return new RejectedException(Rejection.system(message));
+    return system("logs only supported on container tasks");
   }
 }

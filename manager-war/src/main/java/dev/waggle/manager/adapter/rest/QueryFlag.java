@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.GoBoolean;
 import dev.waggle.model.validation.GoText;
@@ -38,7 +37,6 @@ public final class QueryFlag {
 
   private static boolean parse(String value, String refusal) {
     return !value.isEmpty()
-        && GoBoolean.strict(value)
-            .orElseThrow(() -> new RejectedException(Rejection.badParameter(refusal)));
+        && GoBoolean.strict(value).orElseThrow(() -> RejectedException.badParameter(refusal));
   }
 }

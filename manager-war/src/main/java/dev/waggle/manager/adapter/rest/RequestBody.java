@@ -2,7 +2,6 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import java.nio.charset.StandardCharsets;
 
@@ -21,7 +20,7 @@ public final class RequestBody {
     try {
       return EngineJson.api().fromClient(body.length == 0 ? EMPTY_OBJECT : body, type);
     } catch (MalformedJsonException e) {
-      throw new RejectedException(Rejection.badParameter(String.valueOf(e.getMessage())));
+      throw RejectedException.badParameter(String.valueOf(e.getMessage()));
     }
   }
 }

@@ -7,7 +7,6 @@ import dev.waggle.manager.core.membership.cluster.RootCommands;
 import dev.waggle.manager.core.membership.cluster.RootMaker;
 import dev.waggle.manager.core.membership.cluster.SwarmMembership;
 import dev.waggle.manager.core.membership.cluster.TokenRotation;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
@@ -53,8 +52,7 @@ public class SwarmResource {
     return proposals
         .read()
         .cluster()
-        .orElseThrow(
-            () -> new RejectedException(Rejection.unavailable(LocalSwarm.MANAGER_NOT_READY)));
+        .orElseThrow(() -> RejectedException.unavailable(LocalSwarm.MANAGER_NOT_READY));
   }
 
   /** Answers the node's id as a JSON string. */

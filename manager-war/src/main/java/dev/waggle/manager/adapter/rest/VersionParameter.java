@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.decision.RejectedException;
+import static dev.waggle.manager.core.state.decision.RejectedException.badParameter;
+
 import dev.waggle.model.validation.GoText;
 import java.util.OptionalLong;
 
@@ -17,7 +17,7 @@ public final class VersionParameter {
   public static long parse(String kind, String value) {
     return number(value)
         .orElseThrow(() ->
-            refused(
+            badParameter(
                 "invalid "
                     + kind
                     + " version '"
@@ -30,11 +30,7 @@ public final class VersionParameter {
 
   /** Like {@link #parse}, with Docker's shorter error message for secrets and configs. */
   public static long parseShort(String kind, String value) {
-    return number(value).orElseThrow(() -> refused("invalid " + kind + " version"));
-  }
-
-  private static RejectedException refused(String message) {
-    return new RejectedException(Rejection.badParameter(message));
+    return number(value).orElseThrow(() -> badParameter("invalid " + kind + " version"));
   }
 
   private static OptionalLong number(String value) {

@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.security;
 
-import dev.waggle.manager.core.state.Rejection;
+import static dev.waggle.manager.core.state.decision.RejectedException.unavailable;
+
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.meta.Printable;
@@ -179,9 +180,5 @@ public final class ExternalSigner {
   /** Names a CA by host and port only: joining nodes see this, and the URL may hold a token. */
   private static String name(String url) {
     return "the external CA " + url.replaceAll("^\\w+://([^/]*@)?|[/?#].*", "");
-  }
-
-  private static RejectedException unavailable(String why) {
-    return new RejectedException(Rejection.unavailable(why));
   }
 }

@@ -81,8 +81,7 @@ public final class LeaderAdmission implements Admission {
             .flatMap(ClusterState::cluster)
             .map(cluster -> cluster.bookkeeping().caCertPem())
             .or(() -> runtime.credentials().map(NodeCredentials::root))
-            .orElseThrow(() ->
-                new RejectedException(Rejection.unavailable("This node is not part of a swarm"))));
+            .orElseThrow(() -> RejectedException.unavailable("This node is not part of a swarm")));
   }
 
   @Override
@@ -229,8 +228,7 @@ public final class LeaderAdmission implements Admission {
   private NodeIdentity self() {
     return runtime
         .identity()
-        .orElseThrow(
-            () -> new RejectedException(Rejection.unavailable("This node is not part of a swarm")));
+        .orElseThrow(() -> RejectedException.unavailable("This node is not part of a swarm"));
   }
 
   @Override
@@ -240,14 +238,8 @@ public final class LeaderAdmission implements Admission {
     if (runtime.identity().filter(self -> self.nodeId().equals(manager)).isEmpty()) {
       whyUnreachable(manager, listeners.addr())
           .ifPresent(why -> {
-            throw new RejectedException(
-                Rejection.badParameter(
-                    "manager "
-                        + manager
-                        + " is not reachable at "
-                        + listeners.addr()
-                        + ": "
-                        + why));
+            throw RejectedException.badParameter(
+                "manager " + manager + " is not reachable at " + listeners.addr() + ": " + why);
           });
     }
     runtime
@@ -263,8 +255,7 @@ public final class LeaderAdmission implements Admission {
   /** Validates an address before it is stored, shown, and sent to every node. */
   private static void requireAddress(String text) {
     if (HostAndPort.parse(text).filter(HostAndPort::isWellFormed).isEmpty()) {
-      throw new RejectedException(
-          Rejection.badParameter("expected HOST:PORT, got " + ReportLimits.text(text)));
+      throw RejectedException.badParameter("expected HOST:PORT, got " + ReportLimits.text(text));
     }
   }
 
@@ -296,8 +287,7 @@ public final class LeaderAdmission implements Admission {
   private static Cluster cluster(ClusterState state) {
     return state
         .cluster()
-        .orElseThrow(() ->
-            new RejectedException(Rejection.unavailable("the swarm is still being initialized")));
+        .orElseThrow(() -> RejectedException.unavailable("the swarm is still being initialized"));
   }
 
   private static JoinTokens tokens(Cluster cluster) {

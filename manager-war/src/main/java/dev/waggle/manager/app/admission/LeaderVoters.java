@@ -101,8 +101,7 @@ final class LeaderVoters {
   private RaftGroup group() {
     return current
         .group()
-        .orElseThrow(
-            () -> new RejectedException(Rejection.unavailable("this node is not a manager")));
+        .orElseThrow(() -> RejectedException.unavailable("this node is not a manager"));
   }
 
   private static String raftId(Node node) {

@@ -3,7 +3,6 @@ package dev.waggle.manager.app.admission;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.waggle.manager.adapter.node.Addressing;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.node.Threads;
 import java.io.EOFException;
@@ -61,13 +60,12 @@ public final class ReachabilityCheck implements AutoCloseable {
     try {
       greeter.open(cluster);
     } catch (IOException e) {
-      throw new RejectedException(
-          Rejection.badParameter(
-              "cannot listen on "
-                  + Addressing.text(cluster)
-                  + " ("
-                  + e.getMessage()
-                  + "): free the port, or choose another address with --listen-addr"));
+      throw RejectedException.badParameter(
+          "cannot listen on "
+              + Addressing.text(cluster)
+              + " ("
+              + e.getMessage()
+              + "): free the port, or choose another address with --listen-addr");
     }
     try {
       greeter.open(raft);
@@ -136,11 +134,10 @@ public final class ReachabilityCheck implements AutoCloseable {
     } catch (ConnectException | IllegalArgumentException e) {
       throw unreachable(at, String.valueOf(e.getMessage()));
     } catch (IOException e) {
-      throw new RejectedException(
-          Rejection.unavailable(
-              ("the managers get no answer from this node at %s (%s): if this lasts, open that"
-                      + " port in the firewall, and check --advertise-addr")
-                  .formatted(at, e.getMessage())));
+      throw RejectedException.unavailable(
+          ("the managers get no answer from this node at %s (%s): if this lasts, open that"
+                  + " port in the firewall, and check --advertise-addr")
+              .formatted(at, e.getMessage()));
     }
   }
 
@@ -169,11 +166,10 @@ public final class ReachabilityCheck implements AutoCloseable {
   }
 
   private static RejectedException unreachable(String at, String why) {
-    return new RejectedException(
-        Rejection.badParameter(
-            ("the managers cannot reach this node at %s (%s): set --advertise-addr to an address"
-                    + " of this machine, and open that port in the firewall")
-                .formatted(at, why)));
+    return RejectedException.badParameter(
+        ("the managers cannot reach this node at %s (%s): set --advertise-addr to an address"
+                + " of this machine, and open that port in the firewall")
+            .formatted(at, why));
   }
 
   @Override

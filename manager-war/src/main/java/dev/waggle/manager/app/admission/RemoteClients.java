@@ -1,5 +1,7 @@
 package dev.waggle.manager.app.admission;
 
+import static dev.waggle.manager.core.state.decision.RejectedException.badParameter;
+
 import dev.waggle.manager.adapter.gate.access.Clients;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.security.CaOrder;
@@ -18,7 +20,6 @@ import dev.waggle.manager.core.membership.cluster.ClientIssuer;
 import dev.waggle.manager.core.membership.cluster.ClientRules;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.ClientGrant;
@@ -164,8 +165,7 @@ public final class RemoteClients implements Clients, ClientIssuer {
   }
 
   private static RejectedException caChanged() {
-    return new RejectedException(
-        Rejection.unavailable("the swarm's CA has just changed: try again"));
+    return RejectedException.unavailable("the swarm's CA has just changed: try again");
   }
 
   private static Map<String, String> managers(ClusterState state) {
@@ -175,10 +175,6 @@ public final class RemoteClients implements Clients, ClientIssuer {
         .forEach(node ->
             node.bookkeeping().clusterAddr().ifPresent(at -> managers.put(node.id().value(), at)));
     return managers;
-  }
-
-  private static RejectedException badParameter(String message) {
-    return new RejectedException(Rejection.badParameter(message));
   }
 
   @Override

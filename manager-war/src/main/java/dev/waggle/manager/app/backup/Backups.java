@@ -5,7 +5,6 @@ import dev.waggle.manager.core.membership.backup.BackupCommands;
 import dev.waggle.manager.core.membership.backup.BackupService;
 import dev.waggle.manager.core.membership.backup.RestoredState;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.BackupPart;
@@ -140,11 +139,10 @@ public final class Backups implements BackupService, AutoCloseable {
       }
       return new RestoredState(state, file.header().takenAt());
     } catch (BadBackup e) {
-      throw new RejectedException(Rejection.badParameter(e.why()));
+      throw RejectedException.badParameter(e.why());
     } catch (EntryCodec.UnreadableEntryException _) {
-      throw new RejectedException(
-          Rejection.badParameter(
-              "this version of Waggle cannot read the state in the backup: install the version that took it, or a newer one"));
+      throw RejectedException.badParameter(
+          "this version of Waggle cannot read the state in the backup: install the version that took it, or a newer one");
     }
   }
 

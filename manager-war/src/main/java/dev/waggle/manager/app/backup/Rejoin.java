@@ -1,5 +1,7 @@
 package dev.waggle.manager.app.backup;
 
+import static dev.waggle.manager.core.state.decision.RejectedException.conflict;
+
 import dev.waggle.manager.adapter.node.DataDirectory;
 import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.adapter.security.ReloadableTls;
@@ -11,7 +13,6 @@ import dev.waggle.manager.core.membership.backup.RefusedCalls;
 import dev.waggle.manager.core.membership.cluster.EpochRule;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.membership.cluster.Rehearsals;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.net.HostAndPort;
@@ -176,20 +177,18 @@ public final class Rejoin implements AutoCloseable {
 
   private static <V> V queryOrThrow(String address, Queries.Query<String, V> query) {
     if (HostAndPort.parse(address).filter(HostAndPort::isWellFormed).isEmpty()) {
-      throw new RejectedException(
-          Rejection.badParameter("expected HOST:PORT, got " + ReportLimits.text(address)));
+      throw RejectedException.badParameter("expected HOST:PORT, got " + ReportLimits.text(address));
     }
     Queries.Result<V> result = Queries.queryAll(List.of(address), query).values().iterator().next();
     return result
         .answer()
         .orElseThrow(() ->
-            new RejectedException(
-                Rejection.unavailable(
-                    "no manager of this node's swarm answers at "
-                        + address
-                        + " ("
-                        + result.problem().orElse("")
-                        + "): check the address and the firewall")));
+            RejectedException.unavailable(
+                "no manager of this node's swarm answers at "
+                    + address
+                    + " ("
+                    + result.problem().orElse("")
+                    + "): check the address and the firewall"));
   }
 
   /**
@@ -231,16 +230,11 @@ public final class Rejoin implements AutoCloseable {
 
   private NodeIdentity self() {
     if (dataDirectory.isLocked()) {
-      throw new RejectedException(Rejection.unavailable(LocalSwarm.IS_LOCKED));
+      throw RejectedException.unavailable(LocalSwarm.IS_LOCKED);
     }
     return dataDirectory
         .identity()
-        .orElseThrow(
-            () -> new RejectedException(Rejection.unavailable("This node is not part of a swarm")));
-  }
-
-  private static RejectedException conflict(String why) {
-    return new RejectedException(Rejection.conflict(why));
+        .orElseThrow(() -> RejectedException.unavailable("This node is not part of a swarm"));
   }
 
   @Override

@@ -3,7 +3,6 @@ package dev.waggle.manager.app.backup;
 import dev.waggle.manager.core.membership.backup.LeaderAfterRestore;
 import dev.waggle.manager.core.membership.backup.RejoinRule;
 import dev.waggle.manager.core.membership.backup.RejoinRule.Decision;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.AgentDirectory;
@@ -58,9 +57,8 @@ final class RejoinFiles {
     long end = System.nanoTime() + AGENT_TIMEOUT.toNanos();
     while (agentEpoch() >= epoch) {
       if (System.nanoTime() - end > 0 || Thread.currentThread().isInterrupted()) {
-        throw new RejectedException(
-            Rejection.unavailable(
-                "this node has begun to go back, but its agent is slow or cannot write to its disk: run the command again"));
+        throw RejectedException.unavailable(
+            "this node has begun to go back, but its agent is slow or cannot write to its disk: run the command again");
       }
       LockSupport.parkNanos(POLL.toNanos());
     }

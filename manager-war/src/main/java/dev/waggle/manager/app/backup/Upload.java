@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.backup;
 
-import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.decision.RejectedException;
+import static dev.waggle.manager.core.state.decision.RejectedException.badParameter;
+
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.spec.Payload;
 import java.nio.ByteBuffer;
@@ -24,7 +24,7 @@ final class Upload {
 
   synchronized void add(BackupPart part, long nowNanos) {
     if (part.size() > maxBytes) {
-      throw refused(
+      throw badParameter(
           "the backup has "
               + part.size()
               + " bytes, and this node's heap can restore "
@@ -38,7 +38,7 @@ final class Upload {
             && part.offset() == file.position()
             && data.length <= file.remaining();
     if (!isFirst && !isNext) {
-      throw refused(
+      throw badParameter(
           "this part does not continue the backup that is being sent: start again at offset 0");
     }
     if (isFirst) {
@@ -52,7 +52,7 @@ final class Upload {
   /** Returns the received bytes and resets the upload. */
   synchronized ByteBuffer take() {
     if (file.position() == 0) {
-      throw refused("no backup was sent to this node: use waggle restore FILE");
+      throw badParameter("no backup was sent to this node: use waggle restore FILE");
     }
     ByteBuffer taken = file.flip();
     drop();
@@ -68,9 +68,5 @@ final class Upload {
 
   private void drop() {
     file = ByteBuffer.allocate(0);
-  }
-
-  private static RejectedException refused(String why) {
-    return new RejectedException(Rejection.badParameter(why));
   }
 }

@@ -4,7 +4,6 @@ import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.listener.GateException;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.security.ConsoleTls;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
@@ -114,7 +113,7 @@ public final class ConsolePort implements AutoCloseable {
         bound =
             Optional.of(options.listen().map(this::openWithTls).orElseGet(this::openOnLoopback));
       } catch (GateException | IllegalArgumentException e) {
-        throw new RejectedException(Rejection.system(String.valueOf(e.getMessage())));
+        throw RejectedException.system(String.valueOf(e.getMessage()));
       }
       LOG.log(Level.INFO, "the console listens on " + Addressing.text(bound.get()));
       thread.wake();
@@ -205,8 +204,7 @@ public final class ConsolePort implements AutoCloseable {
   }
 
   private static RejectedException notReady() {
-    return new RejectedException(
-        Rejection.unavailable("this manager is starting: try again in a moment"));
+    return RejectedException.unavailable("this manager is starting: try again in a moment");
   }
 
   /** Stops following the sessions. The gate closes the listener. */

@@ -105,10 +105,9 @@ public final class LoginService implements ConsoleLogins {
               .map(manager -> Addressing.host(manager.addr()))
               .distinct()
               .collect(Collectors.joining(", "));
-      throw new RejectedException(
-          Rejection.unavailable(
-              "this node is a worker, and only managers serve the console: run \"waggle console\" on a manager"
-                  + (managers.isEmpty() ? "" : " (" + managers + ")")));
+      throw RejectedException.unavailable(
+          "this node is a worker, and only managers serve the console: run \"waggle console\" on a manager"
+              + (managers.isEmpty() ? "" : " (" + managers + ")"));
     }
   }
 

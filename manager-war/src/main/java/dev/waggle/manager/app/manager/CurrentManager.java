@@ -24,7 +24,6 @@ import dev.waggle.manager.core.reading.monitor.LogCondition;
 import dev.waggle.manager.core.reading.monitor.Metric;
 import dev.waggle.manager.core.reading.monitor.UsageMetrics;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.ForwardedRequest;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
@@ -204,7 +203,7 @@ public final class CurrentManager
   }
 
   ManagerRuntime manager() {
-    return runtime.orElseThrow(() -> new RejectedException(Rejection.unavailable(whyNoManager())));
+    return runtime.orElseThrow(() -> RejectedException.unavailable(whyNoManager()));
   }
 
   private String whyNoManager() {

@@ -8,7 +8,6 @@ import dev.waggle.manager.core.reading.forecast.Outage;
 import dev.waggle.manager.core.reading.forecast.Plan;
 import dev.waggle.manager.core.reading.forecast.WhatIf;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
@@ -52,8 +51,8 @@ public final class Forecasts implements Forecaster {
   }
 
   private static <T> T busy() {
-    throw new RejectedException(
-        Rejection.unavailable("the leader is busy with other plans: try again in a moment"));
+    throw RejectedException.unavailable(
+        "the leader is busy with other plans: try again in a moment");
   }
 
   private Forecast forecast() {

@@ -12,7 +12,6 @@ import dev.waggle.manager.core.reading.policy.RebalanceReport;
 import dev.waggle.manager.core.reading.site.SiteSource;
 import dev.waggle.manager.core.reading.site.SteadySites;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.NodeId;
@@ -58,7 +57,7 @@ public final class LiveViews implements ViewSource {
     ManagerRuntime manager = current.manager();
     ClusterState state = manager.state();
     if (state.cluster().isEmpty()) {
-      throw new RejectedException(Rejection.unavailable(LocalSwarm.MANAGER_NOT_READY));
+      throw RejectedException.unavailable(LocalSwarm.MANAGER_NOT_READY);
     }
     return cachedViews(
         state,

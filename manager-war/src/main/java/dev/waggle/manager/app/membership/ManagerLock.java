@@ -10,7 +10,6 @@ import dev.waggle.manager.core.membership.cluster.Autolock;
 import dev.waggle.manager.core.membership.cluster.UnlockKeys;
 import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.ByEngine;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.manager.core.state.decision.RejectedException;
@@ -103,7 +102,7 @@ final class ManagerLock implements AutoCloseable {
     requireLocked();
     byte[] key =
         UnlockKeys.parse(input)
-            .orElseThrow(() -> new RejectedException(Rejection.badParameter("invalid key string")));
+            .orElseThrow(() -> RejectedException.badParameter("invalid key string"));
     if (!dataDirectory.unlock(key)) {
       LOG.log(
           Level.WARNING,

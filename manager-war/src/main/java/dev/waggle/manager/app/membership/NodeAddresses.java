@@ -5,7 +5,6 @@ import dev.waggle.manager.adapter.node.Addresses.Resolved;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.Relocation;
 import dev.waggle.manager.adapter.node.SystemInterfaces;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.SwarmInitRequest;
 import dev.waggle.model.api.SwarmJoinRequest;
@@ -80,11 +79,10 @@ public final class NodeAddresses {
   private static void requireUsable(String address) {
     if (IpVersion.of(address).equals(Optional.of(IpVersion.V6))
         && Boolean.getBoolean("java.net.preferIPv4Stack")) {
-      throw new RejectedException(
-          Rejection.badParameter(
-              "this JVM cannot use "
-                  + address
-                  + ": start the server without -Djava.net.preferIPv4Stack=true"));
+      throw RejectedException.badParameter(
+          "this JVM cannot use "
+              + address
+              + ": start the server without -Djava.net.preferIPv4Stack=true");
     }
   }
 

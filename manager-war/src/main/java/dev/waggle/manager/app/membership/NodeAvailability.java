@@ -1,6 +1,5 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.spec.Availability;
 import java.util.Locale;
@@ -23,6 +22,6 @@ final class NodeAvailability {
         return availability;
       }
     }
-    throw new RejectedException(Rejection.badParameter("invalid Availability: \"" + text + "\""));
+    throw RejectedException.badParameter("invalid Availability: \"" + text + "\"");
   }
 }

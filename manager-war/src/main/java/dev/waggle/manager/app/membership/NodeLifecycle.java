@@ -1,5 +1,7 @@
 package dev.waggle.manager.app.membership;
 
+import static dev.waggle.manager.core.state.decision.RejectedException.system;
+
 import dev.waggle.manager.app.backup.Backups;
 import dev.waggle.manager.core.membership.backup.RestoredState;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
@@ -150,7 +152,7 @@ final class NodeLifecycle implements SwarmMembership {
     await(new NodeRequest.ApplyAutolock(), CHANGE_WAIT, () -> LeaderErrors.DEADLINE);
     Optional<String> failure = runtime.lock().warning();
     if (failure.isPresent()) {
-      throw systemError("The swarm was updated. " + failure.get());
+      throw system("The swarm was updated. " + failure.get());
     }
   }
 
@@ -208,10 +210,6 @@ final class NodeLifecycle implements SwarmMembership {
       return rejected;
     }
     LOG.log(Level.WARNING, "a change of this node's membership failed", cause);
-    return systemError(String.valueOf(cause.getMessage()));
-  }
-
-  private static RejectedException systemError(String message) {
-    return new RejectedException(Rejection.system(message));
+    return system(String.valueOf(cause.getMessage()));
   }
 }

@@ -19,7 +19,6 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.Install;
 import dev.waggle.manager.core.membership.lifecycle.NodeRequest;
 import dev.waggle.manager.core.reading.lists.ImageList;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.RestoreReport;
@@ -90,7 +89,7 @@ final class RestoreRequests {
 
   private static void refuseIf(Optional<String> why) {
     if (why.isPresent()) {
-      throw new RejectedException(Rejection.conflict(why.get()));
+      throw RejectedException.conflict(why.get());
     }
   }
 
@@ -203,10 +202,9 @@ final class RestoreRequests {
       return new NodeCredentials(
           certificate + stored.intermediates(), key.pem(), stored.caCertPem());
     } catch (RejectedException e) {
-      throw new RejectedException(
-          Rejection.unavailable(
-              e.rejection().message()
-                  + ". A restore needs a CA of the swarm's root that asks for no client certificate: start it, or name another with --external-ca URL"));
+      throw RejectedException.unavailable(
+          e.rejection().message()
+              + ". A restore needs a CA of the swarm's root that asks for no client certificate: start it, or name another with --external-ca URL");
     }
   }
 

@@ -118,10 +118,9 @@ final class MoveDriver {
     for (LocalData data : plan.outermost()) {
       if (estimate.missing().contains(data.source())
           && NodePins.isWritten(plan.from(), data.key())) {
-        throw new RejectedException(
-            Rejection.conflict(
-                "%s is gone from %s: see \"waggle volume ls\""
-                    .formatted(data.kindAndName(), plan.from().displayName())));
+        throw RejectedException.conflict(
+            "%s is gone from %s: see \"waggle volume ls\""
+                .formatted(data.kindAndName(), plan.from().displayName()));
       }
     }
     totalBytes = estimate.bytes();
@@ -157,10 +156,9 @@ final class MoveDriver {
         progressedAt = now;
       }
       if (report.hasEnded() || now - progressedAt > STOP_MILLIS) {
-        throw new RejectedException(
-            Rejection.conflict(
-                "%s cannot get %s (%s). Pull or load it there, or deploy an image and a login that work"
-                    .formatted(to.displayName(), subject, text.isEmpty() ? "no answer" : text)));
+        throw RejectedException.conflict(
+            "%s cannot get %s (%s). Pull or load it there, or deploy an image and a login that work"
+                .formatted(to.displayName(), subject, text.isEmpty() ? "no answer" : text));
       }
       show("Pulling " + subject + (text.isEmpty() ? "" : ": " + text));
       renewIfDue();
@@ -202,10 +200,9 @@ final class MoveDriver {
       long late = swarm.nowMillis() - start - STOP_MILLIS;
       if (users.stream()
           .allMatch(task -> late > UnreportedEnds.stopGrace(state, task).toMillis())) {
-        throw new RejectedException(
-            Rejection.conflict(
-                Words.names(MovePlan.namesOf(state, users))
-                    + " did not stop: check the engines of both nodes"));
+        throw RejectedException.conflict(
+            Words.names(MovePlan.namesOf(state, users))
+                + " did not stop: check the engines of both nodes");
       }
       await("Stopping ", state, users);
     }
@@ -259,19 +256,15 @@ final class MoveDriver {
     if (LeaderErrors.contains(failure) && hasPin.test(plan.to())) {
       return;
     }
-    throw new RejectedException(
-        Rejection.conflict(
-            failure.reason().replaceFirst("\\.$", "")
-                + (hasPin.test(plan.from())
-                    ? ". The data stays on " + plan.from().displayName()
-                    : ". \"waggle volume ls\" shows which copy is pinned")
-                + (setAside.isEmpty()
-                    ? ""
-                    : ". "
-                        + plan.to().displayName()
-                        + " has set aside "
-                        + String.join(", ", setAside))
-                + ". The same command tries again"));
+    throw RejectedException.conflict(
+        failure.reason().replaceFirst("\\.$", "")
+            + (hasPin.test(plan.from())
+                ? ". The data stays on " + plan.from().displayName()
+                : ". \"waggle volume ls\" shows which copy is pinned")
+            + (setAside.isEmpty()
+                ? ""
+                : ". " + plan.to().displayName() + " has set aside " + String.join(", ", setAside))
+            + ". The same command tries again");
   }
 
   /** Returns false if no leader has answered. Then the lease expires. */

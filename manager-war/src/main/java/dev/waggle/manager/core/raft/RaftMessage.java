@@ -49,11 +49,7 @@ public sealed interface RaftMessage {
       boolean preVote,
       String lost,
       Optional<LogEnd> end)
-      implements RaftMessage {
-    public VoteAnswer(long term, long roundTerm, boolean granted, boolean preVote) {
-      this(term, roundTerm, granted, preVote, "", Optional.empty());
-    }
-  }
+      implements RaftMessage {}
 
   /** Term and index of a log's last entry. */
   record LogEnd(long term, long index) {}

@@ -222,7 +222,7 @@ public final class RaftNode {
     return raftRole.isServing() && term == term();
   }
 
-  public RaftStatus status(Duration longestStall, Optional<String> failure) {
+  public RaftStatus status(Optional<String> failure) {
     return new RaftStatus(
         term(),
         role(),
@@ -237,7 +237,6 @@ public final class RaftNode {
         matchIndexes(),
         raftRole.elections().lostRecords(),
         Duration.ofMillis(raftRole.timeout().limit()),
-        longestStall,
         raftRole.caughtUp().caughtUpAt(),
         failure);
   }

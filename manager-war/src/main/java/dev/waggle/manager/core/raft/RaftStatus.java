@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
  * @param matchIndexes on the leader: per other member the last index it holds
  * @param lost the {@code --accept-cut} value of each member known to have lost its last record
  * @param silenceLimit the current failure timeout
- * @param longestStall the longest time that one step of the log thread took so far
  * @param caughtUpAt when it last had applied all that a leader had committed, in monotonic
  *     milliseconds
  * @param failure why the group has stopped, empty while it runs
@@ -38,7 +37,6 @@ public record RaftStatus(
     Map<String, Long> matchIndexes,
     Map<String, String> lost,
     Duration silenceLimit,
-    Duration longestStall,
     OptionalLong caughtUpAt,
     Optional<String> failure) {
 

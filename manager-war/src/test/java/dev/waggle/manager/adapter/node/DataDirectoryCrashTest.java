@@ -42,7 +42,7 @@ class DataDirectoryCrashTest {
           dataDirectory.identity().map(i -> i.withDiskIdentity(DiskIdentity.NONE)),
           dataDirectory.credentials(),
           dataDirectory.pendingJoin(),
-          !DataDirectoryCheck.isEmpty(dataDirectory.raftDirectory()),
+          !isEmpty(dataDirectory.raftDirectory()),
           Files.exists(dataDirectory.directory().resolve("node/raft.key")));
     }
   }
@@ -317,5 +317,14 @@ class DataDirectoryCrashTest {
 
   private static DataDirectory open(Path directory, Disk disk) {
     return DataDirectory.open(directory, false, disk, DataDirectories.MACHINE);
+  }
+
+  private static boolean isEmpty(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return true;
+    }
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries.findAny().isEmpty();
+    }
   }
 }

@@ -29,7 +29,7 @@ class LossAtStartTest {
   }
 
   private static RaftConfig given(String accepted) {
-    return RaftConfig.alone(
+    return RaftConfigs.alone(
             Path.of("unused"), "a.1", new InetSocketAddress("127.0.0.1", 1), "group")
         .withAcceptedLostRecord(Optional.of(accepted).filter(name -> !name.isEmpty()));
   }

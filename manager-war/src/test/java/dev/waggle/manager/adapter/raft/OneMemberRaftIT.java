@@ -33,7 +33,7 @@ class OneMemberRaftIT {
   @TempDir private Path dir;
 
   private RaftConfig config() {
-    return RaftConfig.alone(dir.resolve("raft"), "a.1", FreePorts.address(), "waggle-test-1");
+    return RaftConfigs.alone(dir.resolve("raft"), "a.1", FreePorts.address(), "waggle-test-1");
   }
 
   private static long term(RecordingMachine machine) {

@@ -112,7 +112,7 @@ class PartitionRaftIT {
   @Test
   void a_learner_that_finds_nobody_gives_up_with_one_line() {
     RaftConfig lost =
-        RaftConfig.alone(dir.resolve("x"), "x.1", FreePorts.address(), "waggle-nobody-1")
+        RaftConfigs.alone(dir.resolve("x"), "x.1", FreePorts.address(), "waggle-nobody-1")
             .withVoters(List.of("a.1"));
     assertThatThrownBy(() -> RaftGroup.open(lost, RealGroup.CIPHER, new RecordingMachine()))
         .isInstanceOf(RaftStartException.class)
@@ -149,9 +149,9 @@ class PartitionRaftIT {
     Pair(String groupOfOne, String groupOfTwo) throws Exception {
       Path apart = Files.createTempDirectory(dir, "pair");
       RaftConfig one =
-          RaftConfig.alone(apart.resolve("one"), "a.1", FreePorts.address(), groupOfOne);
+          RaftConfigs.alone(apart.resolve("one"), "a.1", FreePorts.address(), groupOfOne);
       RaftConfig two =
-          RaftConfig.alone(apart.resolve("two"), "b.1", FreePorts.address(), groupOfTwo)
+          RaftConfigs.alone(apart.resolve("two"), "b.1", FreePorts.address(), groupOfTwo)
               .withManagers(List.of(one.bind()));
       LogCipher cipher = LogCipher.of(Map.of(1, new byte[32]));
       a = RaftGroup.open(one.withManagers(List.of(two.bind())), cipher, first);

@@ -32,7 +32,7 @@ class RaftMessageCodecTest {
     byte[] bytes = RaftMessageCodec.encode(answer);
     assertThat(RaftMessageCodec.decode(bytes, 0, bytes.length)).isEqualTo(answer);
 
-    byte[] old = RaftMessageCodec.encode(new VoteAnswer(3, 4, false, true));
+    byte[] old = RaftMessageCodec.encode(new VoteAnswer(3, 4, false, true, "", Optional.empty()));
     assertThat(old).hasSize(OLD_ANSWER).isEqualTo(Arrays.copyOf(bytes, OLD_ANSWER));
     assertThat(RaftMessageCodec.decode(old, 0, old.length))
         .isEqualTo(new VoteAnswer(3, 4, false, true, "", Optional.empty()));

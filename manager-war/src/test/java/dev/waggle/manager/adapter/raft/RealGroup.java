@@ -69,10 +69,10 @@ final class RealGroup implements AutoCloseable {
 
   private RaftConfig config(String id, List<String> voters) {
     RaftConfig config =
-        RaftConfig.alone(dir.resolve(id), id, FreePorts.address(), name)
+        RaftConfigs.alone(dir.resolve(id), id, FreePorts.address(), name)
             .withTuning(tuning)
             .withVoters(voters);
-    return tls.map(config::withTls).orElse(config);
+    return config.withTls(tls);
   }
 
   static RealGroup of(Path dir, RaftTuning tuning, String... ids) throws Exception {

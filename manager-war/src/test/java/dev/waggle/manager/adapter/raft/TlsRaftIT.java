@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -47,11 +48,11 @@ class TlsRaftIT {
       group.write(10);
       group.awaitAgreement();
       RaftConfig plain =
-          RaftConfig.alone(dir.resolve("x"), "x.1", FreePorts.address(), a.config.group())
+          RaftConfigs.alone(dir.resolve("x"), "x.1", FreePorts.address(), a.config.group())
               .withVoters(List.of("a.1", "b.1"))
               .withManagers(List.of(a.config.bind()));
       refused(plain);
-      refused(plain.withTls(context()));
+      refused(plain.withTls(Optional.of(context())));
       group.write(1);
       assertThat(a.group().status().reachable()).containsExactlyInAnyOrder("a.1", "b.1");
     }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.adapter.raft.EntryCodec.UnreadableEntryException;
 import dev.waggle.manager.adapter.raft.RaftConfig;
+import dev.waggle.manager.adapter.raft.RaftConfigs;
 import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.adapter.raft.disk.LogCipher;
 import dev.waggle.manager.core.raft.Leadership;
@@ -53,7 +54,7 @@ class NewerFormatRaftIT {
   }
 
   private RaftConfig config(String raftId, InetSocketAddress bind) {
-    return RaftConfig.alone(dir.resolve(raftId), raftId, bind, "waggle-newer-format")
+    return RaftConfigs.alone(dir.resolve(raftId), raftId, bind, "waggle-newer-format")
         .withVoters(List.of("a.1"))
         .withManagers(List.of(leaderAddress, joinerAddress));
   }

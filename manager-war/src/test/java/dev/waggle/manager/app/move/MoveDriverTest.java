@@ -26,6 +26,7 @@ import dev.waggle.protocol.RaftMembership;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -248,7 +249,7 @@ class MoveDriverTest {
     swarm.at(
         "Installing",
         () -> {
-          world.submit(OneOffCommands.create("once", dump));
+          world.submit(OneOffCommands.create("once", dump, Optional.empty()));
           world.pass(5);
           assertThat(world.waits("once")).singleElement().asString().contains("which moves");
         });

@@ -126,7 +126,7 @@ class BusyMembersTest {
             group.heal();
             run(4_000);
           }
-          assertThat(leader.node.status(Duration.ZERO, Optional.empty()).silenceLimit())
+          assertThat(leader.node.status(Optional.empty()).silenceLimit())
               .isGreaterThan(Duration.ofMillis(2_500));
         });
   }
@@ -279,7 +279,7 @@ class BusyMembersTest {
             group.start(restarted);
             run(2_500);
             assertThat(group.all())
-                .extracting(m -> m.node.status(Duration.ZERO, Optional.empty()).silenceLimit())
+                .extracting(m -> m.node.status(Optional.empty()).silenceLimit())
                 .containsOnly(RaftTuning.DEFAULT.leaderTimeout());
           }
         });
@@ -397,7 +397,7 @@ class BusyMembersTest {
           assertThat(leader.leads()).isFalse();
           assertThat(group.counts).doesNotContainKey("read");
           assertThat(group.acknowledged).hasSize(acknowledged);
-          assertThat(leader.node.status(Duration.ZERO, Optional.empty()).caughtUpAt().orElse(0))
+          assertThat(leader.node.status(Optional.empty()).caughtUpAt().orElse(0))
               .isLessThanOrEqualTo(pausedAt);
         });
   }

@@ -44,7 +44,7 @@ class FewMessagesTest {
     assertThat(asked).hasSize(2 * 100);
     for (SimulatedGroup.Member member : group.all()) {
       assertThat(member.ticks).isLessThanOrEqualTo(2 * 100);
-      assertThat(member.node.status(Duration.ZERO, Optional.empty()).silenceLimit())
+      assertThat(member.node.status(Optional.empty()).silenceLimit())
           .isEqualTo(RaftTuning.DEFAULT.leaderTimeout());
     }
   }

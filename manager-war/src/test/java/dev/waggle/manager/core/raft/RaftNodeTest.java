@@ -90,8 +90,8 @@ class RaftNodeTest {
     node.onView(now, Set.of("b.1", "c.1"), false);
     pass(node, Duration.ofMillis(100));
     long term = node.term() + 1;
-    receive(node, "b.1", new VoteAnswer(node.term(), term, true, true));
-    receive(node, "b.1", new VoteAnswer(term, term, true, false));
+    receive(node, "b.1", new VoteAnswer(node.term(), term, true, true, "", Optional.empty()));
+    receive(node, "b.1", new VoteAnswer(term, term, true, false, "", Optional.empty()));
     assertThat(node.leads()).isTrue();
     return node;
   }
@@ -121,9 +121,9 @@ class RaftNodeTest {
     node.receive(now, "b.1", heartbeat);
     node.tick(now);
     node.receive(now + 10, "b.1", heartbeat);
-    assertThat(node.status(Duration.ZERO, Optional.empty()).caughtUpAt()).isEmpty();
+    assertThat(node.status(Optional.empty()).caughtUpAt()).isEmpty();
     node.receive(now + 1_000, "b.1", heartbeat);
-    assertThat(node.status(Duration.ZERO, Optional.empty()).caughtUpAt()).hasValue(now + 1_000);
+    assertThat(node.status(Optional.empty()).caughtUpAt()).hasValue(now + 1_000);
   }
 
   @Test
@@ -132,7 +132,7 @@ class RaftNodeTest {
     RaftNode node = leading();
     long answered = now;
     pass(node, Duration.ofMillis(500));
-    assertThat(node.status(Duration.ZERO, Optional.empty()).caughtUpAt()).hasValue(answered);
+    assertThat(node.status(Optional.empty()).caughtUpAt()).hasValue(answered);
   }
 
   @Test
@@ -140,10 +140,10 @@ class RaftNodeTest {
     holds(1);
     RaftNode node = node();
     node.receive(now, "b.1", new RaftMessage.Append(1, 2, 1, List.of(), 3, 0));
-    assertThat(node.status(Duration.ZERO, Optional.empty()).caughtUpAt()).isEmpty();
+    assertThat(node.status(Optional.empty()).caughtUpAt()).isEmpty();
     node.receive(now + 5, "b.1", new RaftMessage.Append(1, 2, 1, entries(1), 3, 0));
     node.tick(now + 50);
-    assertThat(node.status(Duration.ZERO, Optional.empty()).caughtUpAt()).hasValue(now + 5);
+    assertThat(node.status(Optional.empty()).caughtUpAt()).hasValue(now + 5);
   }
 
   @Test
@@ -243,8 +243,8 @@ class RaftNodeTest {
     RaftNode node = node();
     node.onView(now, Set.of("b.1"), false);
     pass(node, Duration.ofMillis(100));
-    receive(node, "b.1", new VoteAnswer(1, 2, true, true));
-    receive(node, "b.1", new VoteAnswer(2, 2, true, false));
+    receive(node, "b.1", new VoteAnswer(1, 2, true, true, "", Optional.empty()));
+    receive(node, "b.1", new VoteAnswer(2, 2, true, false, "", Optional.empty()));
     holdsAll(node, "b.1");
     assertThat(machine.leadership()).isEqualTo(new Leadership.Leading(2));
     return node;
@@ -273,7 +273,7 @@ class RaftNodeTest {
   }
 
   private static Set<String> standing(RaftNode node) {
-    return node.status(Duration.ZERO, Optional.empty()).reachableVoters();
+    return node.status(Optional.empty()).reachableVoters();
   }
 
   /** R6: if leadership ends within a batch of events, the batch's proposals are not appended. */
@@ -350,12 +350,15 @@ class RaftNodeTest {
     RaftNode node = node();
     node.onView(now, Set.of("b.1", "c.1"), false);
     pass(node, Duration.ofMillis(50));
-    receive(node, "b.1", new VoteAnswer(1, 2, true, true)); // into term 2
+    receive(node, "b.1", new VoteAnswer(1, 2, true, true, "", Optional.empty())); // into term 2
     pass(node, Duration.ofMillis(700)); // nobody voted: another pre-vote
-    receive(node, "b.1", new VoteAnswer(2, 3, true, true)); // into term 3
-    receive(node, "c.1", new VoteAnswer(2, 2, true, false)); // a late vote from term 2
+    receive(node, "b.1", new VoteAnswer(2, 3, true, true, "", Optional.empty())); // into term 3
+    receive(
+        node,
+        "c.1",
+        new VoteAnswer(2, 2, true, false, "", Optional.empty())); // a late vote from term 2
     assertThat(node.leads()).isFalse();
-    receive(node, "c.1", new VoteAnswer(3, 3, true, false));
+    receive(node, "c.1", new VoteAnswer(3, 3, true, false, "", Optional.empty()));
     assertThat(node.leads()).isTrue();
   }
 
@@ -364,11 +367,13 @@ class RaftNodeTest {
     holds();
     RaftNode node = node();
     receive(node, "b.1", new VoteRequest(5, 1, 1, false));
-    assertThat(lastSent(VoteAnswer.class)).isEqualTo(new VoteAnswer(5, 5, true, false));
+    assertThat(lastSent(VoteAnswer.class))
+        .isEqualTo(new VoteAnswer(5, 5, true, false, "", Optional.empty()));
     log = ChecksummedLog.open(disk, SimulatedDisk.CIPHER);
     RaftNode again = node();
     receive(again, "c.1", new VoteRequest(5, 1, 1, false));
-    assertThat(lastSent(VoteAnswer.class)).isEqualTo(new VoteAnswer(5, 5, false, false));
+    assertThat(lastSent(VoteAnswer.class))
+        .isEqualTo(new VoteAnswer(5, 5, false, false, "", Optional.empty()));
   }
 
   @Test
@@ -443,7 +448,7 @@ class RaftNodeTest {
     sent.clear();
     pass(node, Duration.ofSeconds(5));
     receive(node, "b.1", new VoteRequest(9, 9, 9, false));
-    assertThat(sent).containsExactly(new VoteAnswer(9, 9, false, false));
+    assertThat(sent).containsExactly(new VoteAnswer(9, 9, false, false, "", Optional.empty()));
   }
 
   @Test
@@ -452,9 +457,9 @@ class RaftNodeTest {
     RaftNode node = node();
     node.onView(now, Set.of("b.1", "c.1"), false);
     pass(node, Duration.ofMillis(50));
-    receive(node, "b.1", new VoteAnswer(1, 2, true, true)); // into term 2
+    receive(node, "b.1", new VoteAnswer(1, 2, true, true, "", Optional.empty())); // into term 2
     node.onView(now, Set.of("b.1", "c.1"), true);
-    receive(node, "b.1", new VoteAnswer(2, 2, true, false));
+    receive(node, "b.1", new VoteAnswer(2, 2, true, false, "", Optional.empty()));
     assertThat(node.leads()).isFalse();
   }
 
@@ -471,8 +476,8 @@ class RaftNodeTest {
         .as("it only asks, and shows what it had")
         .isNotEmpty()
         .containsOnly(new VoteRequest(2, 1, 4, true));
-    receive(node, "b.1", new VoteAnswer(1, 2, true, true));
-    receive(node, "c.1", new VoteAnswer(1, 2, true, true));
+    receive(node, "b.1", new VoteAnswer(1, 2, true, true, "", Optional.empty()));
+    receive(node, "c.1", new VoteAnswer(1, 2, true, true, "", Optional.empty()));
     assertThat(node.term()).as("votes count for nothing").isEqualTo(1);
     receive(node, "b.1", new VoteRequest(2, 1, 3, false));
     assertThat(lastSent(VoteAnswer.class))
@@ -651,8 +656,8 @@ class RaftNodeTest {
     receive(node, "c.1", new Append(3, 2, 2, entries(3), 2, 0));
     receive(node, "c.1", new RaftMessage.Resigned(3));
     pass(node, Duration.ofMillis(100));
-    receive(node, "b.1", new VoteAnswer(3, 4, true, true));
-    receive(node, "b.1", new VoteAnswer(4, 4, true, false));
+    receive(node, "b.1", new VoteAnswer(3, 4, true, true, "", Optional.empty()));
+    receive(node, "b.1", new VoteAnswer(4, 4, true, false, "", Optional.empty()));
     holdsAll(node, "b.1");
     node.propose(now, 4, new byte[] {4}, new FutureCallback<>());
     node.flush(now);
@@ -798,9 +803,9 @@ class RaftNodeTest {
     RaftNode node = node();
     node.onView(now, Set.of(), false);
     pass(node, Duration.ofMillis(100));
-    receive(node, "b.1", new VoteAnswer(1, 2, true, true));
+    receive(node, "b.1", new VoteAnswer(1, 2, true, true, "", Optional.empty()));
     pass(node, Duration.ofMillis(100));
-    receive(node, "b.1", new VoteAnswer(2, 2, true, false));
+    receive(node, "b.1", new VoteAnswer(2, 2, true, false, "", Optional.empty()));
     assertThat(node.leads()).isTrue();
   }
 
@@ -810,10 +815,10 @@ class RaftNodeTest {
     RaftNode node = node();
     node.onView(now, Set.of("b.1"), false);
     pass(node, Duration.ofMillis(50));
-    receive(node, "b.1", new VoteAnswer(1, 2, true, true)); // into term 2
-    receive(node, "c.1", new VoteAnswer(1, 2, true, true));
+    receive(node, "b.1", new VoteAnswer(1, 2, true, true, "", Optional.empty())); // into term 2
+    receive(node, "c.1", new VoteAnswer(1, 2, true, true, "", Optional.empty()));
     pass(node, Duration.ofMillis(50));
-    receive(node, "b.1", new VoteAnswer(2, 2, true, false));
+    receive(node, "b.1", new VoteAnswer(2, 2, true, false, "", Optional.empty()));
     assertThat(node.leads()).isTrue();
   }
 
@@ -828,7 +833,7 @@ class RaftNodeTest {
         receive(node, "c.1", new AppendAnswer(node.term(), true, log.lastAppended(), 0));
       }
     }
-    assertThat(node.status(Duration.ZERO, Optional.empty()).silenceLimit())
+    assertThat(node.status(Optional.empty()).silenceLimit())
         .isEqualTo(RaftTuning.DEFAULT.leaderTimeout());
   }
 }

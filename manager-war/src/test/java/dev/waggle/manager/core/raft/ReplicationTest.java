@@ -14,7 +14,6 @@ import dev.waggle.manager.core.raft.RaftMessage.Append;
 import dev.waggle.manager.core.raft.RaftMessage.AppendAnswer;
 import dev.waggle.manager.core.raft.RaftMessage.InstallSnapshot;
 import dev.waggle.manager.core.raft.RaftMessage.VoteAnswer;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,8 +58,8 @@ class ReplicationTest {
   private void lead() {
     node.onView(0, Set.of("b.1", "c.1"), false);
     node.tick(100);
-    receive("b.1", new VoteAnswer(1, 2, true, true));
-    receive("b.1", new VoteAnswer(2, 2, true, false));
+    receive("b.1", new VoteAnswer(1, 2, true, true, "", Optional.empty()));
+    receive("b.1", new VoteAnswer(2, 2, true, false, "", Optional.empty()));
     holdsAll("b.1");
     holdsAll("c.1");
     toB.clear();
@@ -73,8 +72,8 @@ class ReplicationTest {
     receive("b.1", new Append(1, 1, 1, List.of(VoterHistory.entry(1, five)), 2, 0));
     receive("b.1", new RaftMessage.Resigned(1));
     List<String> two = List.of("b.1", "c.1");
-    two.forEach(voter -> receive(voter, new VoteAnswer(1, 2, true, true)));
-    two.forEach(voter -> receive(voter, new VoteAnswer(2, 2, true, false)));
+    two.forEach(voter -> receive(voter, new VoteAnswer(1, 2, true, true, "", Optional.empty())));
+    two.forEach(voter -> receive(voter, new VoteAnswer(2, 2, true, false, "", Optional.empty())));
     two.forEach(this::holdsAll);
   }
 
@@ -277,8 +276,7 @@ class ReplicationTest {
     write(bytes("x"));
     receive("b.1", new AppendAnswer(2, false, 3, 0));
 
-    assertThat(node.status(Duration.ZERO, Optional.empty()).matchIndexes())
-        .containsEntry("b.1", 2L);
+    assertThat(node.status(Optional.empty()).matchIndexes()).containsEntry("b.1", 2L);
     assertThat(sentToB()).as("it gets the entry again").containsExactly(3L, 3L);
   }
 
@@ -292,8 +290,7 @@ class ReplicationTest {
     write(bytes("y"));
 
     assertThat(sentToB()).containsExactly(3L, 4L);
-    assertThat(node.status(Duration.ZERO, Optional.empty()).matchIndexes())
-        .containsEntry("b.1", 3L);
+    assertThat(node.status(Optional.empty()).matchIndexes()).containsEntry("b.1", 3L);
   }
 
   @Test

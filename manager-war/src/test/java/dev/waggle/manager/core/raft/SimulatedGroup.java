@@ -638,7 +638,7 @@ final class SimulatedGroup {
   @Override
   public String toString() {
     return members.values().stream()
-        .map(m -> "\n" + m.id + " " + m.node.status(Duration.ZERO, Optional.empty()))
+        .map(m -> "\n" + m.id + " " + m.node.status(Optional.empty()))
         .collect(Collectors.joining());
   }
 

@@ -1,9 +1,9 @@
 package dev.waggle.model.api;
 
+import dev.waggle.model.meta.ApiNamed;
 import dev.waggle.model.meta.Copies;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -19,16 +19,12 @@ public record ClientSummary(
     List<String> hosts,
     Optional<String> stack) {
   /** The state of the client's certificate. */
-  public enum State {
+  public enum State implements ApiNamed {
     VALID,
     EXPIRED,
     REVOKED,
     /** The swarm's root CA was rotated, and the client trusts the old one. */
-    SUPERSEDED;
-
-    public String apiName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    SUPERSEDED
   }
 
   public ClientSummary {

@@ -1,8 +1,8 @@
 package dev.waggle.model.api;
 
+import dev.waggle.model.meta.ApiNamed;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -19,7 +19,7 @@ public record VolumeListing(
   public static final int MAX_NAMES = 20;
 
   /** The state of a volume or path on its node. */
-  public enum Presence {
+  public enum Presence implements ApiNamed {
     PRESENT,
     EMPTY,
     /** Pinned, and no task has created it yet. */
@@ -27,11 +27,7 @@ public record VolumeListing(
     /** Pinned, and its node has lost it. */
     GONE,
     /** Pinned, and its node does not answer or cannot tell. */
-    UNKNOWN;
-
-    public String apiName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    UNKNOWN
   }
 
   /**

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param ofMember whether it is the data of one member of a cluster
  * @param stopped the services that would meet the empty data. A scheduled job is suspended
  * @param servers the services that run on it, so that a restore can reach it
- * @param stoppedServers those of {@code stopped} that a restore goes through; empty from 0.5
+ * @param stoppedServers those of {@code stopped} that a restore goes through
  * @param jobs the scheduled jobs that may be able to restore it
  * @param oldCopies the other nodes that have an old copy. No task starts there until it is deleted
  */
@@ -23,7 +23,7 @@ public record VolumeReset(
     boolean ofMember,
     List<Affected> stopped,
     List<Affected> servers,
-    Optional<List<Affected>> stoppedServers,
+    List<Affected> stoppedServers,
     List<Affected> jobs,
     List<String> oldCopies) {
   /** A service, and its stack. */
@@ -32,7 +32,7 @@ public record VolumeReset(
   public VolumeReset {
     stopped = Copies.of(stopped);
     servers = Copies.of(servers);
-    stoppedServers = stoppedServers.map(Copies::of);
+    stoppedServers = Copies.of(stoppedServers);
     jobs = Copies.of(jobs);
     oldCopies = Copies.of(oldCopies);
   }

@@ -1,9 +1,9 @@
 package dev.waggle.model.site;
 
+import dev.waggle.model.meta.ApiNamed;
 import dev.waggle.model.meta.OpenEnum;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -31,10 +31,6 @@ public record SiteCheck(List<Result> sites, long waitSeconds) {
       this(revision, id, changed, started, Optional.empty());
     }
 
-    public Request withTimeoutSeconds(Optional<Long> seconds) {
-      return new Request(revision, id, changed, started, seconds);
-    }
-
     /** How long a task may take to listen. */
     public Duration timeout() {
       return Duration.ofSeconds(
@@ -44,7 +40,7 @@ public record SiteCheck(List<Result> sites, long waitSeconds) {
 
   public record Result(SiteStatus site, Outcome outcome) {}
 
-  public enum Outcome implements OpenEnum {
+  public enum Outcome implements OpenEnum, ApiNamed {
     /** It has a fault or was not checked, but the deploy is not known to have broken it. */
     WARNING,
     PASSED,
@@ -53,11 +49,7 @@ public record SiteCheck(List<Result> sites, long waitSeconds) {
     /** The revision has failed, and is no default target of a rollback. */
     FAILED,
     /** The site answers, but a new task still listens nowhere. That is no verdict. */
-    TIMED_OUT;
-
-    public String apiName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    TIMED_OUT
   }
 
   public List<SiteStatus> with(Outcome outcome) {

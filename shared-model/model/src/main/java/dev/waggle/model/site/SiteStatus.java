@@ -1,8 +1,8 @@
 package dev.waggle.model.site;
 
+import dev.waggle.model.meta.ApiNamed;
 import dev.waggle.model.meta.OpenEnum;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -25,18 +25,14 @@ public record SiteStatus(
     Optional<Instant> checkedAt,
     Optional<Certificate> certificate) {
 
-  public enum State implements OpenEnum {
+  public enum State implements OpenEnum, ApiNamed {
     /** It was not asked yet, or the answer may be that of a middleware, router or other program. */
     UNKNOWN,
     /** The application answers with a status below 500, and has not turned to 400. */
     UP,
     DOWN,
     /** It has no replicas, or the user has opted out. */
-    UNCHECKED;
-
-    public String apiName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    UNCHECKED
   }
 
   /**

@@ -1,27 +1,17 @@
 package dev.waggle.model.spec;
 
-import java.util.Arrays;
+import dev.waggle.model.meta.ApiNamed;
 import java.util.Optional;
 
 /** Whether a node accepts tasks. */
-public enum Availability {
-  ACTIVE("active"),
+public enum Availability implements ApiNamed {
+  ACTIVE,
   /** The node gets no new tasks, and keeps its running ones. */
-  PAUSE("pause"),
+  PAUSE,
   /** The node gets no new tasks, and its running ones are shut down. */
-  DRAIN("drain");
-
-  private final String apiName;
-
-  Availability(String apiName) {
-    this.apiName = apiName;
-  }
-
-  public String apiName() {
-    return apiName;
-  }
+  DRAIN;
 
   public static Optional<Availability> fromApi(String word) {
-    return Arrays.stream(values()).filter(v -> v.apiName.equalsIgnoreCase(word)).findFirst();
+    return ApiNamed.find(values(), word);
   }
 }

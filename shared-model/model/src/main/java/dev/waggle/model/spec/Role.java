@@ -1,24 +1,14 @@
 package dev.waggle.model.spec;
 
-import java.util.Arrays;
+import dev.waggle.model.meta.ApiNamed;
 import java.util.Optional;
 
 /** A node's role in the swarm. */
-public enum Role {
-  WORKER("worker"),
-  MANAGER("manager");
-
-  private final String apiName;
-
-  Role(String apiName) {
-    this.apiName = apiName;
-  }
-
-  public String apiName() {
-    return apiName;
-  }
+public enum Role implements ApiNamed {
+  WORKER,
+  MANAGER;
 
   public static Optional<Role> fromApi(String word) {
-    return Arrays.stream(values()).filter(v -> v.apiName.equalsIgnoreCase(word)).findFirst();
+    return ApiNamed.find(values(), word);
   }
 }

@@ -1,9 +1,9 @@
 package dev.waggle.model.stack;
 
+import dev.waggle.model.meta.ApiNamed;
 import dev.waggle.model.spec.Payload;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -47,14 +47,10 @@ public record DeployRequest(
    * When a tag gets its newest digest. By default always, unless its {@code pull_policy} forbids
    * it.
    */
-  public enum ResolveImage {
+  public enum ResolveImage implements ApiNamed {
     ALWAYS,
     CHANGED,
-    NEVER;
-
-    public String apiName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    NEVER
   }
 
   /** Creates a request with default options. */

@@ -1,15 +1,11 @@
 package dev.waggle.model.stack;
 
-import java.util.Locale;
+import dev.waggle.model.meta.ApiNamed;
 
 /** A file or a variable that a stack's files name. */
 public record Input(Kind kind, String name) {
-  public enum Kind {
+  public enum Kind implements ApiNamed {
     FILE,
-    VARIABLE;
-
-    public String apiName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    VARIABLE
   }
 }

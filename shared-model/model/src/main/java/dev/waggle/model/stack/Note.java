@@ -1,6 +1,6 @@
 package dev.waggle.model.stack;
 
-import java.util.Locale;
+import dev.waggle.model.meta.ApiNamed;
 import java.util.Optional;
 
 /**
@@ -19,14 +19,10 @@ public record Note(
   }
 
   /** An error refuses the deploy. */
-  public enum Level {
+  public enum Level implements ApiNamed {
     ERROR,
     WARNING,
-    INFO;
-
-    public String apiName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    INFO
   }
 
   public static Note warning(String text) {

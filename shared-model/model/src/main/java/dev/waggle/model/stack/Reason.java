@@ -1,11 +1,11 @@
 package dev.waggle.model.stack;
 
+import dev.waggle.model.meta.ApiNamed;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.OpenEnum;
-import java.util.Locale;
 
 /** Why a service has its rollout state. Clients decide by this, never by the text beside it. */
-public enum Reason implements OpenEnum {
+public enum Reason implements OpenEnum, ApiNamed {
   /** A reason of a later version. */
   OTHER,
   /** It counts as failed only because someone else has changed or removed it. */
@@ -27,10 +27,6 @@ public enum Reason implements OpenEnum {
   NODE_AWAY,
   /** Its state is not the newest revision's doing, so no deploy waits for it or fails by it. */
   EXCUSED;
-
-  public String apiName() {
-    return name().toLowerCase(Locale.ROOT);
-  }
 
   /** Whether the text of a stored status gives this reason. */
   boolean isIn(String text) {

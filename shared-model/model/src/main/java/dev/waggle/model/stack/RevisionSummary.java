@@ -1,8 +1,8 @@
 package dev.waggle.model.stack;
 
+import dev.waggle.model.meta.ApiNamed;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -25,14 +25,10 @@ public record RevisionSummary(
     int services)
     implements RevisionSummaryBuilder.With {
   /** What created a revision. */
-  public enum Origin {
+  public enum Origin implements ApiNamed {
     DEPLOY,
     ROLLBACK,
     /** A snapshot of the running stack before a deploy or rollback, if no revision matched. */
-    FOUND;
-
-    public String apiName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    FOUND
   }
 }

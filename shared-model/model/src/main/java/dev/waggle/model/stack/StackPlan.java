@@ -1,8 +1,8 @@
 package dev.waggle.model.stack;
 
+import dev.waggle.model.meta.ApiNamed;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -30,29 +30,21 @@ public record StackPlan(
     List<String> useData)
     implements StackPlanBuilder.With {
   /** What happens to an object or a field. */
-  public enum Action {
+  public enum Action implements ApiNamed {
     CREATE,
     UPDATE,
     REMOVE,
     /** A job runs again with its unchanged spec. */
     RUN,
     /** A rollout that has failed is tried again. */
-    RETRY;
-
-    public String apiName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    RETRY
   }
 
   /** What had stopped a service that the plan starts. */
-  public enum Stop {
+  public enum Stop implements ApiNamed {
     BY_HAND,
     /** The service may meet empty data: nothing tells whether that was restored. */
-    BY_RESET;
-
-    public String apiName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    BY_RESET
   }
 
   /**

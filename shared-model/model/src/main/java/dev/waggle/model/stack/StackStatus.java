@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param services those of the newest revision, or all if there is none
  * @param drift what others have changed since that revision, without values
  * @param verdict the state without the services that are {@linkplain Reason#EXCUSED excused}, which
- *     is the result of a deploy; absent from managers up to 0.5
+ *     is the result of a deploy; a leader before 0.6 sends none, which is no success
  * @param warnings what a deploy says at its end
  * @param stopping whether an old task will soon exit or be killed, which adds a warning
  */

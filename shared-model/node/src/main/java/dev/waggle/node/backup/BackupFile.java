@@ -1,9 +1,9 @@
 package dev.waggle.node.backup;
 
+import dev.waggle.model.meta.Sha256;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.function.Consumer;
 import javax.crypto.Cipher;
 
@@ -48,17 +48,9 @@ public final class BackupFile {
   }
 
   private static boolean hasSum(ByteBuffer file, int sumOffset) {
-    MessageDigest sum = sha256();
+    MessageDigest sum = Sha256.newDigest();
     sum.update(file.slice(0, sumOffset));
     return ByteBuffer.wrap(sum.digest()).equals(file.slice(sumOffset, SUM_BYTES));
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every JDK has SHA-256", e);
-    }
   }
 
   public BackupHeader header() {

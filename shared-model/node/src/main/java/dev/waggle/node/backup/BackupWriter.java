@@ -1,5 +1,6 @@
 package dev.waggle.node.backup;
 
+import dev.waggle.model.meta.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
@@ -19,7 +20,7 @@ public final class BackupWriter extends OutputStream {
   /** Writes the header. The caller closes {@code to}. */
   public BackupWriter(OutputStream to, BackupHeader header, String secret) throws IOException {
     this.cipher = new ChunkCipher(header, secret);
-    this.out = new DigestOutputStream(to, BackupFile.sha256());
+    this.out = new DigestOutputStream(to, Sha256.newDigest());
     out.write(header.toBytes());
   }
 

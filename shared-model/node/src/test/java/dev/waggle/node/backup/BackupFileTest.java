@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.model.meta.Sha256;
 import dev.waggle.model.spec.Payload;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,7 +39,7 @@ class BackupFileTest {
     byte[] start = Arrays.copyOf(file, length);
     return ByteBuffer.allocate(length + 32)
         .put(start)
-        .put(BackupFile.sha256().digest(start))
+        .put(Sha256.newDigest().digest(start))
         .array();
   }
 

@@ -19,8 +19,4 @@ public record DataGuard(
     pinned = List.copyOf(pinned);
     expected = List.copyOf(expected);
   }
-
-  public DataGuard(List<String> pinned, List<String> expected, boolean keepsAnonymous) {
-    this(pinned, expected, keepsAnonymous, false);
-  }
 }

@@ -115,7 +115,7 @@ class DataEngineIT {
     List<String> keys = List.of(LocalData.of("shop_db", mount, 1).orElseThrow().key());
     // An id is never pulled.
     String image = sh("docker images -q --no-trunc $IMAGE");
-    return task(image, mount).withData(Optional.of(new DataGuard(keys, keys, false)));
+    return task(image, mount).withData(Optional.of(new DataGuard(keys, keys, false, false)));
   }
 
   private static ContainerView run(AssignedTask task) {
@@ -259,7 +259,7 @@ class DataEngineIT {
         () ->
             task(WITH_VOLUMES)
                 .withServiceName("shop_kept")
-                .withData(Optional.of(new DataGuard(keys, List.of(), true)));
+                .withData(Optional.of(new DataGuard(keys, List.of(), true, false)));
     run(onFormerNode(task.get()));
     waits(() -> run(task.get()), "its twin shop_kept.1.");
   }
@@ -268,12 +268,13 @@ class DataEngineIT {
   void kept_volumes_outlast_their_task_and_are_expected_like_others() throws Exception {
     Mount[] mounts = {mount("", "/cache"), mount("named", "/covered/")};
     String db = AnonymousVolumes.name("shop_db", 1, "/db");
-    DataGuard expecting = new DataGuard(List.of(db), List.of(db), true);
+    DataGuard expecting = new DataGuard(List.of(db), List.of(db), true, false);
     AssignedTask second = task(WITH_VOLUMES, mounts).withData(Optional.of(expecting));
     waits(() -> run(second), "pinned volume " + db + FrozenText.DATA_GONE.text());
 
     AssignedTask first =
-        task(WITH_VOLUMES, mounts).withData(Optional.of(new DataGuard(List.of(), List.of(), true)));
+        task(WITH_VOLUMES, mounts)
+            .withData(Optional.of(new DataGuard(List.of(), List.of(), true, false)));
     ContainerView view = run(first);
     assertThat(view.volumes()).containsExactly(AnonymousVolumes.name("shop_db", 1, "/cache"), db);
     sh("docker exec " + view.id() + " touch /db/row /cache/row");

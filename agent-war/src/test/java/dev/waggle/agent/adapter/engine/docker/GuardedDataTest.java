@@ -45,7 +45,7 @@ class GuardedDataTest {
             .target(Optional.of("/db"))
             .extra(Extra.NONE)
             .build();
-    return create(List.of(mount), new DataGuard(List.of("data"), List.of(expected), false));
+    return create(List.of(mount), new DataGuard(List.of("data"), List.of(expected), false, false));
   }
 
   private Optional<AssignedTask> create(List<Mount> mounts, DataGuard guard) {
@@ -127,7 +127,7 @@ class GuardedDataTest {
   }
 
   private List<String> kept(List<Mount> mounts, List<String> pinned) {
-    return create(mounts, new DataGuard(pinned, List.of(), true))
+    return create(mounts, new DataGuard(pinned, List.of(), true, false))
         .orElseThrow()
         .spec()
         .containerOrEmpty()

@@ -46,7 +46,8 @@ class MemoryFilesTest {
   }
 
   private static ContainerFile file(int place, int mode, String text) {
-    return new ContainerFile(place, 0, 0, mode, Payload.of(text.getBytes(StandardCharsets.UTF_8)));
+    return new ContainerFile(
+        place, 0, 0, mode, Payload.of(text.getBytes(StandardCharsets.UTF_8)), Optional.empty());
   }
 
   private static String permissions(Path path) throws IOException {
@@ -103,7 +104,8 @@ class MemoryFilesTest {
 
   @Test
   void only_root_can_give_files_to_others() throws IOException {
-    ContainerFile others = new ContainerFile(0, 100, 101, 0400, Payload.of(new byte[] {1}));
+    ContainerFile others =
+        new ContainerFile(0, 100, 101, 0400, Payload.of(new byte[] {1}), Optional.empty());
     if (ROOT) {
       files.write(TASK, List.of(others), ContainerSecurity.NONE);
       Path path = files.reserve(TASK, 1).getFirst();

@@ -52,7 +52,7 @@ abstract class MountScenes extends EngineContractTest {
 
   private static ContainerFile file(int place, int uid, int gid, int mode, String text) {
     return new ContainerFile(
-        place, uid, gid, mode, Payload.of(text.getBytes(StandardCharsets.UTF_8)));
+        place, uid, gid, mode, Payload.of(text.getBytes(StandardCharsets.UTF_8)), Optional.empty());
   }
 
   private AssignedTask startedWith(String script, String secret) {

@@ -3,7 +3,6 @@ package dev.waggle.manager.adapter.gate.agents;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.agents.logs.Calls;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Printable;
@@ -145,7 +144,7 @@ final class MoveCall implements Calls.Listener {
 
   RejectedException failure(String reason) {
     String subject = step.map(it -> it.name() + " on ").orElse("") + node.displayName();
-    return new RejectedException(Rejection.conflict(Printable.line(subject + ": " + reason)));
+    return RejectedException.conflict(Printable.line(subject + ": " + reason));
   }
 
   private RejectedException malformed() {
@@ -153,7 +152,7 @@ final class MoveCall implements Calls.Listener {
   }
 
   private RejectedException lost(String how) {
-    return new RejectedException(
-        Rejection.unavailable(node.displayName() + " " + how + ": try again when it is back"));
+    return RejectedException.unavailable(
+        node.displayName() + " " + how + ": try again when it is back");
   }
 }

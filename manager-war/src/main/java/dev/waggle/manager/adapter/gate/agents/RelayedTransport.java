@@ -2,7 +2,6 @@ package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.DataTransport;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
@@ -67,7 +66,7 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick)
     Progress limit =
         (_, _) -> {
           if (ticks.incrementAndGet() > MAX_MARK_TICKS) {
-            throw new RejectedException(Rejection.unavailable("marking takes too long"));
+            throw RejectedException.unavailable("marking takes too long");
           }
         };
     try (Relay relay = new Relay(from, to, limit)) {
@@ -266,7 +265,7 @@ record RelayedTransport(MoveCall.Dialer dialer, Duration tick)
               .ifPresent(Runnable::run);
         } catch (InterruptedException _) {
           Thread.currentThread().interrupt();
-          throw new RejectedException(Rejection.unavailable("the move was interrupted"));
+          throw RejectedException.unavailable("the move was interrupted");
         }
       }
     }

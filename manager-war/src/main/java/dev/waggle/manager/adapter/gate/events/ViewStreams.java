@@ -49,7 +49,7 @@ public final class ViewStreams implements Handler, AutoCloseable {
   private volatile Duration period = PERIOD;
   private volatile ViewSource source =
       () -> {
-        throw new RejectedException(Rejection.unavailable(LocalSwarm.IN_NO_SWARM));
+        throw RejectedException.unavailable(LocalSwarm.IN_NO_SWARM);
       };
   private volatile boolean threadStarted;
 

@@ -74,7 +74,7 @@ public final class RunningRaft extends GuardedRaft {
     if (forceNewCluster) {
       node.forceSoleVoter();
     }
-    this.status = node.status(Duration.ZERO, Optional.empty());
+    this.status = node.status(Optional.empty());
   }
 
   /** Starts the Raft thread. Call it before the first event. */
@@ -192,7 +192,7 @@ public final class RunningRaft extends GuardedRaft {
       node.tick(tickedAt);
       node.flush(now());
     }
-    status = node.status(longestStall, Optional.empty());
+    status = node.status(Optional.empty());
     recordStall(Duration.ofNanos(System.nanoTime() - startNanos));
   }
 
@@ -231,7 +231,7 @@ public final class RunningRaft extends GuardedRaft {
     try {
       node.close();
     } finally {
-      status = node.status(longestStall, Optional.of(why));
+      status = node.status(Optional.of(why));
       processing_queue.drainTo(batch);
       batch.forEach(request -> ((Queued) request).event.onDropped());
       batch.clear();

@@ -4,7 +4,6 @@ import dev.waggle.manager.adapter.rest.QueryFlag;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.reading.data.VolumeScan;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.VolumeListing;
@@ -48,7 +47,6 @@ public class LocalVolumesResource {
   }
 
   private static VolumeListing busy() {
-    throw new RejectedException(
-        Rejection.unavailable("too many clients are listing volumes: try again"));
+    throw RejectedException.unavailable("too many clients are listing volumes: try again");
   }
 }

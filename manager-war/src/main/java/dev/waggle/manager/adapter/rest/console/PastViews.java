@@ -1,5 +1,7 @@
 package dev.waggle.manager.adapter.rest.console;
 
+import static dev.waggle.manager.core.state.decision.RejectedException.badParameter;
+
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.HistoryResource;
 import dev.waggle.manager.core.reading.console.ViewAnswer;
@@ -11,7 +13,6 @@ import dev.waggle.manager.core.reading.history.rewind.Past;
 import dev.waggle.manager.core.reading.history.rewind.PastMoment;
 import dev.waggle.manager.core.reading.history.rewind.Traces;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.node.WorkLimiter;
@@ -75,18 +76,18 @@ final class PastViews {
 
   private Instant moment(List<String> values) {
     if (values.size() != 1 || values.getFirst().isEmpty()) {
-      throw refused("give the parameter at once: a time in RFC 3339, or seconds since 1970");
+      throw badParameter("give the parameter at once: a time in RFC 3339, or seconds since 1970");
     }
     Instant at = HistoryResource.time("at", values.getFirst());
     if (at.isAfter(clock.instant().plus(MAX_SKEW))) {
-      throw refused(at + " is in the future: use an earlier time");
+      throw badParameter(at + " is in the future: use an earlier time");
     }
     return at;
   }
 
   private static Map<String, Object> busy() {
-    throw new RejectedException(
-        Rejection.unavailable("too many clients are reading the past on this manager: try again"));
+    throw RejectedException.unavailable(
+        "too many clients are reading the past on this manager: try again");
   }
 
   private CachedPast rewind(ClusterState now, Instant at) {
@@ -109,9 +110,5 @@ final class PastViews {
     view.forEach((name, value) -> fields.put(String.valueOf(name), value));
     fields.put("Past", moment);
     return fields;
-  }
-
-  private static RejectedException refused(String message) {
-    return new RejectedException(Rejection.badParameter(message));
   }
 }

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest.network;
 
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.api.NetworkCreateRequest;
@@ -29,8 +28,7 @@ public final class NetworkTranslator {
    */
   public static NetworkSpec spec(NetworkCreateRequest body) {
     if (!body.enableIpv4().orElse(true)) {
-      throw new RejectedException(
-          Rejection.badParameter("IPv4 cannot be disabled in a Swarm scoped network"));
+      throw RejectedException.badParameter("IPv4 cannot be disabled in a Swarm scoped network");
     }
     return new NetworkSpec(
         body.name(),

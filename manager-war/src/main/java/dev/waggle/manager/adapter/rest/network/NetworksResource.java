@@ -114,7 +114,7 @@ public class NetworksResource {
   /** Docker refuses this request with other statuses than the rest of the swarm's API. */
   static void requireManager(LocalSwarm node) {
     if (node.state() == LocalSwarm.State.INACTIVE) {
-      throw new RejectedException(Rejection.system(LocalSwarm.IN_NO_SWARM));
+      throw RejectedException.system(LocalSwarm.IN_NO_SWARM);
     }
     if (node.state() == LocalSwarm.State.ACTIVE && !node.controlAvailable()) {
       throw new RejectedException(

@@ -6,7 +6,6 @@ import dev.waggle.manager.adapter.rest.write.Fields;
 import dev.waggle.manager.core.commands.stack.SiteVerdict;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.reading.site.SiteSource;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.site.SiteCheck;
@@ -48,8 +47,7 @@ public class SitesResource {
   public SiteCheck check(@PathParam("stack") String name, byte[] body) {
     SiteCheck.Request request = Fields.strict(body, SiteCheck.Request.class);
     if (!request.id().matches("[\\w-]{1,64}")) {
-      throw new RejectedException(
-          Rejection.badParameter("ID must be 1 to 64 letters, digits, - and _"));
+      throw RejectedException.badParameter("ID must be 1 to 64 letters, digits, - and _");
     }
     Stack.existing(proposals.read(), name).orThrow();
     for (long revision : sites.replacedWhileDown(name)) {
@@ -64,10 +62,9 @@ public class SitesResource {
           .flatMap(newest -> SiteVerdict.of(newest, request, check))
           .ifPresent(proposals::submit);
     } else if (!check.sites().isEmpty()) {
-      throw new RejectedException(
-          Rejection.conflict(
-              "revision %s is not the newest: see waggle stack history %s"
-                  .formatted(request.revision(), name)));
+      throw RejectedException.conflict(
+          "revision %s is not the newest: see waggle stack history %s"
+              .formatted(request.revision(), name));
     }
     return check;
   }

@@ -18,7 +18,6 @@ import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.manager.core.reading.forecast.Forecaster;
 import dev.waggle.manager.core.reading.forecast.Plan;
 import dev.waggle.manager.core.reading.site.SiteSource;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.ServiceId;
@@ -211,7 +210,7 @@ public class StacksResource {
   public RevisionText revision(
       @PathParam("stack") String name, @PathParam("revision") String number) {
     if (!number.matches("\\d{1,10}")) {
-      throw new RejectedException(Rejection.badParameter("a revision is a number, such as 3"));
+      throw RejectedException.badParameter("a revision is a number, such as 3");
     }
     return KeptInputs.text(existing(name).revision(Long.parseLong(number)).orThrow());
   }
@@ -250,7 +249,7 @@ public class StacksResource {
   }
 
   static <T> T busy() {
-    throw new RejectedException(
-        Rejection.unavailable("the leader is busy with other stacks: try again in a moment"));
+    throw RejectedException.unavailable(
+        "the leader is busy with other stacks: try again in a moment");
   }
 }

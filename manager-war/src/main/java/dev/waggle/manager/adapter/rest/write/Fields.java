@@ -3,7 +3,6 @@ package dev.waggle.manager.adapter.rest.write;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.adapter.rest.RequestBody;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.Payload;
@@ -104,6 +103,6 @@ public final class Fields {
   }
 
   static RejectedException refused(String message) {
-    return new RejectedException(Rejection.badParameter(message));
+    return RejectedException.badParameter(message);
   }
 }

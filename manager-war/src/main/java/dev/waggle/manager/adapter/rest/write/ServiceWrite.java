@@ -7,7 +7,6 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.commands.service.ServiceUpdate;
 import dev.waggle.manager.core.commands.service.ServiceUpdate.AuthFrom;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
@@ -118,16 +117,14 @@ public record ServiceWrite(
     if (rollback.equals("previous")) {
       return true;
     }
-    throw new RejectedException(Rejection.system("unrecognized rollback option " + rollback));
+    throw RejectedException.system("unrecognized rollback option " + rollback);
   }
 
   private static AuthFrom authFrom(String value) {
     return switch (value) {
       case "", "spec" -> AuthFrom.SPEC;
       case "previous-spec" -> AuthFrom.PREVIOUS_SPEC;
-      default ->
-          throw new RejectedException(
-              Rejection.badParameter("invalid registryAuthFrom '" + value + "'"));
+      default -> throw RejectedException.badParameter("invalid registryAuthFrom '" + value + "'");
     };
   }
 

@@ -31,10 +31,6 @@ import java.util.TreeMap;
 public final class OneOffCommands {
   private OneOffCommands() {}
 
-  public static Command<ServiceId> create(String name, RunRequest request) {
-    return create(name, request, Optional.empty());
-  }
-
   /**
    * Creates the job. Its container is prepared, and waits for {@link #start}.
    *

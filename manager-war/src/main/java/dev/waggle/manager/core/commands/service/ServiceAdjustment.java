@@ -50,7 +50,7 @@ public record ServiceAdjustment(
   public Command<ServiceId> command(String reference) {
     Optional<String> fault = fault();
     if (fault.isPresent()) {
-      throw new RejectedException(Rejection.badParameter(fault.get()));
+      throw RejectedException.badParameter(fault.get());
     }
     return Command.of(
         ServiceId::new,

@@ -4,7 +4,6 @@ import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.manager.core.membership.cluster.HostEngine.Failed;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.RegistryError;
 import dev.waggle.model.meta.FrozenText;
@@ -161,19 +160,18 @@ public final class FailedLookups {
   private static RejectedException refusal(List<Miss> fatal) {
     Miss first = fatal.getFirst();
     List<Miss> alike = fatal.stream().filter(miss -> miss.answer().equals(first.answer())).toList();
-    return new RejectedException(
-        Rejection.badParameter(
-            "%s%s. %s. %s"
-                .formatted(
-                    FrozenText.REGISTRY_REFUSED.text(Words.names(images(alike))),
-                    first.answer().reason(),
-                    first.remedy()
-                        + (alike.stream().anyMatch(Miss::hasBuild)
-                            ? ". To build it instead, deploy with --build"
-                            : ""),
-                    fatal.stream().anyMatch(Miss::keepsDigest)
-                        ? "--resolve-image never keeps a digest that runs, so it deploys no new image under the same tag"
-                        : "To run what the nodes have, use --resolve-image never")));
+    return RejectedException.badParameter(
+        "%s%s. %s. %s"
+            .formatted(
+                FrozenText.REGISTRY_REFUSED.text(Words.names(images(alike))),
+                first.answer().reason(),
+                first.remedy()
+                    + (alike.stream().anyMatch(Miss::hasBuild)
+                        ? ". To build it instead, deploy with --build"
+                        : ""),
+                fatal.stream().anyMatch(Miss::keepsDigest)
+                    ? "--resolve-image never keeps a digest that runs, so it deploys no new image under the same tag"
+                    : "To run what the nodes have, use --resolve-image never"));
   }
 
   private static Note warning(List<Miss> alike) {

@@ -2,7 +2,6 @@ package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.deciders.stack.Stack;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.spec.Payload;
@@ -80,10 +79,9 @@ public final class KeptInputs {
   public static KeptNames names(Stack stack, EnvFiles envFiles) {
     KeptSource kept = kept(stack, envFiles);
     if (kept.source().compose().isEmpty()) {
-      throw new RejectedException(
-          Rejection.badParameter(
-              "stack %s has no revision with files, so there is nothing to keep: deploy it once without --keep"
-                  .formatted(stack.name())));
+      throw RejectedException.badParameter(
+          "stack %s has no revision with files, so there is nothing to keep: deploy it once without --keep"
+              .formatted(stack.name()));
     }
     return names(stack.newestNumber(), kept);
   }

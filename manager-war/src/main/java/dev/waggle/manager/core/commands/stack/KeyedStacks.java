@@ -4,7 +4,6 @@ import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.spec.SecretSpec;
@@ -57,10 +56,9 @@ final class KeyedStacks {
         .flatMap(names -> names)
         .findFirst()
         .ifPresent(name -> {
-          throw new RejectedException(
-              Rejection.badParameter(
-                  "%s is of the stack %s, which has a key: choose another name, or declare it external to share it"
-                      .formatted(Printable.line(name), other.name())));
+          throw RejectedException.badParameter(
+              "%s is of the stack %s, which has a key: choose another name, or declare it external to share it"
+                  .formatted(Printable.line(name), other.name()));
         });
   }
 

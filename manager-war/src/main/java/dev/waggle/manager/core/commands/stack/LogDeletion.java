@@ -27,7 +27,7 @@ public final class LogDeletion {
   public static Command<String> of(String stack) {
     Optional<String> fault = StackName.fault(stack);
     if (fault.isPresent()) {
-      throw new RejectedException(Rejection.badParameter(fault.get()));
+      throw RejectedException.badParameter(fault.get());
     }
     return Command.of(
         name -> name,

@@ -8,7 +8,6 @@ import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.commands.stack.desired.SentLogins;
 import dev.waggle.manager.core.deciders.stack.Drift;
 import dev.waggle.manager.core.deciders.stack.Stack;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
 import dev.waggle.manager.core.state.lookup.UsedPayloads;
@@ -38,10 +37,9 @@ final class RollbackTarget {
 
   static DesiredStack of(Stack stack, RollbackRequest request) {
     if (request.from().filter(from -> from != stack.newestNumber()).isPresent()) {
-      throw new RejectedException(
-          Rejection.conflict(
-              "revision %s is no longer the newest of stack %s: nothing was rolled back. Choose a revision from \"waggle stack history\""
-                  .formatted(request.from().get(), stack.name())));
+      throw RejectedException.conflict(
+          "revision %s is no longer the newest of stack %s: nothing was rolled back. Choose a revision from \"waggle stack history\""
+              .formatted(request.from().get(), stack.name()));
     }
     StackRevision target =
         request
@@ -53,11 +51,10 @@ final class RollbackTarget {
                     .filter(newest -> request.from().isEmpty() && hasDrifted(stack, newest)))
             .or(() -> Stack.lastGood(stack.revisions()))
             .orElseThrow(() ->
-                new RejectedException(
-                    Rejection.badParameter(
-                        "stack "
-                            + stack.name()
-                            + " has no earlier revision that worked: deploy another file, or remove the stack with \"docker stack rm\"")));
+                RejectedException.badParameter(
+                    "stack "
+                        + stack.name()
+                        + " has no earlier revision that worked: deploy another file, or remove the stack with \"docker stack rm\""));
     List<Note> notes =
         new ArrayList<>(List.of(Note.info("data in volumes is not restored, and no job runs")));
     if (!target.hasConverged()) {
@@ -78,10 +75,9 @@ final class RollbackTarget {
     services.forEach(spec ->
         UsedPayloads.missing(stack.state(), PayloadReferences.resolved(stack.state(), spec))
             .ifPresent(missing -> {
-              throw new RejectedException(
-                  Rejection.badParameter(
-                      "revision %s cannot be restored: %s. Deploy its files again, or choose another revision"
-                          .formatted(target.number(), missing.reason())));
+              throw RejectedException.badParameter(
+                  "revision %s cannot be restored: %s. Deploy its files again, or choose another revision"
+                      .formatted(target.number(), missing.reason()));
             }));
     Optional<String> project = Optional.ofNullable(Stack.memoryOf(target).directories().get("."));
     if (project.isPresent()

@@ -15,7 +15,6 @@ import dev.waggle.manager.core.rules.write.PolicyRules;
 import dev.waggle.manager.core.rules.write.SpecWrite;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.SpecFaults;
@@ -315,7 +314,7 @@ record ServicesWriter(
 
   private static void refuseIf(boolean condition, String why) {
     if (condition) {
-      throw new RejectedException(Rejection.badParameter(why));
+      throw RejectedException.badParameter(why);
     }
   }
 }

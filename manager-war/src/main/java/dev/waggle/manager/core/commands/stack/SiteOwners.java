@@ -4,7 +4,6 @@ import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.rules.site.RecipeProxy;
 import dev.waggle.manager.core.rules.site.SiteClash;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
@@ -134,6 +133,6 @@ record SiteOwners(Stack before, DesiredStack wanted) {
   }
 
   private static RejectedException refusal(Note note) {
-    return new RejectedException(Rejection.badParameter(note.format()));
+    return RejectedException.badParameter(note.format());
   }
 }

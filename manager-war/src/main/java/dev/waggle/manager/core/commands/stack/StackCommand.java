@@ -1,15 +1,16 @@
 package dev.waggle.manager.core.commands.stack;
 
+import static dev.waggle.manager.core.state.decision.RejectedException.badParameter;
+import static dev.waggle.manager.core.state.decision.RejectedException.conflict;
+
 import dev.waggle.manager.core.commands.data.deploy.DataConsent;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
@@ -161,7 +162,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
 
     DesiredStack next = wanted.apply(draft.state());
     if (next.services().isEmpty()) {
-      throw refusal(
+      throw badParameter(
           "the stack would have no service: give --profile, or remove it with \"docker stack rm\"");
     }
     StackWriter.Written written = StackWriter.write(draft, context, before, next);
@@ -190,11 +191,11 @@ public final class StackCommand implements Command<StackCommand.Done> {
             before, new Stack(draft.state(), name), next, written.changes(), options.failed());
     Optional<String> withoutConsent = consent.refusal(options.useData());
     if (!isPlan && withoutConsent.isPresent()) {
-      throw refusal(withoutConsent.get());
+      throw badParameter(withoutConsent.get());
     }
     for (Note note : written.notes()) {
       if (options.strict() && note.strict().isError()) {
-        throw refusal(note.format() + " (refused by --strict)");
+        throw badParameter(note.format() + " (refused by --strict)");
       }
     }
 
@@ -238,7 +239,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
     }
     long bytes = parts.values().stream().mapToLong(Long::longValue).sum();
     if (bytes > MAX_BYTES) {
-      throw refusal(
+      throw badParameter(
           "the change takes %s, and a transaction holds %s. The largest parts, with what they replace: %s. Make large secrets and configs external, or split the stack"
               .formatted(
                   Words.bytes(bytes),
@@ -249,13 +250,5 @@ public final class StackCommand implements Command<StackCommand.Done> {
                       .map(part -> part.getKey() + " " + Words.bytes(part.getValue()))
                       .collect(Collectors.joining(", "))));
     }
-  }
-
-  private static RejectedException refusal(String why) {
-    return new RejectedException(Rejection.badParameter(why));
-  }
-
-  private static RejectedException conflict(String why) {
-    return new RejectedException(Rejection.conflict(why));
   }
 }

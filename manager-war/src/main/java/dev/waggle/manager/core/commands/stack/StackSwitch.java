@@ -62,8 +62,7 @@ public enum StackSwitch {
                 .map(Service::name)
                 .distinct()
                 .toList();
-        throw new RejectedException(
-            Rejection.badParameter(Stopped.resetAdvice(stack.name(), blockers)));
+        throw RejectedException.badParameter(Stopped.resetAdvice(stack.name(), blockers));
       }
       if (kept.isEmpty() && !service.isOneOff()) {
         chosen.put(service.name(), service);
@@ -116,10 +115,9 @@ public enum StackSwitch {
   private static void requireReplicas(Service service, Service needed) {
     ServiceSpec spec = Stopped.start(needed.spec());
     if (spec.isReplicated() && spec.replicas() == 0) {
-      throw new RejectedException(
-          Rejection.badParameter(
-              "%s would wait for %s, which was scaled to 0: scale that up, or run \"waggle stack deploy\""
-                  .formatted(service.name(), needed.name())));
+      throw RejectedException.badParameter(
+          "%s would wait for %s, which was scaled to 0: scale that up, or run \"waggle stack deploy\""
+              .formatted(service.name(), needed.name()));
     }
   }
 

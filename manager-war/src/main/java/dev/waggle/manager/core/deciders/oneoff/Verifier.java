@@ -11,7 +11,6 @@ import dev.waggle.manager.core.rules.write.PolicyRules;
 import dev.waggle.manager.core.rules.write.SpecWrite;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.RejectedException;
@@ -132,7 +131,7 @@ public final class Verifier implements Decider {
       Draft draft, DecisionContext context, Service job, Verification known) {
     try {
       if (draft.state().serviceNamed(job.verifierName()).isPresent()) {
-        throw new RejectedException(Rejection.conflict("remove the service " + job.verifierName()));
+        throw RejectedException.conflict("remove the service " + job.verifierName());
       }
       ServiceSpec spec = specOfRun(draft.state(), TaskFactory.effective(job));
       SpecWrite.ofNew(Cause.CREATE, draft, context, spec, job.bookkeeping().registryAuth())

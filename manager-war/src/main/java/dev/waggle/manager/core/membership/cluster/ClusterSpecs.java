@@ -44,8 +44,7 @@ final class ClusterSpecs {
     } catch (RejectedException e) {
       if (e.rejection() instanceof Rejection.ByStore store
           && store.code() == StoreCode.INVALID_ARGUMENT) {
-        throw new RejectedException(
-            Rejection.system("error updating cluster settings: " + store.message()));
+        throw RejectedException.system("error updating cluster settings: " + store.message());
       }
       throw e;
     }

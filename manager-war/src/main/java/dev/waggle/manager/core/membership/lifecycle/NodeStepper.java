@@ -4,7 +4,6 @@ import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.FollowAutolock;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import java.util.List;
 import java.util.Optional;
@@ -100,8 +99,8 @@ public final class NodeStepper {
 
   private Flow goBack(NodeRequest.GoBack back) {
     if (!node.facts().identity().equals(Optional.of(back.expected()))) {
-      throw new RejectedException(
-          Rejection.conflict("this node's membership has just changed: run the command again"));
+      throw RejectedException.conflict(
+          "this node's membership has just changed: run the command again");
     }
     return flow().run(new Save(back.next()));
   }

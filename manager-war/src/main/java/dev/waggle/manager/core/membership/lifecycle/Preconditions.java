@@ -1,10 +1,11 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
+import static dev.waggle.manager.core.state.decision.RejectedException.unavailable;
+
 import dev.waggle.manager.core.membership.cluster.LeaveRule;
 import dev.waggle.manager.core.membership.cluster.LeaveRule.LeaverState;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.membership.cluster.Rehearsals;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
@@ -89,9 +90,5 @@ public record Preconditions(LocalStatus status, NodeFacts facts) {
             .toList();
     int reachable = (int) all.stream().filter(log::isReachable).count();
     return new LeaveRule.Managers(reachable, all.size() - reachable, true);
-  }
-
-  private static RejectedException unavailable(String message) {
-    return new RejectedException(Rejection.unavailable(message));
   }
 }

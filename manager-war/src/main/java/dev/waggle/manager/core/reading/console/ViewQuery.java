@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.reading.console;
 
+import static dev.waggle.manager.core.state.decision.RejectedException.badParameter;
+
 import dev.waggle.manager.core.reading.health.NodeHealth;
 import dev.waggle.manager.core.rules.diagnosis.Health;
 import dev.waggle.manager.core.rules.text.Texts;
@@ -88,7 +90,7 @@ public record ViewQuery(
     new TreeMap<>(parameters)
         .forEach((name, values) -> {
           if (!PARAMETERS.contains(name)) {
-            throw refused(
+            throw badParameter(
                 "unknown parameter " + Texts.cut(name) + ": use " + String.join(", ", PARAMETERS));
           }
           for (String value : values) {
@@ -96,7 +98,7 @@ public record ViewQuery(
               throw invalid(name, value, "use at most " + LONGEST_VALUE + " characters");
             }
             if (!value.isEmpty() && given.put(name, value) != null) {
-              throw refused("parameter " + name + " is repeated: give it once");
+              throw badParameter("parameter " + name + " is repeated: give it once");
             }
           }
         });
@@ -132,11 +134,8 @@ public record ViewQuery(
   }
 
   private static RejectedException invalid(String name, String value, String advice) {
-    return refused("invalid value for " + name + ": " + Printable.cut(value, 40) + ": " + advice);
-  }
-
-  private static RejectedException refused(String message) {
-    return new RejectedException(Rejection.badParameter(message));
+    return badParameter(
+        "invalid value for " + name + ": " + Printable.cut(value, 40) + ": " + advice);
   }
 
   /** Whether the text begins the id or is in one of the names. */

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.reading.dockerevents;
 
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import java.time.Instant;
 import java.util.List;
@@ -48,9 +47,8 @@ public record EventQuery(
     Optional<Instant> from = time("since", since);
     Optional<Instant> to = time("until", until);
     if (from.isPresent() && to.isPresent() && from.get().isAfter(to.get())) {
-      throw new RejectedException(
-          Rejection.badParameter(
-              "`since` time (" + since + ") cannot be after `until` time (" + until + ")"));
+      throw RejectedException.badParameter(
+          "`since` time (" + since + ") cannot be after `until` time (" + until + ")");
     }
     return new EventQuery(from, to, filters);
   }
@@ -61,13 +59,12 @@ public record EventQuery(
     }
     Matcher match = SECONDS.matcher(text);
     if (!match.matches()) {
-      throw new RejectedException(
-          Rejection.badParameter(
-              "invalid value for '"
-                  + name
-                  + "': strconv.ParseInt: parsing \""
-                  + text
-                  + "\": invalid syntax"));
+      throw RejectedException.badParameter(
+          "invalid value for '"
+              + name
+              + "': strconv.ParseInt: parsing \""
+              + text
+              + "\": invalid syntax");
     }
     long seconds = Math.clamp(Long.parseLong(match.group(1)), -MAX_SECONDS, MAX_SECONDS);
     String fraction = (match.group(2) == null ? "" : match.group(2)) + "000000000";

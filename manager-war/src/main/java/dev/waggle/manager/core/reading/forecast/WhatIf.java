@@ -3,7 +3,6 @@ package dev.waggle.manager.core.reading.forecast;
 import dev.waggle.manager.core.agents.dispatch.NodeDeparture;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.RejectedException;
@@ -128,7 +127,7 @@ public record WhatIf(Optional<List<String>> lose, Optional<List<MoreNodes>> add)
 
   private static void require(boolean condition, String message) {
     if (!condition) {
-      throw new RejectedException(Rejection.badParameter(message));
+      throw RejectedException.badParameter(message);
     }
   }
 }

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.reading.lists;
 
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -35,9 +34,8 @@ final class BoundedMatch implements CharSequence {
   @Override
   public char charAt(int index) {
     if (++reads > MAX_READS) {
-      throw new RejectedException(
-          Rejection.badParameter(
-              "invalid filter: the regular expression takes too many steps, use a simpler one"));
+      throw RejectedException.badParameter(
+          "invalid filter: the regular expression takes too many steps, use a simpler one");
     }
     return text.charAt(index);
   }

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.reading.usage;
 
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.usage.Measure;
 import java.util.List;
@@ -69,7 +68,7 @@ public record UsageQuery(
 
   private static void require(boolean condition, String name, String advice) {
     if (!condition) {
-      throw new RejectedException(Rejection.badParameter("invalid " + name + ": " + advice));
+      throw RejectedException.badParameter("invalid " + name + ": " + advice);
     }
   }
 }

@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.rules.diagnosis;
 
-import java.util.Locale;
+import dev.waggle.model.meta.ApiNamed;
 
 /** The current health of an object, worst first. Past problems do not count. */
-public enum Health {
+public enum Health implements ApiNamed {
   /** Broken. */
   BAD,
   /** Degraded, and may not recover by itself. */
@@ -13,10 +13,6 @@ public enum Health {
   OK,
   /** Nothing is expected of it: scaled to zero, done, drained, unused, or an earlier task. */
   IDLE;
-
-  public String apiName() {
-    return name().toLowerCase(Locale.ROOT);
-  }
 
   public boolean isProblem() {
     return this == BAD || this == WARN;

@@ -3,7 +3,6 @@ package dev.waggle.manager.core.rules.network;
 import static dev.waggle.manager.core.rules.network.NetworkSpecs.require;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.net.IpPrefix;
 import dev.waggle.model.net.Ipv4;
@@ -104,13 +103,8 @@ final class PoolSpecs {
     Subnet subnet = parseChecked("subnet", pool.subnet().orElse(""));
     ReservedSubnets.overlapping(subnet)
         .ifPresent(reserved -> {
-          throw new RejectedException(
-              Rejection.badParameter(
-                  "subnet "
-                      + subnet
-                      + " overlaps the reserved range "
-                      + reserved
-                      + ": choose another"));
+          throw RejectedException.badParameter(
+              "subnet " + subnet + " overlaps the reserved range " + reserved + ": choose another");
         });
     pool.range()
         .ifPresent(range ->

@@ -25,6 +25,22 @@ public final class RejectedException extends RuntimeException {
     this.errors = errors;
   }
 
+  public static RejectedException badParameter(String message) {
+    return new RejectedException(Rejection.badParameter(message));
+  }
+
+  public static RejectedException conflict(String message) {
+    return new RejectedException(Rejection.conflict(message));
+  }
+
+  public static RejectedException unavailable(String message) {
+    return new RejectedException(Rejection.unavailable(message));
+  }
+
+  public static RejectedException system(String message) {
+    return new RejectedException(Rejection.system(message));
+  }
+
   public List<Note> errors() {
     return errors;
   }

@@ -524,7 +524,8 @@ class KeyRuleTest {
   @Test
   void a_key_has_only_its_own_runs() {
     String admins = ShopKey.runName("shop_db");
-    shop.world.submit(OneOffCommands.create(admins, ShopKey.run("shop_db")).by("anna"));
+    shop.world.submit(
+        OneOffCommands.create(admins, ShopKey.run("shop_db"), Optional.empty()).by("anna"));
     byte[] web = json(ShopKey.run("shop_web"));
 
     assertThat(key.refusal(() -> key.runs.create(admins, web))).contains("not found");

@@ -50,7 +50,7 @@ class SlowListenerTest extends SiteDeploys {
   })
   void at_the_timeout_only_a_site_that_is_down_has_failed(
       long timeout, int status, Outcome outcome, long seconds, String state) {
-    SiteCheck.Request request = silentRelease(DECLARED).withTimeoutSeconds(Optional.of(timeout));
+    SiteCheck.Request request = silentReleaseWithin(timeout);
 
     assertThat(follow(request, _ -> http(status))).isEqualTo(outcome);
     assertThat(took).isBetween(seconds - 1, seconds + 2);
@@ -60,7 +60,7 @@ class SlowListenerTest extends SiteDeploys {
 
   @Test
   void a_repeated_deploy_waits_for_it_again() {
-    follow(silentRelease(DECLARED).withTimeoutSeconds(Optional.of(0L)), _ -> http(200));
+    follow(silentReleaseWithin(0L), _ -> http(200));
 
     assertThat(deploy(release(DECLARED, 2), http(200))).isEqualTo(Outcome.TIMED_OUT);
     listenOn(8000);
@@ -102,5 +102,11 @@ class SlowListenerTest extends SiteDeploys {
 
     assertThat(follow(silentRelease(file), _ -> http(502))).isEqualTo(Outcome.FAILED);
     assertThat(took).isBetween(29L, 32L);
+  }
+
+  private SiteCheck.Request silentReleaseWithin(long seconds) {
+    SiteCheck.Request plain = silentRelease(DECLARED);
+    return new SiteCheck.Request(
+        plain.revision(), plain.id(), plain.changed(), plain.started(), Optional.of(seconds));
   }
 }

@@ -141,7 +141,7 @@ class StackCopyTest {
     deploy("shop", yaml);
     deploy("copy", yaml);
 
-    world.submit(OneOffCommands.create("once", run("copy_db")));
+    world.submit(OneOffCommands.create("once", run("copy_db"), Optional.empty()));
     runFromFile("copy", "db", yaml);
 
     assertThat(rowsOfCopy())

@@ -303,7 +303,7 @@ class StackDuplicatesTest {
     deploy("live", DB);
     deploy("trial", IDLE);
     RunRequest run = EngineJson.api().fromJson("{\"Service\":\"trial_db\"}", RunRequest.class);
-    assertThatThrownBy(() -> world.submit(OneOffCommands.create("once", run)))
+    assertThatThrownBy(() -> world.submit(OneOffCommands.create("once", run, Optional.empty())))
         .hasMessageContaining("live_db is using rows");
   }
 

@@ -49,7 +49,7 @@ class ManualRunsTest {
   }
 
   private void run(RunRequest request, TaskState end) {
-    world.submit(OneOffCommands.create("once", request));
+    world.submit(OneOffCommands.create("once", request, Optional.empty()));
     world.submit(OneOffCommands.start("once", world.tasks("once").getFirst().id().value()));
     world.pass(2);
     world.end(world.running("once"), end);

@@ -47,7 +47,7 @@ class OneOffTest {
   }
 
   private Command<?> create(RunRequest request) {
-    world.submit(OneOffCommands.create("once", request));
+    world.submit(OneOffCommands.create("once", request, Optional.empty()));
     return OneOffCommands.start("once", world.tasks("once").getFirst().id().value());
   }
 
@@ -121,7 +121,7 @@ class OneOffTest {
     world.scale("db", 0);
     world.pass(5);
     run(BARE);
-    assertThatThrownBy(() -> world.submit(OneOffCommands.create("twice", BARE)))
+    assertThatThrownBy(() -> world.submit(OneOffCommands.create("twice", BARE, Optional.empty())))
         .hasMessageContaining("second server");
   }
 

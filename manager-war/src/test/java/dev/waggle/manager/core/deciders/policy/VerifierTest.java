@@ -67,7 +67,7 @@ class VerifierTest {
 
   private void runByHand(RunRequest request, TaskState end) {
     String name = "once" + world.entries().size();
-    world.submit(OneOffCommands.create(name, request));
+    world.submit(OneOffCommands.create(name, request, Optional.empty()));
     world.submit(OneOffCommands.start(name, world.tasks(name).getFirst().id().value()));
     world.pass(2);
     world.end(world.running(name), end);

@@ -73,7 +73,6 @@ class ManagerConditionTest {
             Map.of(),
             lost,
             Duration.ZERO,
-            Duration.ZERO,
             OptionalLong.empty(),
             failure);
     return new ManagerCondition(

@@ -127,7 +127,8 @@ class DataAnswersTest {
   }
 
   private static boolean refusesSecondServer(PolicyWorld world) {
-    return OneOffCommands.create("once", SERVER).decide(new Draft(world.state()), world.now())
+    return OneOffCommands.create("once", SERVER, Optional.empty())
+                .decide(new Draft(world.state()), world.now())
             instanceof Verdict.Refused<?> refused
         && refused.rejection().message().contains("a second server");
   }

@@ -1,18 +1,10 @@
 package dev.waggle.model.object.node;
 
+import dev.waggle.model.meta.ApiNamed;
+
 /** Whether a manager answers the others. */
-public enum Reachability {
-  UNKNOWN("unknown"),
-  UNREACHABLE("unreachable"),
-  REACHABLE("reachable");
-
-  private final String apiName;
-
-  Reachability(String apiName) {
-    this.apiName = apiName;
-  }
-
-  public String apiName() {
-    return apiName;
-  }
+public enum Reachability implements ApiNamed {
+  UNKNOWN,
+  UNREACHABLE,
+  REACHABLE
 }

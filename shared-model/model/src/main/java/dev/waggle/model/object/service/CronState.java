@@ -1,13 +1,13 @@
 package dev.waggle.model.object.service;
 
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.ApiNamed;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.policy.Schedule;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -72,16 +72,12 @@ public record CronState(
   }
 
   /** The outcome of a scheduled run. */
-  public enum Result {
+  public enum Result implements ApiNamed {
     COMPLETED,
     FAILED,
     REPLACED,
     SKIPPED,
-    MISSED;
-
-    public String apiName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    MISSED
   }
 
   public CronState plus(Past newest) {

@@ -1,25 +1,15 @@
 package dev.waggle.model.spec.network;
 
-import java.util.Arrays;
+import dev.waggle.model.meta.ApiNamed;
 import java.util.Optional;
 
 /** Protocol of a published port. */
-public enum PortProtocol {
-  TCP("tcp"),
-  UDP("udp"),
-  SCTP("sctp");
-
-  private final String apiName;
-
-  PortProtocol(String apiName) {
-    this.apiName = apiName;
-  }
-
-  public String apiName() {
-    return apiName;
-  }
+public enum PortProtocol implements ApiNamed {
+  TCP,
+  UDP,
+  SCTP;
 
   public static Optional<PortProtocol> fromApi(String word) {
-    return Arrays.stream(values()).filter(v -> v.apiName.equalsIgnoreCase(word)).findFirst();
+    return ApiNamed.find(values(), word);
   }
 }

@@ -1,26 +1,16 @@
 package dev.waggle.model.spec.network;
 
-import java.util.Arrays;
+import dev.waggle.model.meta.ApiNamed;
 import java.util.Optional;
 
 /** Where a port is published. */
-public enum PublishMode {
+public enum PublishMode implements ApiNamed {
   /** On every node. */
-  INGRESS("ingress"),
+  INGRESS,
   /** On the nodes of the service's tasks. */
-  HOST("host");
-
-  private final String apiName;
-
-  PublishMode(String apiName) {
-    this.apiName = apiName;
-  }
-
-  public String apiName() {
-    return apiName;
-  }
+  HOST;
 
   public static Optional<PublishMode> fromApi(String word) {
-    return Arrays.stream(values()).filter(v -> v.apiName.equalsIgnoreCase(word)).findFirst();
+    return ApiNamed.find(values(), word);
   }
 }

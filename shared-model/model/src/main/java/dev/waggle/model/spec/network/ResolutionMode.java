@@ -1,26 +1,16 @@
 package dev.waggle.model.spec.network;
 
-import java.util.Arrays;
+import dev.waggle.model.meta.ApiNamed;
 import java.util.Optional;
 
 /** How the name of a service resolves. */
-public enum ResolutionMode {
+public enum ResolutionMode implements ApiNamed {
   /** One virtual address. */
-  VIP("vip"),
+  VIP,
   /** DNS round robin over the tasks' addresses. */
-  DNSRR("dnsrr");
-
-  private final String apiName;
-
-  ResolutionMode(String apiName) {
-    this.apiName = apiName;
-  }
-
-  public String apiName() {
-    return apiName;
-  }
+  DNSRR;
 
   public static Optional<ResolutionMode> fromApi(String word) {
-    return Arrays.stream(values()).filter(v -> v.apiName.equalsIgnoreCase(word)).findFirst();
+    return ApiNamed.find(values(), word);
   }
 }

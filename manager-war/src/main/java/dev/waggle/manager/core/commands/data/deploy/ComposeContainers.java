@@ -1,13 +1,13 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
+import static dev.waggle.manager.core.state.decision.RejectedException.badParameter;
+
 import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Locator;
 import dev.waggle.manager.core.deciders.stack.Stack;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.DataGroup;
-import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -145,7 +145,7 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
             .formatted(Words.names(silentNames), stack.shortName(spec.nameOrEmpty()));
     if (Specs.mounts(spec).stream().anyMatch(AnonymousVolumes::isAnonymous)
         || imageTargets.orElse(List.of()).stream().anyMatch(target -> mayHoldData(spec, target))) {
-      throw refusal(
+      throw badParameter(
           text
               + ". Deploy when all nodes answer, or start with empty ones by the label "
               + Label.VOLUMES_ANONYMOUS.key()
@@ -184,7 +184,7 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
         && nodes.stream()
             .flatMap(id -> stack.state().nodes().get(id).stream())
             .noneMatch(DataGroup.allowedFor(List.of(spec)))) {
-      throw refusal(
+      throw badParameter(
           "Compose has anonymous volumes of %s on %s, which the placement constraints exclude. Allow that node for the first deploy: \"waggle volume move\" can move them later. To start empty, run \"docker compose down\" there"
               .formatted(stack.shortName(spec.nameOrEmpty()), Locator.names(stack.state(), nodes)));
     }
@@ -194,7 +194,7 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
   private List<UsedMount> anonymousMounts(ServiceSpec spec) {
     Map<List<UsedMount>, String> found = containersByMounts(spec);
     if (found.size() > 1) {
-      throw refusal(
+      throw badParameter(
           "the containers %s each have anonymous volumes of %s: remove those whose data does not count with \"docker rm\""
               .formatted(
                   Words.names(List.copyOf(found.values())), stack.shortName(spec.nameOrEmpty())));
@@ -252,7 +252,7 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
                 continue;
               }
               if (isFormerDuplicate(container, mount, spec) && isAllowed(node, spec)) {
-                throw refusal(
+                throw badParameter(
                     "the container %s of a former swarm or node still writes to %s, and a second writer can corrupt it. On %s run \"docker stop %1$s\", then deploy again"
                         .formatted(
                             container.name(),
@@ -260,7 +260,7 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
                             Locator.names(stack.state(), List.of(node))));
               }
               if (isPredecessor(container, node, spec)) {
-                throw refusal(
+                throw badParameter(
                     "Compose's container %s still writes to %s, and a second writer can corrupt it. On %s run %s, then deploy again"
                         .formatted(
                             container.name(),
@@ -309,9 +309,5 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
             .anyMatch(UsedMount::anonymous)
         ? "\"docker compose stop\" (\"docker compose down\" would orphan its anonymous volumes)"
         : "\"docker compose down\"";
-  }
-
-  private static RejectedException refusal(String why) {
-    return new RejectedException(Rejection.badParameter(why));
   }
 }

@@ -3,7 +3,6 @@ package dev.waggle.manager.core.commands.data.deploy;
 import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.deciders.stack.Stack;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Printable;
@@ -214,7 +213,6 @@ final class SentDirectories {
   }
 
   static RejectedException refusal(WrittenBind bind, String text) {
-    return new RejectedException(
-        Rejection.badParameter(note(bind, Note.Level.ERROR, text).format()));
+    return RejectedException.badParameter(note(bind, Note.Level.ERROR, text).format());
   }
 }

@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.commands.data.move;
 
+import static dev.waggle.manager.core.state.decision.RejectedException.conflict;
+
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.DataSearch;
@@ -8,7 +10,6 @@ import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.deciders.update.Successors;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.DataGroup;
 import dev.waggle.manager.core.state.data.NodePins;
@@ -68,7 +69,7 @@ public record LeftBehind(MovePlan plan) {
               : !ImageReference.hasDigest(image)
                   && !source.imagesFromRegistry().getOrDefault(image, true);
       if (isLocal && !target.imageVolumes().containsKey(image)) {
-        throw refusal(
+        throw conflict(
             "%s lacks the image %s of %s, and may be unable to pull it: pull or load it there, or deploy with --build"
                 .formatted(plan.to().displayName(), image, service.name()));
       }
@@ -115,7 +116,7 @@ public record LeftBehind(MovePlan plan) {
               .anyMatch(outer -> LocalData.isWithin(bind.location(), outer.location()));
       Node node = moves ? plan.from() : plan.to();
       if (DataCopies.lookUp(report(nodes, node), bind).content() == DataReport.Content.MISSING) {
-        throw refusal(
+        throw conflict(
             "%s binds %s, which %s lacks: create it there, or deploy without it"
                 .formatted(next.name(), bind.source(), node.displayName()));
       }
@@ -123,7 +124,7 @@ public record LeftBehind(MovePlan plan) {
     for (LocalData data : unlocated) {
       DataCopies seen = DataCopies.of(state, nodes, data);
       if (!seen.silent().isEmpty() || seen.copies() > seen.copiesOn(List.of(plan.to().id()))) {
-        throw refusal(
+        throw conflict(
             "%s also mounts %s, which another node may have. Pin it first: \"%s\""
                 .formatted(next.name(), data.kindAndName(), NodePins.command(List.of(data))));
       }
@@ -145,7 +146,7 @@ public record LeftBehind(MovePlan plan) {
         && DataClaims.slots(service.spec())
             .anyMatch(
                 slot -> pins.refusal(pins.pinnedData(service, slot), plan.from()).isEmpty())) {
-      throw refusal(
+      throw conflict(
           "%s mounts %s, and would keep the old copy".formatted(service.name(), data.kindAndName())
               + howToPin(service, data)
               + (service.policies().pinned()
@@ -190,12 +191,12 @@ public record LeftBehind(MovePlan plan) {
     String text = service.name() + " also mounts " + data.kindAndName() + ", which is not pinned";
     boolean hasFiles = old.content() == DataReport.Content.FILLED;
     if (hasFiles && data.writable() && !old.network() && !onTarget.network()) {
-      throw refusal(text + " and not read-only" + howToPin(service, data));
+      throw conflict(text + " and not read-only" + howToPin(service, data));
     }
     if (hasFiles
         ? next != DataReport.Content.FILLED
         : data.isBind() && old.content() != next && next == DataReport.Content.MISSING) {
-      throw refusal(
+      throw conflict(
           text + ", and " + plan.to().displayName() + " lacks it" + howToPin(service, data));
     }
     return hasFiles && !old.network()
@@ -216,7 +217,7 @@ public record LeftBehind(MovePlan plan) {
         && !service.isOneOff()
         && service.policies().volumeRules().keepsAnonymous().orElse(true)
         && !plan.items().containsAll(task.anonymousVolumes())) {
-      throw refusal(
+      throw conflict(
           service.name()
               + " has anonymous volumes that are not pinned. Copy their files to a named volume, or let them start empty: "
               + addLabel(service, Label.VOLUMES_ANONYMOUS.key() + "=renew"));
@@ -226,10 +227,6 @@ public record LeftBehind(MovePlan plan) {
 
   private static DataReport report(Inventory nodes, Node node) {
     return Optional.ofNullable(nodes.reports().get(node.id()))
-        .orElseThrow(() -> refusal(nodes.whySilent(node) + ": a move needs both nodes"));
-  }
-
-  private static RejectedException refusal(String why) {
-    return new RejectedException(Rejection.conflict(why));
+        .orElseThrow(() -> conflict(nodes.whySilent(node) + ": a move needs both nodes"));
   }
 }

@@ -181,7 +181,7 @@ public final class DataReset {
         isOfMember,
         affected(dependents.applications()),
         affected(dependents.servers()),
-        Optional.of(affected(dependents.stoppedServers())),
+        affected(dependents.stoppedServers()),
         affected(dependents.jobs()),
         oldCopies);
   }

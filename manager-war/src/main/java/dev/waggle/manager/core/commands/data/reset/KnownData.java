@@ -2,7 +2,6 @@ package dev.waggle.manager.core.commands.data.reset;
 
 import dev.waggle.manager.core.deciders.data.MovingData;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.VolumePins;
@@ -63,6 +62,6 @@ final class KnownData {
   }
 
   static RejectedException refusal(String why) {
-    return new RejectedException(Rejection.conflict(why));
+    return RejectedException.conflict(why);
   }
 }

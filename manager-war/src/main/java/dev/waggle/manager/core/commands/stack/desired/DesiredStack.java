@@ -67,11 +67,10 @@ public record DesiredStack(
       Note place = type.equals("service") ? places.get(name) : null;
       String why = refused.rejection().reason();
       String advice = inactiveHint(why).orElseGet(() -> remedy.apply(refused.rejection()));
-      throw new RejectedException(
-          Rejection.badParameter(
-              (place == null ? type + " " + name + ": " : place.format())
-                  + why
-                  + (advice.isEmpty() ? "" : ". " + advice)));
+      throw RejectedException.badParameter(
+          (place == null ? type + " " + name + ": " : place.format())
+              + why
+              + (advice.isEmpty() ? "" : ". " + advice));
     }
   }
 

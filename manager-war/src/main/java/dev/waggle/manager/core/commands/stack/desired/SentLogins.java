@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.commands.stack.desired;
 
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.RegistryAuth;
 import dev.waggle.model.policy.RegistryPrefix;
@@ -29,9 +28,8 @@ public final class SentLogins {
     sent.orElse(Map.of())
         .forEach((server, login) -> {
           if (!RegistryAuth.isWellFormed(login)) {
-            throw new RejectedException(
-                Rejection.badParameter(
-                    "invalid RegistryAuth: write each login as in X-Registry-Auth, in 64 KB at most"));
+            throw RejectedException.badParameter(
+                "invalid RegistryAuth: write each login as in X-Registry-Auth, in 64 KB at most");
           }
           logins.byHost.put(RegistryPrefix.hostOfServer(server), login);
         });

@@ -197,7 +197,7 @@ class StackVolumesTest extends MovedProject {
     world.label("n1", Map.of());
     deploy(db);
     assertThat(new TaskData(world.state(), world.running("shop_db").getFirst()).guard())
-        .contains(new DataGuard(List.of(KEPT), List.of(KEPT), true));
+        .contains(new DataGuard(List.of(KEPT), List.of(KEPT), true, false));
   }
 
   @Test

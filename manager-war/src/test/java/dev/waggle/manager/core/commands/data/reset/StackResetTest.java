@@ -71,7 +71,7 @@ class StackResetTest extends MovedProject {
         BACKUP);
     VolumeReset database = reset("shop_data");
     assertThat(database.servers()).isEmpty();
-    assertThat(names(database.stoppedServers().orElseThrow())).containsExactly("db");
+    assertThat(names(database.stoppedServers())).containsExactly("db");
   }
 
   @Test
