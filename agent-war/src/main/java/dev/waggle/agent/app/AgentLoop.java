@@ -162,7 +162,7 @@ final class AgentLoop
     Optional<Throwable> fault = Optional.empty();
     try {
       pollMembership();
-      enqueue(tasks.resume(now()));
+      enqueue(tasks.tick(now()));
       flush();
       while (!closed) {
         runOnce();

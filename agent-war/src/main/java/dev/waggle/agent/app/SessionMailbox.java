@@ -95,7 +95,7 @@ final class SessionMailbox implements SessionEvents, AutoCloseable {
   }
 
   @Override
-  public boolean isCurrent(Optional<Fence> from) {
+  public boolean isCurrent(Fence from) {
     return link.isCurrent(from);
   }
 

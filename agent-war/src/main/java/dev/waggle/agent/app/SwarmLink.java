@@ -254,10 +254,8 @@ final class SwarmLink implements AutoCloseable {
   }
 
   /** Whether a message is neither from a deposed leader nor from a refused restore; any thread. */
-  boolean isCurrent(Optional<Fence> from) {
-    return from.map(
-            offered -> AssignmentReducer.isAdmitted(highestFence, offered) && !isRefused(offered))
-        .orElse(true);
+  boolean isCurrent(Fence from) {
+    return AssignmentReducer.isAdmitted(highestFence, from) && !isRefused(from);
   }
 
   private boolean isRefused(Fence from) {

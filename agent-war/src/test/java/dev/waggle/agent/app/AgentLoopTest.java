@@ -646,10 +646,10 @@ class AgentLoopTest {
     awaitSession(1);
     say(task(1, TaskState.RUNNING, "sleep 100"));
     awaitReport(id(1), TaskState.RUNNING);
-    manager.send(new ManagerMessage.NodeRemoved(Optional.of(fence(1, 4))));
+    manager.send(new ManagerMessage.NodeRemoved(fence(1, 4)));
     awaitSession(2);
     assertThat(engine.tasksOf(NODE)).as("an old leader is not heard").containsExactly(id(1));
-    manager.send(new ManagerMessage.NodeRemoved(Optional.of(fence(1, 6))));
+    manager.send(new ManagerMessage.NodeRemoved(fence(1, 6)));
     await().atMost(BUDGET).until(() -> engine.tasksOf(NODE).isEmpty());
     await().atMost(BUDGET).until(() -> new AgentDirectory(data).isRemoved(NODE));
   }

@@ -141,7 +141,7 @@ class DamagedFilesTest {
   private static List<Object> whatBecomesOf(NodeTasks tasks) {
     Tick now = new Tick(0, TestTasks.THEN);
     Deque<Effect> effects = new ArrayDeque<>(tasks.dropForeign(NODE, SWARM));
-    effects.addAll(tasks.resume(now));
+    effects.addAll(tasks.tick(now));
     effects.addAll(tasks.onListed(Set.of(id(1), id(2))));
     List<Object> done = new ArrayList<>(carriedOut(tasks, effects, now));
     AssignmentSet wanted =

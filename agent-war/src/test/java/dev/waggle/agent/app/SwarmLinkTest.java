@@ -371,7 +371,7 @@ class SwarmLinkTest {
   @Test
   void a_refused_restore_cannot_remove_the_node() throws IOException {
     SwarmLink following = following(new OneSession());
-    Optional<Fence> restored = Optional.of(new Fence(TestTasks.SWARM, 9, 1, 1));
+    Fence restored = new Fence(TestTasks.SWARM, 9, 1, 1);
     assertThat(following.isCurrent(restored)).isTrue();
 
     RestoreFiles.write(
@@ -523,7 +523,7 @@ class SwarmLinkTest {
   private static final class Removing extends OneSession {
     @Override
     public ManagerMessage.SessionStarted open(LeaderRoute route, Hello hello) {
-      throw new ManagerFailure.Removed(Optional.empty());
+      throw new ManagerFailure.Removed(TestTasks.fence(1, 1));
     }
   }
 }

@@ -80,7 +80,7 @@ public final class SimAgent {
     if (world.has(Bug.STARTED_BEFORE_COMPLETE_SET)) {
       host.disk().fence().ifPresent(this::takeDiskForCompleteSet);
     }
-    run(tasks.resume(tick()));
+    run(tasks.tick(tick()));
     list();
     pollEvery();
     session.start();
@@ -233,11 +233,8 @@ public final class SimAgent {
    * nothing, if the message has a stale fence or a refused epoch.
    */
   boolean removed(ManagerMessage.NodeRemoved told) {
-    if (told.fence()
-        .filter(from ->
-            !AssignmentReducer.isAdmitted(tasks.work(), from)
-                || refusals().of(from.epoch()).isPresent())
-        .isPresent()) {
+    if (!AssignmentReducer.isAdmitted(tasks.work(), told.fence())
+        || refusals().of(told.fence().epoch()).isPresent()) {
       return false;
     }
     world.trace().line(host.name(), "hears that its node was removed");

@@ -24,10 +24,10 @@ import java.util.stream.Stream;
  * @param registryAuth pull credentials, from a registry secret or the client: base64 of JSON
  * @param run the {@code docker run} options that the leader validated. Agents must not read them
  *     from the label, which may be inactive
- * @param data empty if the task has no local data to guard, and from older versions
+ * @param data empty if the task has no local data to guard, and in files of older versions
  * @param fallbackAuth the credentials to try if the registry refuses the first
  * @param earlyChecks matters when the container is created. Empty for regular health checks only,
- *     and from older versions
+ *     and in files of older versions
  * @param keepsUnhealthy present if the agent reports that the task has turned unhealthy, instead of
  *     stopping it. The leader withdraws that when the task is to stop
  */

@@ -27,15 +27,6 @@ public record AssignmentSet(
     configs = Copies.of(configs);
   }
 
-  public AssignmentSet(
-      Fence fence,
-      long sequence,
-      List<AssignedTask> tasks,
-      List<Secret> secrets,
-      List<Config> configs) {
-    this(fence, sequence, tasks, secrets, configs, Optional.empty());
-  }
-
   @Override
   public String toString() {
     return "AssignmentSet[" + fence + ", " + sequence + ", " + tasks + "]";

@@ -162,12 +162,8 @@ public sealed interface ManagerMessage {
     }
   }
 
-  /**
-   * The node is no longer in the swarm, and must stop and remove its tasks.
-   *
-   * @param fence empty from older managers
-   */
-  record NodeRemoved(Optional<Fence> fence) implements ManagerMessage {}
+  /** The node is no longer in the swarm, and must stop and remove its tasks. */
+  record NodeRemoved(Fence fence) implements ManagerMessage {}
 
   /**
    * The swarm was recreated, and the node still follows the managers of an earlier epoch. It may

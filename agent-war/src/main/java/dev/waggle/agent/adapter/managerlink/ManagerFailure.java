@@ -2,7 +2,6 @@ package dev.waggle.agent.adapter.managerlink;
 
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerAddress;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A manager could not do what it was asked. */
@@ -64,17 +63,17 @@ public abstract sealed class ManagerFailure extends RuntimeException {
 
   /** This node is no longer part of the swarm. */
   public static final class Removed extends ManagerFailure {
-    private final transient Optional<Fence> fence;
+    private final transient Fence fence;
 
     /**
-     * @param fence the manager's Raft log position; empty if its version does not send one
+     * @param fence the manager's Raft log position
      */
-    public Removed(Optional<Fence> fence) {
+    public Removed(Fence fence) {
       super("this node was removed from the swarm", null);
       this.fence = fence;
     }
 
-    Optional<Fence> fence() {
+    Fence fence() {
       return fence;
     }
   }

@@ -9,7 +9,6 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.node.Threads;
 import dev.waggle.protocol.AgentMessage;
-import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.StopNotice;
@@ -316,7 +315,7 @@ public final class ManagerSession implements AutoCloseable {
     if (!current) {
       throttledLog.log(
           "ignoring a manager that says this node was removed: its state is older than this node's: "
-              + message.fence().map(Fence::toString).orElse(""),
+              + message.fence(),
           Level.WARNING);
     }
     return current;

@@ -38,12 +38,8 @@ public interface SessionEvents {
   /** A session has ended; another one will be opened. */
   void onEnded(ManagerClient.Session session, String why);
 
-  /**
-   * Whether a message is current: its fence (Raft log position) is not below the highest seen.
-   *
-   * @param from the message's fence; empty if an older manager sent none
-   */
-  boolean isCurrent(Optional<Fence> from);
+  /** Whether a message is current: its fence (Raft log position) is not below the highest seen. */
+  boolean isCurrent(Fence from);
 
   /** Called when a manager refuses the session because it is in a later epoch than this node. */
   void refusedByLaterEpoch(long epoch, ManagerAddress by);

@@ -69,13 +69,6 @@ public final class NodeTasks {
     work = AssignedWork.resumed(highest, assigned);
   }
 
-  /** Resumes the saved tasks. Call it once, before anything else. */
-  public List<Effect> resume(Tick now) {
-    List<Effect> effects = new ArrayList<>();
-    runners.values().forEach(runner -> runner.step(now, effects, outbox));
-    return effects;
-  }
-
   /** Takes the tasks that have containers with this node's label, and removes unknown ones. */
   public List<Effect> onListed(Collection<TaskId> containers) {
     strays.addAll(containers);
@@ -225,7 +218,9 @@ public final class NodeTasks {
         .toList();
   }
 
-  /** Advances the tasks whose retry or next inspection is due. */
+  /**
+   * Advances the tasks whose retry or next inspection is due. The first call resumes saved tasks.
+   */
   public List<Effect> tick(Tick now) {
     List<Effect> effects = new ArrayList<>();
     runners.values().forEach(runner -> runner.step(now, effects, outbox));

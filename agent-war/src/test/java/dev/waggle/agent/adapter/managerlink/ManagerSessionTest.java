@@ -554,7 +554,7 @@ class ManagerSessionTest {
     TestManager manager = manager('a');
     sessionWith(manager.address());
     eventually(() -> assertThat(events.opened).hasSize(1));
-    manager.send(new ManagerMessage.NodeRemoved(Optional.empty()));
+    manager.send(new ManagerMessage.NodeRemoved(fence(1, 1)));
     await().atMost(BUDGET).untilTrue(events.removed);
     assertThat(manager.hellos).hasSize(1);
   }
@@ -616,7 +616,7 @@ class ManagerSessionTest {
     }
 
     @Override
-    public boolean isCurrent(Optional<Fence> from) {
+    public boolean isCurrent(Fence from) {
       return true;
     }
 

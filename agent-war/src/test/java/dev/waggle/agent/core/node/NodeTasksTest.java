@@ -163,7 +163,7 @@ class NodeTasksTest {
   void a_task_from_before_an_upgrade_reports_its_volumes_once() {
     run();
     node = new NodeTasks(Optional.empty(), node.tasks().values());
-    node.resume(now());
+    node.tick(now());
     ContainerView shown = RUNNING.withVolumes(List.of("v", "not\nplain", "long".repeat(2_000)));
     finish(new TaskAction.Await(), StepOutcome.done(shown));
     assertThat(reportedVolumes()).containsExactly("v");
@@ -244,7 +244,7 @@ class NodeTasksTest {
   void after_a_restart_of_the_node_only_what_cannot_have_run_is_created_again(
       TaskState kept, TaskState then) {
     node = new NodeTasks(Optional.empty(), List.of(TestTasks.local(1, TaskState.RUNNING, kept)));
-    node.resume(now());
+    node.tick(now());
     set(assigned(1, TaskState.RUNNING));
     assertThat(begun(finish(new TaskAction.Await(), StepOutcome.done())))
         .isEqualTo(then == TaskState.FAILED ? List.of() : List.of(new TaskAction.Prepare()));
@@ -401,7 +401,7 @@ class NodeTasksTest {
     LocalTask writer =
         running.withAssigned(writing("rows", running.assigned())).withWithdrawn(wasStored);
     node = new NodeTasks(Optional.of(fence(1, 5)), List.of(writer));
-    node.resume(now());
+    node.tick(now());
     set(
         writing("rows", assigned(2, TaskState.RUNNING)),
         writing("uploads", assigned(3, TaskState.RUNNING)));
@@ -428,7 +428,7 @@ class NodeTasksTest {
     LocalTask running = local(1, TaskState.RUNNING, TaskState.RUNNING);
     LocalTask ready = local(2, TaskState.RUNNING, TaskState.READY);
     node = new NodeTasks(Optional.of(fence(1, 5)), List.of(running, ready));
-    List<Effect> effects = new ArrayList<>(node.resume(now()));
+    List<Effect> effects = new ArrayList<>(node.tick(now()));
     node.sessionStarted();
     effects.addAll(finish(new TaskAction.Await(), StepOutcome.done(RUNNING)));
     effects.addAll(
@@ -460,7 +460,7 @@ class NodeTasksTest {
         new NodeTasks(
             Optional.empty(),
             List.of(local(1, TaskState.RUNNING, TaskState.PREPARING).withAssigned(kept)));
-    assertThat(begun(node.resume(now()))).isEmpty();
+    assertThat(begun(node.tick(now()))).isEmpty();
     node.sessionStarted();
     assertThat(begun(set(told))).containsExactly(new TaskAction.Prepare());
     assertThat(node.task(id(1)).orElseThrow().assigned().registryAuth()).contains("secret");
@@ -589,7 +589,7 @@ class NodeTasksTest {
   @Test
   void a_node_that_reached_nobody_looks_for_its_own_leader_first() {
     node = new NodeTasks(Optional.of(fence(1, 5)), List.of());
-    node.resume(now());
+    node.tick(now());
     millis += 600_000;
     assertThat(node.requiredEpoch(now())).hasValue(fence(1, 5).epoch());
 

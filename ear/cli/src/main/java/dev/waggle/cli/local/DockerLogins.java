@@ -75,7 +75,9 @@ public final class DockerLogins {
     }
   }
 
-  /** Older clients wrote a URL as the key. Docker Desktop keeps other tokens below Hub's URL. */
+  /**
+   * Older Docker clients wrote a URL as the key. Docker Desktop keeps other tokens below Hub's URL.
+   */
   private static <T> Optional<T> entry(Map<String, T> byServer, String host) {
     return Optional.ofNullable(byServer.get(RegistryPrefix.serverOf(host)))
         .or(() ->

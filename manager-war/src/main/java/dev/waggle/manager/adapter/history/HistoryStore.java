@@ -149,7 +149,7 @@ sealed interface HistoryStore {
 
     /**
      * Sets a replica identity, because logical replication forbids deletes from a table without a
-     * key. A primary key is not possible: older managers write duplicate rows.
+     * key. A primary key is not possible: older versions wrote duplicate rows.
      */
     @Override
     public void adjustTables(EntityManager em) {

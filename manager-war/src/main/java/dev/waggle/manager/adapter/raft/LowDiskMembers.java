@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Tracks the members that are short of disk space. They add one byte to each append answer, so the
- * leader knows it before its next write. Older versions ignore the byte. Thread-safe.
+ * leader knows it before its next write. Thread-safe.
  */
 final class LowDiskMembers {
   private static final int ANSWER_BYTES =

@@ -53,7 +53,6 @@ public class ClientsResource {
   public KeyGrant addKey(byte[] body) {
     KeyRequest request = Fields.strict(body, KeyRequest.class);
     Stack stack = Stack.named(proposals.read(), request.stack()).orThrow();
-    // A revision also shows that no manager is older than 0.3, and takes a forwarded key for root.
     if (stack.newest().isEmpty() || stack.services().isEmpty()) {
       throw new RejectedException(
           Rejection.badParameter(

@@ -37,10 +37,8 @@ public sealed interface RaftMessage {
   /**
    * @param term the voter's own term
    * @param roundTerm the term that was asked for
-   * @param lost the name of the record that the voter lost (R14), else empty; unknown to older
-   *     versions
-   * @param end where its undamaged log ends (R21), if it is asked for a pre-vote and has no leader;
-   *     unknown to older versions
+   * @param lost the name of the record that the voter lost (R14), else empty
+   * @param end where its undamaged log ends (R21), if it is asked for a pre-vote and has no leader
    */
   record VoteAnswer(
       long term,

@@ -15,12 +15,10 @@ import java.util.Optional;
  * @param dialect by default that of the stack
  * @param check the checksum of the plan that the caller has seen
  * @param rules the version of the deploy rules, see {@link StackMemory}; by default the stack's
- * @param registryAuth logins by registry host, each as in {@code X-Registry-Auth}. If it is
- *     present, 0.3 refuses the request
+ * @param registryAuth logins by registry host, each as in {@code X-Registry-Auth}
  * @param images the stored images that the client has built, by the service's name in the swarm. If
  *     it is absent, a service with {@code build} keeps the stored image that it runs
- * @param useData the consent to the plan's old or empty data. If it is present, 0.5 refuses the
- *     request
+ * @param useData the consent to the plan's old or empty data
  */
 @RecordBuilder
 public record DeployRequest(

@@ -9,8 +9,7 @@ import java.util.Optional;
  * @param file empty if the note is not about a file
  * @param line counted from 1; 0 if the note is not about a line
  * @param key the path, such as {@code services.web.build}; may be empty
- * @param advice true for a warning that {@code --strict} lets pass. Older clients know no other
- *     level
+ * @param advice true for a warning that {@code --strict} lets pass
  */
 public record Note(
     Level level, String file, int line, String key, String text, Optional<Boolean> advice) {

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 public record ContainerStatus(
     String containerId, long pid, long exitCode, Optional<Bookkeeping> bookkeeping) {
   /**
-   * Status for managers only. Older versions neither report nor store it.
+   * Status for managers only. Older versions did not store it.
    *
    * @param volumes the names of the container's volumes that its spec does not name: anonymous ones
    *     and those of its image

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * Redacts the errors of templated secrets and configs. A template's own error quotes its text, and
  * what its functions returned, which may be another secret. So only the position and a fixed reason
- * are kept. Older agents report the whole error.
+ * are kept. The stored errors of early versions may be whole.
  */
 public final class PayloadErrors {
   private static final Pattern FAILED =

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param mtu in bytes, as a container has it
  * @param slices for an attachable network, the subnet that each node's engine allocates from
  * @param leasing empty unless it is attachable and all managers support leases
- * @param description empty from an older leader
+ * @param description empty in a table that an older version saved
  * @param ipv6Ports for an ingress network, whether published ports answer on IPv6, too
  * @param pools empty if subnet and gateway suffice; else the subnet is the pools' {@linkplain
  *     OverlayPools span}

@@ -24,7 +24,7 @@ final class RowHash {
   private static final long PRIME = 0x100000001b3L;
 
   /**
-   * Marks a list that released versions lack. While it is empty, the hash is the same as theirs.
+   * Marks a list that counts only if it is not empty, so that adding it to a row changes no hash.
    */
   @Retention(RetentionPolicy.RUNTIME)
   @Target(ElementType.METHOD)

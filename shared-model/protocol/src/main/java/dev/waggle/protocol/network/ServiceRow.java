@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param stack its label {@code com.docker.stack.namespace}
  * @param keepsClientAddress false if its tasks see the ingress address of the receiving node
- * @param loopbackPorts apart from the other ports, so that older agents leave them closed
+ * @param loopbackPorts those that only the node itself can reach
  */
 @RecordBuilder
 public record ServiceRow(

@@ -117,7 +117,7 @@ public sealed interface Caller {
     String storedKey();
   }
 
-  /** A client whose certificate is for one stack. Older versions cannot read its text. */
+  /** A client whose certificate is for one stack. */
   record Key(String name, String key, String stack) implements Remote {
     private static final Pattern PATTERN =
         Pattern.compile("key (" + RemoteClient.NAME + ") ([0-9a-f]{64}) ([\\w-]{1,61})");

@@ -230,7 +230,7 @@ public final class AssignmentPlanner {
   }
 
   static ManagerMessage.NodeRemoved removalNotice(ClusterState state, long term) {
-    return new ManagerMessage.NodeRemoved(Optional.of(fence(state, term)));
+    return new ManagerMessage.NodeRemoved(fence(state, term));
   }
 
   static Fence fence(ClusterState state, long term) {

@@ -67,7 +67,7 @@ public final class CallList {
             + "\" on each node that has followed this one. To keep this one, stop the original's managers, and run \"waggle rejoin\" on each missing node. Or restore again.");
   }
 
-  /** Orders the next round. Skips nodes that refused, since older versions forget a refusal. */
+  /** Orders the next round. Skips nodes that refused. */
   public List<Node> order(List<Node> absent) {
     return absent.stream()
         .filter(node -> !lastReplyWas(node, Outcome.REFUSED))

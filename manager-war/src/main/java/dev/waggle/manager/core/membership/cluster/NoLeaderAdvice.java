@@ -87,7 +87,7 @@ public final class NoLeaderAdvice {
           .orElseGet(() -> of(id, name, setAside ? Condition.SET_ASIDE : Condition.STOPPED));
     }
 
-    /** Marks the last entry as damaged. Older versions report that only in their votes. */
+    /** Marks the last entry as damaged, as a vote may say before the next poll does. */
     public Voter withLostRecord(String recordName) {
       return is(Condition.INTACT)
           ? new Voter(id, name, Condition.LOST_RECORD, term, index + 1, recordName)

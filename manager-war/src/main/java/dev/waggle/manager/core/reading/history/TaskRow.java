@@ -36,7 +36,9 @@ public record TaskRow(HistoryRow row) {
         .orElse("");
   }
 
-  /** Parses {@link #failuresOf}. Ignores them after a long run, as old leaders log no recovery. */
+  /**
+   * Parses {@link #failuresOf}. Ignores them after a long run, as old rows may have no recovery.
+   */
   public Optional<Failures> failures(Instant at) {
     Instant expiry = row.at().plusMillis(Failures.MAX_STEADY_MILLIS);
     if (state() == TaskState.RUNNING && !at.isBefore(expiry)) {

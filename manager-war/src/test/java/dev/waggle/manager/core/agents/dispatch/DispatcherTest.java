@@ -185,8 +185,7 @@ class DispatcherTest {
     world.dispatcher.setTerm(7);
     assertThat(world.run(world.dispatcher.open(hello(node("w1"), "p1"), "10.0.0.1")).orThrow())
         .isInstanceOfSatisfying(
-            ManagerMessage.NodeRemoved.class,
-            told -> assertThat(told.fence().orElseThrow().term()).isEqualTo(7));
+            ManagerMessage.NodeRemoved.class, told -> assertThat(told.fence().term()).isEqualTo(7));
   }
 
   @Test
