@@ -6,14 +6,10 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
-import dev.waggle.manager.core.membership.cluster.NewNode;
 import dev.waggle.manager.core.membership.cluster.RootRotator;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.model.object.node.NodeDescription;
-import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.CaConfig;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -167,22 +163,5 @@ class RootsTest {
 
     assertThat(RootRotator.warning(swarm.runner.state(), begun)).isEmpty();
     assertThat(RootRotator.warning(swarm.runner.state(), begun.plusSeconds(31))).isPresent();
-  }
-
-  @Test
-  void no_rotation_begins_beside_a_manager_whose_version_is_unknown() {
-    NodeId id = Clusters.nodeId("silent");
-    swarm.runner.done(
-        ClusterCommands.admit(
-            new NewNode(
-                id,
-                Role.MANAGER,
-                Availability.ACTIVE,
-                "",
-                NodeDescription.EMPTY,
-                "a:1",
-                Optional.of("a:2"))));
-
-    assertThat(refused(swarm.forced())).contains(id.value());
   }
 }

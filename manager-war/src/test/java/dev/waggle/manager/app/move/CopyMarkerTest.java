@@ -99,11 +99,9 @@ class CopyMarkerTest {
   }
 
   @Test
-  void a_deleted_copy_and_a_node_of_an_older_version_get_no_mark() {
+  void a_deleted_copy_gets_no_mark() {
     reset("data");
-    disks.older.add("n1");
-    marker.mark(ask());
-    disks.older.clear();
+
     disks.of("n1").clear();
     marker.mark(ask());
     assertThat(swarm.marked).isEmpty();

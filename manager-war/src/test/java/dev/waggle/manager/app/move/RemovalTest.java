@@ -224,16 +224,6 @@ class RemovalTest implements Proposals, DataCleaner {
   }
 
   @Test
-  void an_older_node_neither_removes_a_copy_nor_confirms_one() {
-    start("data");
-    swarm.move("data", "n2");
-    disks.older.add("n2");
-    assertRefused(() -> removeOld("data", "n1"), "no node confirms");
-    disks.older.add("n1");
-    assertRefused(() -> removeAny("data", Optional.of("n1")), "upgrade Waggle there");
-  }
-
-  @Test
   void a_copy_that_was_given_up_is_not_spare() {
     start("data");
     world.set("n1", NodeState.DOWN);

@@ -30,7 +30,6 @@ public record CopyAges(Inventory inventory, LocalData data, Optional<Node> holde
         // What has started empty after a reset is no successor of this copy.
         && !NodePins.isGivenUp(node, data.key())
         && current != null
-        && current.oldCopies().isPresent()
         && !isMarked(holder.get())
         && !isSameCopy(node, holder.get())
         && (content(holder.get()) == Content.FILLED

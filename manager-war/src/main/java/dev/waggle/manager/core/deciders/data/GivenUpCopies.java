@@ -25,10 +25,10 @@ public final class GivenUpCopies {
         data);
   }
 
-  /** Returns what the node has to mark. One of 0.4 reports no marks, and gets none. */
+  /** Returns what the node has to mark. */
   public static List<LocalData> unmarked(ClusterState state, Inventory inventory, Node node) {
     DataReport report = inventory.reports().get(node.id());
-    if (report == null || report.oldCopies().isEmpty()) {
+    if (report == null) {
       return List.of();
     }
     VolumePins pins = VolumePins.of(state);

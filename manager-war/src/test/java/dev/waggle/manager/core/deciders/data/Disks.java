@@ -43,8 +43,8 @@ public final class Disks implements NodeDisks {
   public final Map<String, Map<String, Instant>> created = new HashMap<>();
   public boolean oneEngine;
 
-  /** The nodes that digest no files and report no marks, as those of 0.4. */
-  public final Set<String> older = new HashSet<>();
+  /** The nodes that cannot read the files whose digests are asked for. */
+  public final Set<String> unreadable = new HashSet<>();
 
   private final Map<List<String>, String> texts = new HashMap<>();
   private final Map<String, Map<String, Content>> contents = new HashMap<>();
@@ -104,8 +104,8 @@ public final class Disks implements NodeDisks {
         remote.getOrDefault(node, List.of()),
         imagesFromRegistry,
         formerNodes.getOrDefault(node, List.of()),
-        older.contains(node) ? Map.of() : digests(node, query),
-        older.contains(node) ? Optional.empty() : Optional.of(List.copyOf(marksOf(node))),
+        unreadable.contains(node) ? Map.of() : digests(node, query),
+        Optional.of(List.copyOf(marksOf(node))),
         Map.of(),
         created.getOrDefault(node, Map.of()));
   }

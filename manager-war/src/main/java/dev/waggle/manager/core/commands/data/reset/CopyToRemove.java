@@ -112,9 +112,6 @@ final class CopyToRemove {
                       + '"'
                   : ""));
     }
-    if (report.oldCopies().isEmpty()) {
-      throw refusal(node.displayName() + " cannot remove data: upgrade Waggle there");
-    }
     if (!ages.isOn(node)) {
       throw refusal(
           node.displayName() + " has no " + data.kindAndName() + ": see \"waggle volume ls\"");

@@ -165,7 +165,7 @@ class StaleFilesTest extends MovedProject {
     Optional<FileDigests> some = Optional.of(new FileDigests(Map.of("main.js", "one"), false));
     switch (cause) {
       case "silent node" -> disks.silent.add("n2");
-      case "unreadable" -> disks.older.add("n2");
+      case "unreadable" -> disks.unreadable.add("n2");
       case "console" -> directories.replaceAll((_, it) -> it.withDigests(Optional.empty()));
       default -> directories.replaceAll((_, it) -> it.withDigests(some));
     }
