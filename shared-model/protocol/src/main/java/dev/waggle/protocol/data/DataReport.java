@@ -21,8 +21,7 @@ import java.util.Optional;
  *     entry if the engine cannot tell
  * @param formerNodes the nodes that the machine was before
  * @param digests of the queried files; no entry for one that the node cannot read in time
- * @param oldCopies the keys of the data that the node has marked as left by a move; empty from a
- *     version that neither tells nor removes them
+ * @param oldCopies the keys of the data that the node has marked as left by a move
  * @param sizes by volume name or path; none from a node that cannot read all files
  * @param created when each volume or path was created, if the node can tell
  */
