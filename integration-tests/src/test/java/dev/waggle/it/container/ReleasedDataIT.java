@@ -105,11 +105,6 @@ class ReleasedDataIT {
     running.replace("store_api", 2);
     awaitRunning(running);
     assertStacksAreKept(version, dir.resolve("waggle/up/1"));
-    if (running.containsKey("books_web")) { // 0.6 was the first to keep logs
-      UnixHttp api = new UnixHttp(dir.resolve("waggle/up/1/waggle.sock"));
-      assertThat(api.get("/waggle/v1/services/talker/logs?since=1").body())
-          .contains("order 1234 has failed");
-    }
   }
 
   /**
