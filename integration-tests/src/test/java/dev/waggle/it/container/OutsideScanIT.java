@@ -146,10 +146,13 @@ class OutsideScanIT {
     for (int port : ListeningPorts.of(node.pid()).keySet()) {
       for (PortClient client : List.of(plain, anonymous, forged, worker)) {
         boolean isHeard = heard.getOrDefault(port, List.of(plain)).contains(client);
-        for (String route : ROUTES) {
-          String said = client.send(port, request(route, FORGED));
-          if ((isHeard || said.startsWith("HTTP/")) && !isRefusal(said)) {
-            answered.add(port + " " + client + " " + route + ": " + said);
+        // The forged headers alone get a request refused, whatever its route.
+        for (String headers : isHeard ? List.of(FORGED, "") : List.of(FORGED)) {
+          for (String route : ROUTES) {
+            String said = client.send(port, request(route, headers));
+            if ((isHeard || said.startsWith("HTTP/")) && !isRefusal(said)) {
+              answered.add(port + " " + client + " " + route + ": " + said);
+            }
           }
         }
       }
