@@ -113,7 +113,11 @@ public final class LocalHttpExchange implements AutoCloseable {
           });
     }
     try {
-      return connection.read(into, offset, length);
+      int count = connection.read(into, offset, length);
+      if (count < 0 && timedOut.getNow(false)) {
+        throw new SocketTimeoutException(); // a pipe just ends when the timeout kills its process
+      }
+      return count;
     } catch (IOException e) {
       throw translate(e);
     } finally {

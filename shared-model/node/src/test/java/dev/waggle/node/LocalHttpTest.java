@@ -2,20 +2,27 @@ package dev.waggle.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.testing.FakeNode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 class LocalHttpTest {
@@ -96,6 +103,22 @@ class LocalHttpTest {
         LocalHttpExchange exchange = node.client().send("GET", "/x", "", Duration.ofDays(1))) {
       exchange.limitSilence(Duration.ofMillis(50));
       assertThatThrownBy(exchange::read).isInstanceOf(SocketTimeoutException.class);
+    }
+  }
+
+  /** Killing the process at the other end of a pipe gives an end of stream, not an error. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", CHUNKED, "HTTP/1.1 200 OK\r\n\r\nabc"})
+  void a_pipe_that_the_timeout_ends_has_timed_out(String sent) throws IOException {
+    Pipe pipe = Pipe.open();
+    Channels.newOutputStream(pipe.sink()).write(sent.getBytes(StandardCharsets.US_ASCII));
+    try (InputStream in = Channels.newInputStream(pipe.source());
+        LocalHttpExchange exchange =
+            new LocalHttpExchange(
+                in,
+                Duration.ofMillis(50),
+                _ -> assertThatCode(pipe.sink()::close).doesNotThrowAnyException())) {
+      assertThatThrownBy(exchange::answer).isInstanceOf(SocketTimeoutException.class);
     }
   }
 
