@@ -42,14 +42,14 @@ class NetworkRequestsTest {
   private static final String NAMESERVER = ",'DNSConfig':{'Nameservers':['192.0.2.53']}";
 
   private final AnsweringEngine answering = new AnsweringEngine();
-  private final DockerEngine engine;
+  private DockerEngine engine;
+  private boolean hasCreated;
 
   private final Path data;
 
   NetworkRequestsTest(@TempDir Path nowhere) {
     data = nowhere;
-    EngineClients clients = EngineClients.of(URI.create("unix:///nowhere"), nowhere);
-    engine = new DockerEngine(clients.withTransport(answering), new MemoryFiles(List.of(), true));
+    engine = newEngine();
     answers("GET /networks", Stream.of(INGRESS, APP, VAULT).map(this::listed).toList().toString());
     answers("POST /containers/create", "{'Id':'c1'}");
     answers(
@@ -57,6 +57,11 @@ class NetworkRequestsTest {
         "{'Id':'c1','State':{'Status':'created'},'NetworkSettings':{'Networks':{'ingress':{}}}}");
     answers("POST /networks/app/connect", "");
     answers("POST /containers/c1/start", "");
+  }
+
+  private DockerEngine newEngine() {
+    EngineClients clients = EngineClients.of(URI.create("unix:///nowhere"), data);
+    return new DockerEngine(clients.withTransport(answering), new MemoryFiles(List.of(), true));
   }
 
   private String listed(NetworkRow row) {
@@ -74,6 +79,11 @@ class NetworkRequestsTest {
   }
 
   private String created(NetworkMode mode, AssignedTask task) {
+
+    if (hasCreated) {
+      engine = newEngine(); // one that knows the task would send no second request
+    }
+    hasCreated = true;
     engine.enableNetworks(mode).create(task);
     return lastBody();
   }
