@@ -16,44 +16,53 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The present backup jobs restore the repositories that those of 0.5 wrote, into a new swarm. The
- * README beside the repositories says what they hold.
+ * The present backup jobs restore the repositories that those of 0.5 and 0.6 wrote, into a new
+ * swarm. The READMEs beside the repositories say what they hold.
  */
 @Timeout(1800)
 class ReleasedResticIT {
-  private static final Path RECORDED =
-      Path.of("src/test/resources/released/e96d416/restic").toAbsolutePath();
+  private static final Path RELEASED = Path.of("src/test/resources/released").toAbsolutePath();
   private static final String PSQL = "db psql -h 127.0.0.1 -U postgres -d shop -qAtc ";
+  private static final String FILES =
+      "find . -path ./.backup -prune -o -exec stat -c \"%n %A %u:%g\" {} +";
 
   /** The second row of each database, in UTF-8. Only the newer snapshots have it. */
   private static final String BEE = "2 f09f909d";
 
   @AutoClose private static ExampleSwarm example;
 
+  /** The stack {@code shop} has the repositories of 0.5, and {@code books} those of 0.6. */
+  private String stack = "shop";
+
   @BeforeAll
-  static void deploy() throws IOException {
+  static void start() throws IOException {
     example = ExampleSwarm.of("rstc", "10.55.66", 1, 0);
     example.load(List.of(1), "postgres:18.6-alpine", "mysql:8.4", "mariadb:11.8");
     example.load(List.of(1), "restic/restic:0.19.1", "rest-server:local");
-    String server = example.hosts().address(1, 8000);
-    Path project = Files.createDirectory(example.hosts().srv(1).resolve("shop"));
+    example.startBucket("-v /srv/restic:/data");
+    deploy("shop", "e96d416", "");
+    // Only root restores a whole server.
+    deploy("books", "7423cb7", "MYSQL_ROOT_PASSWORD=root-word");
+  }
+
+  private static void deploy(String stack, String release, String variable) throws IOException {
+    Path project = Files.createDirectory(example.hosts().srv(1).resolve(stack));
     run(
-        "mkdir /srv/restic; cp -r %s/backup %s/compose.yaml ."
-            .formatted(ExampleSwarm.EXAMPLES, RECORDED));
+        stack,
+        "mkdir /srv/restic/%s; cp -r %s/backup %s/e96d416/restic/compose.yaml ."
+            .formatted(stack, ExampleSwarm.EXAMPLES, RELEASED));
     for (String repository : List.of("postgres", "mysql", "files")) {
-      run("tar -xzf %s/%s.tar.gz -C /srv/restic".formatted(RECORDED, repository));
+      Path archive = RELEASED.resolve(release, "restic", repository + ".tar.gz");
+      run(stack, "tar -xzf %s -C /srv/restic/%s".formatted(archive, stack));
       Files.write(
           project.resolve(repository + ".env"),
           List.of(
-              "RESTIC_REPOSITORY=rest:http://" + server + "/" + repository,
-              "RESTIC_PASSWORD=released data"));
+              "RESTIC_REPOSITORY=rest:http://%s/%s/%s"
+                  .formatted(example.bucket(), stack, repository),
+              "RESTIC_PASSWORD=released data",
+              variable));
     }
-    example
-        .engine(1)
-        .run(
-            "docker run -d --network host -v /srv/restic:/data rest-server:local --no-auth --listen "
-                + server);
-    run("waggle stack deploy --resolve-image never");
+    run(stack, "waggle stack deploy --resolve-image never");
   }
 
   @Test
@@ -90,10 +99,8 @@ class ReleasedResticIT {
 
   @Test
   void a_volume_gets_its_files_back_with_owners_and_modes() {
-    String files = "find . -path ./.backup -prune -o -exec stat -c \"%n %A %u:%g\" {} +";
-
     restoreNewest("backup-uploads");
-    assertThat(inUploads(files).lines())
+    assertThat(inUploads(FILES).lines())
         .containsExactlyInAnyOrder(
             ". drwxr-x--- 1000:1000",
             "./.hidden -rw------- 0:0",
@@ -110,8 +117,56 @@ class ReleasedResticIT {
         .containsExactly("deleted.txt:gone", "note.txt:first");
   }
 
-  /** The tags of 0.5 must still keep an empty database or volume from becoming the newest. */
-  private static void restoreNewest(String service) {
+  @ParameterizedTest
+  @CsvSource({
+    "postgres, backup, b7bc7f74",
+    "mysql, backup-mysql, 1713d5de",
+    "mariadb, backup-mariadb, c7ccadbd"
+  })
+  void a_whole_server_gets_its_databases_and_roles_back(
+      String kind, String service, String incomplete) {
+    stack = "books";
+    boolean postgres = kind.equals("postgres");
+    String login =
+        postgres
+            ? "-e PGPASSWORD=%2$s db psql -h db -U %1$s -d '%3$s' -qAtc 'select * from %4$s'"
+            : "-e MYSQL_PWD=%2$s %5$s %5$s -h %5$s -u %1$s '%3$s' -Nse 'select * from %4$s'";
+    String root = postgres ? "postgres" : "root";
+    String word = postgres ? "word" : "root-word";
+    String orders = login.formatted("reports", "r", "shop", "orders", kind);
+
+    restoreNewest(service);
+    assertThat(exec(orders)).isEqualTo("honey of " + kind);
+    assertThat(exec(login.formatted(root, word, "ledger", "invoices", kind))).isEqualTo("7");
+    assertThat(exec(login.formatted(root, word, "a b/%c", "notes", kind))).isEqualTo("8");
+
+    job(0, service + " restore --replace " + incomplete);
+    assertThat(exec(orders).lines()).containsExactly("honey of " + kind, "wax");
+  }
+
+  @Test
+  void a_volume_gets_its_sqlite_databases_back() {
+    stack = "books";
+
+    restoreNewest("backup-uploads");
+    assertThat(inUploads(FILES).lines())
+        .containsExactlyInAnyOrder(
+            ". drwxr-x--- 1000:1000",
+            "./my app drwxr-xr-x 33:33",
+            "./my app/wal.db -rw-r----- 33:33",
+            "./note.txt -rw-r--r-- 0:0",
+            "./plain.db -rw------- 0:0");
+    assertThat(inUploads("cat note.txt")).isEqualTo("first");
+    assertThat(job(0, "backup-uploads verify"))
+        .as("the snapshot of the restored volume")
+        .contains("my app/wal.db: tables: 1, rows: 2", "plain.db: tables: 1, rows: 1");
+
+    job(0, "backup-uploads restore --replace 14ee5454");
+    assertThat(inUploads("cat note.txt")).isEqualTo("second");
+  }
+
+  /** A release's tags must still keep an empty database or volume from becoming the newest. */
+  private void restoreNewest(String service) {
     assertThat(job(1, service + " now")).contains("No backup was taken: this is not the");
     assertThat(job(0, service + " verify")).contains("Verified the snapshot");
     job(0, service + " restore");
@@ -122,19 +177,21 @@ class ReleasedResticIT {
     return "1 " + HexFormat.of().formatHex(("honey of " + kind).getBytes(UTF_8));
   }
 
-  private static String job(int exit, String arguments) {
-    return example.node(1).run(exit, "cd /srv/shop; waggle stack run --rm " + arguments);
+  private String job(int exit, String arguments) {
+    return example
+        .node(1)
+        .run(exit, "cd /srv/%s; waggle stack run --rm %s".formatted(stack, arguments));
   }
 
-  private static String inUploads(String line) {
+  private String inUploads(String line) {
     return exec("-w /uploads web sh -ec '" + line + "'");
   }
 
-  private static String exec(String arguments) {
-    return run("waggle stack exec -T " + arguments);
+  private String exec(String arguments) {
+    return run(stack, "waggle stack exec -T " + arguments);
   }
 
-  private static String run(String line) {
-    return example.node(1).run("cd /srv/shop; " + line);
+  private static String run(String stack, String line) {
+    return example.node(1).run("cd /srv/%s; %s".formatted(stack, line));
   }
 }
