@@ -369,6 +369,7 @@ class StackDeployTest {
 
   /** Returns the file of a pinned service whose label has no effect. */
   private String asAnOlderLeaderStoresIt(int replicas) {
+    shop.rules = Optional.of(1);
 
     String file =
         """

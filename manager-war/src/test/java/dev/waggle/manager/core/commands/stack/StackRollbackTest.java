@@ -281,6 +281,8 @@ class StackRollbackTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "dev.waggle.cron: manual"})
   void a_job_stays_with_its_volume(String schedule) {
+    shop.rules = Optional.of(1); // only the label pins
+    world.withEmptyDisks();
 
     String file =
         """

@@ -56,6 +56,8 @@ final class WriteScene {
   /** Deploys release 1, and logs in. */
   WriteScene(String mode, String labels) {
     this.mode = mode;
+    world.withEmptyDisks();
+    shop.rules = Optional.of(1); // only the labels of the scene, and no pins by default
     shop.deploy(file(1, labels));
     world.submit(update(web().spec(), Optional.of("login-1")));
     world.pass(2);

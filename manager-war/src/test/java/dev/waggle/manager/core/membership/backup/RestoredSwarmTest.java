@@ -251,7 +251,7 @@ class RestoredSwarmTest {
     assertThat(called(Duration.ZERO)).isEmpty();
     assertThat(List.of(state("n2"), state("n3"))).containsExactly(NodeState.READY, NodeState.DOWN);
     assertThat(CallList.originalSwarmWarning(swarm.state()).orElseThrow())
-        .contains("old:2377", "upgrade");
+        .contains("old:2377", "run \"waggle rejoin\" on each missing node");
 
     n3.follows = OptionalLong.of(swarm.state().cluster().orElseThrow().bookkeeping().epoch());
     swarm.pass(6);
