@@ -31,10 +31,7 @@ final class Payara extends AppServer {
   void start() {
     machine.operate(ASADMIN + "start-domain");
     if (!hasShop) {
-      machine.operate(
-          ASADMIN
-              + "set 'resources.jdbc-connection-pool.H2Pool.property.URL="
-              + "jdbc:h2:${com.sun.aas.instanceRoot}/lib/databases/embedded_default'");
+
       machine.operate(ASADMIN + "deploy --contextroot / ROOT.war");
       hasShop = true;
     }

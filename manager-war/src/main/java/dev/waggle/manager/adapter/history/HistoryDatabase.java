@@ -94,6 +94,7 @@ final class HistoryDatabase implements AutoCloseable {
   /** Opens the database, and makes the tables where there are none. */
   static HistoryDatabase open(HistoryStore store) {
     Map<String, Object> properties = new HashMap<>(store.connection());
+    properties.put("eclipselink.persistencexml", "META-INF/history-unit.xml");
     properties.put("eclipselink.classloader", HistoryDatabase.class.getClassLoader());
     // Not through Persistence, which asks the server's providers first and keeps our class loader.
     HistoryDatabase opened =
