@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.adapter.rest.write.Fields;
-import dev.waggle.manager.core.commands.key.StackReach;
+import dev.waggle.manager.core.commands.stackkey.StackReach;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.membership.cluster.ClientCommands;
 import dev.waggle.manager.core.membership.cluster.ClientIssuer;

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.core.commands.image.ImageChange;
 import dev.waggle.manager.core.commands.image.ImageCommands;
-import dev.waggle.manager.core.commands.key.OwnImages;
+import dev.waggle.manager.core.commands.stackkey.OwnImages;
 import dev.waggle.manager.core.reading.lists.ImageList;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Proposals;

@@ -12,7 +12,7 @@ import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.manager.PeerHttp;
 import dev.waggle.manager.core.commands.image.ImageChange;
 import dev.waggle.manager.core.commands.image.ImageCommands;
-import dev.waggle.manager.core.commands.key.OwnImages;
+import dev.waggle.manager.core.commands.stackkey.OwnImages;
 import dev.waggle.manager.core.deciders.image.ImageAccess;
 import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.deciders.image.ImageFiles;

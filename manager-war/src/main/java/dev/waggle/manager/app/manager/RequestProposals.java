@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.manager;
 
-import dev.waggle.manager.core.commands.key.KeyRule;
 import dev.waggle.manager.core.commands.session.SessionCommands;
+import dev.waggle.manager.core.commands.stackkey.KeyRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.ForwardedRequest;

@@ -1,4 +1,4 @@
-package dev.waggle.manager.core.commands.key;
+package dev.waggle.manager.core.commands.stackkey;
 
 import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.state.ClusterState;

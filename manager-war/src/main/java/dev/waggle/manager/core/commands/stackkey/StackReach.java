@@ -1,4 +1,4 @@
-package dev.waggle.manager.core.commands.key;
+package dev.waggle.manager.core.commands.stackkey;
 
 import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.deciders.stack.Stack;

@@ -1,4 +1,4 @@
-package dev.waggle.manager.core.commands.key;
+package dev.waggle.manager.core.commands.stackkey;
 
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.StackKey;

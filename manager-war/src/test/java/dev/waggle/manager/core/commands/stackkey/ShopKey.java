@@ -1,4 +1,4 @@
-package dev.waggle.manager.core.commands.key;
+package dev.waggle.manager.core.commands.stackkey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,6 @@
-package dev.waggle.manager.core.commands.key;
+package dev.waggle.manager.core.commands.stackkey;
 
-import static dev.waggle.manager.core.commands.key.ShopKey.json;
+import static dev.waggle.manager.core.commands.stackkey.ShopKey.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
